@@ -486,6 +486,32 @@ tests:
             exp_annotations:
               help: "Run toyctl status: the units return when the order leader reaches a catalog leader"
               summary: "The units of an expired checkout are not back after 50s"
+  - name: BackupBehind fires if the follower has stopped
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_age_seconds{node="order-1"}'
+        values: '1+60x3'
+      - series: 'toystore_backup_interval_seconds{node="order-1"}'
+        values: '1+0x3'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: BackupBehind
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              help: "toyctl status says why. If it gives no reason, the follower does not run, or its disk hangs"
+              summary: "The continuous backup is more than a minute late"
+  - name: BackupBehind does not fire for daily backups alone
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_age_seconds{node="order-1"}'
+        values: '9000+60x3'
+      - series: 'toystore_backup_interval_seconds{node="order-1"}'
+        values: 'Inf Inf Inf Inf'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: BackupBehind
+        exp_alerts: []
   - name: BackupTooOld does not fire if one host has a new backup
     interval: 1m
     input_series:

@@ -172,6 +172,15 @@ groups:
           summary: "No good backup of the last 26 hours is known"
           help: "toyctl status shows the last good backup, and why a later one has failed"
 
+      # The interval is infinite on a host without a follower.
+      - alert: BackupBehind
+        expr: min(toystore_backup_age_seconds) > min(toystore_backup_interval_seconds) + 60
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The continuous backup is more than a minute late"
+          help: "toyctl status says why. If it gives no reason, the follower does not run, or its disk hangs"
+
       - alert: BackupCheckFailed
         expr: max(toystore_backup_check_failed) == 1
         labels: {severity: warning}

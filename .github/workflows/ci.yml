@@ -16,6 +16,8 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      # With this, the script installs SeaweedFS.
+      - uses: mamba-org/setup-micromamba@v2
       # As root: some system tests mount file systems, and the script installs Prometheus.
       - run: >-
           sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"

@@ -8,7 +8,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [browsers, faults, hosts, manual, members, models, rescues, upgrades]
+        suite: [backups, browsers, faults, hosts, manual, members, models, rescues, upgrades]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -21,6 +21,8 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      # With this, the script installs SeaweedFS.
+      - uses: mamba-org/setup-micromamba@v2
       # As root, for the same reasons as in ci.yml.
       - run: >-
           sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"

@@ -30,7 +30,9 @@ import toystore.protocol.api.InputLimits;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.CacheLeaseMessages;
+import toystore.protocol.message.CatalogEdits;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
@@ -57,6 +59,7 @@ final class CatalogRoutes {
   private final boolean encrypted;
   private final LeaderReadCheck readCheck;
   private final RefusedEdits refused = new RefusedEdits();
+  private final UUID process = UUID.randomUUID();
 
   CatalogRoutes(
       Replica<CatalogState> replica,
@@ -142,6 +145,7 @@ final class CatalogRoutes {
             replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.HOLDS + "/{id}", replica.readGuard().leaderOnly(this::holdStatus))
         .get(ApiPaths.STOCK, replica.readGuard().leaderOnly(this::stock))
+        .get(CatalogEdits.PATH, replica.readGuard().leaderOnly(this::edits))
         .post(ApiPaths.FENCE, replica.readGuard().leaderOnly(this::fence))
         .get(ApiPaths.FENCED_STOCK, this::fencedStock)
         .get(ApiPaths.PRODUCT_CHANGES, replica.readGuard().leaderOnly(this::productChanges))
@@ -272,6 +276,17 @@ final class CatalogRoutes {
   private void stock(ServerRequest request, ServerResponse response) throws Exception {
     replica.readGuard().awaitAllCommitted(timeout);
     ApiResponses.sendJson(request, response, replica.state().report());
+  }
+
+  private void edits(ServerRequest request, ServerResponse response) throws Exception {
+    if (request.query().contains(OrderHead.GLANCE)) {
+      ApiResponses.sendJson(request, response, replica.state().mark(process));
+      return;
+    }
+    boolean known = process.toString().equals(RequestParameters.text(request, "process"));
+    long after = known ? RequestParameters.after(request) : -1;
+    readCheck.await();
+    ApiResponses.sendJson(request, response, replica.state().editsAfter(process, after));
   }
 
   private void holdStatus(ServerRequest request, ServerResponse response) throws Exception {

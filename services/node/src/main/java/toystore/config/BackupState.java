@@ -5,7 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
 
@@ -14,7 +19,7 @@ import toystore.protocol.codec.Json;
  * nobody has to ask the disk of the backups, which may hang. Each job has its own file, because
  * both can run at once.
  */
-public record BackupState(Job create, Job check) {
+public record BackupState(Job create, Job check, List<FollowerNote> followers) {
   /** The route on the observe port of an order replica. */
   public static final String PATH = "/backups";
 
@@ -38,6 +43,11 @@ public record BackupState(Job create, Job check) {
       List<String> otherDisks) {
     private static final Job NONE = new Job(null, null, null, null, List.of());
 
+    /** The directory or the bucket of the last good backup, or null. */
+    public @Nullable String place() {
+      return backup == null ? null : backup.substring(0, Math.max(1, backup.lastIndexOf('/')));
+    }
+
     /** A file that is missing or damaged tells of no backup, which raises the alert. */
     public static Job read(Path file) {
       try {
@@ -57,15 +67,36 @@ public record BackupState(Job create, Job check) {
   }
 
   public static BackupState read(Path data) {
-    return new BackupState(Job.read(createFile(data)), Job.read(checkFile(data)));
+    return new BackupState(
+        Job.read(createFile(data)), Job.read(checkFile(data)), FollowerNote.read(data));
+  }
+
+  /** For each copy, the note of the host that is least behind. */
+  public static List<FollowerNote> copies(List<BackupState> hosts, long nowMs) {
+    Map<String, FollowerNote> best = new TreeMap<>();
+    hosts.stream()
+        .flatMap(host -> host.followers.stream())
+        .sorted(Comparator.comparingDouble(note -> note.behindSeconds(nowMs)))
+        .forEach(note -> best.putIfAbsent(note.place(), note));
+    return List.copyOf(best.values());
+  }
+
+  /** The newest moment that this host knows to be saved, or null. */
+  public @Nullable Long savedMs(long nowMs) {
+    return Stream.concat(
+            Stream.of(create.goodMs()), followers.stream().map(FollowerNote::currentMs))
+        .filter(Objects::nonNull)
+        .min(Comparator.comparingLong(time -> Math.abs(nowMs - time)))
+        .orElse(null);
   }
 
   /**
-   * The seconds since the last good backup, or else since backups were set up, or else infinity. A
-   * date in the future counts like one in the past, so that a wrong clock silences nothing.
+   * The seconds since the newest saved moment, or else since backups were set up, or else infinity.
+   * A date in the future counts like one in the past, so that a wrong clock silences nothing.
    */
   public double ageSeconds(long nowMs) {
-    Long since = create.goodMs() == null ? create.awaitedMs() : create.goodMs();
+    Long saved = savedMs(nowMs);
+    Long since = saved == null ? create.awaitedMs() : saved;
     return since == null ? Double.POSITIVE_INFINITY : Math.abs(nowMs - since) / 1e3;
   }
 

@@ -49,8 +49,8 @@ public record Rescues(StoreConfig config, Path data) {
 
   /** Where the last backup went, or else a word that the operator replaces. */
   private String backupDirectory() {
-    String last = BackupState.read(data).create().backup();
-    return last == null ? "BACKUP_DIRECTORY" : word(String.valueOf(Path.of(last).getParent()));
+    String last = BackupState.read(data).create().place();
+    return last == null ? "BACKUP_DIRECTORY" : word(last);
   }
 
   private String replaceCatalog(Node catalog) {

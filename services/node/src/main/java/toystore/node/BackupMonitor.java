@@ -31,9 +31,18 @@ final class BackupMonitor {
     Meters.gauge(
         metrics,
         "toystore.backup.age.seconds",
-        "The age of the last good backup that this host has made or restored. Before the first one,"
+        "How far the best backup that this host knows is behind the store. Before the first one,"
             + " the time since backups were set up; +Inf if they were not.",
         () -> state().ageSeconds(System.currentTimeMillis()));
+    Meters.gauge(
+        metrics,
+        "toystore.backup.interval.seconds",
+        "The time between two rounds of backup follow on this host; +Inf if it has never run.",
+        () ->
+            state().followers().stream()
+                .mapToDouble(note -> note.everyMs() / 1e3)
+                .min()
+                .orElse(Double.POSITIVE_INFINITY));
     Meters.gauge(
         metrics,
         "toystore.backup.check.failed",

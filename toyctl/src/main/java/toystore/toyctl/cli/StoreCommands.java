@@ -10,6 +10,8 @@ import java.util.List;
 import picocli.CommandLine;
 import toystore.toyctl.cli.backup.ArchiveCommand;
 import toystore.toyctl.cli.backup.BackupCommand;
+import toystore.toyctl.cli.backup.FollowCommand;
+import toystore.toyctl.cli.backup.RestoreCommand;
 import toystore.toyctl.cli.backup.VerifyCommand;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.diagnosis.ConfigCommand;
@@ -152,9 +154,10 @@ final class StoreCommands {
             () ->
                 new CommandLine(new BackupCommand())
                     .addSubcommand(new BackupCommand.CreateCommand(context))
+                    .addSubcommand(new FollowCommand(context))
                     .addSubcommand(new BackupCommand.ListCommand(context))
                     .addSubcommand(new BackupCommand.CheckCommand(context))
-                    .addSubcommand(new BackupCommand.RestoreCommand(context))),
+                    .addSubcommand(new RestoreCommand(context))),
         PROTECT.command(
             "archive",
             "Move old orders to files",

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.config.BackupState;
+import toystore.config.FollowerNote;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -100,7 +101,7 @@ class BackupAgeTest extends FakeBackupSource {
   void otherHost() throws IOException {
     Files.write(BackupState.createFile(cli.data), Json.toJson(good("/here", 90)));
     var failed = new BackupState.Job(null, null, 1L, "a bad file", List.of());
-    Reply state = Reply.ok(new BackupState(good("/there", 3), failed));
+    Reply state = Reply.ok(new BackupState(good("/there", 3), failed, List.of()));
     servers.put(
         "observe",
         new FakeServer(cli.config().observePort(cli.config().node("order-2")), _ -> state));
@@ -153,7 +154,7 @@ class BackupAgeTest extends FakeBackupSource {
   void unmounted() throws IOException {
     // Another file system, to which nothing is written.
     Files.createSymbolicLink(backups(), Path.of("/dev"));
-    BackupNotes.ofCreate(cli.data, _ -> {}).expect(backups());
+    BackupNotes.ofCreate(cli.data, _ -> {}).expect(backups().toString());
     Files.delete(backups());
     cli.succeeds("backup", "create");
 
@@ -173,5 +174,25 @@ class BackupAgeTest extends FakeBackupSource {
         "--backups=" + Files.createDirectory(backups()));
 
     assertThat(cli.run("status").out()).contains("no good backup is known");
+  }
+
+  @Test
+  @DisplayName("status says how far each copy is behind, and no archive overtakes one")
+  void followers() {
+    place(5, "a");
+    BackupNotes notes = BackupNotes.ofCreate(cli.data, _ -> {});
+    notes.note(new FollowerNote("s3://near", 3_600_000, System.currentTimeMillis(), 99, null));
+    assertThat(cli.run("status").out()).containsPattern("the copy in s3://near is \\d+ s behind");
+    assertThat(status().get("overdue").asBoolean()).isFalse();
+
+    FollowerNote late = new FollowerNote("/far", 1_000, hoursAgo(1), 2, null);
+    notes.note(late);
+
+    assertThat(status().get("overdue").asBoolean()).isTrue();
+    assertThat(cli.run("status").out())
+        .contains("the copy in /far is not up to date", late.fileName());
+    assertThat(cli.run("archive", "create", "--keep=1", "--timeout=1").err())
+        .contains("the copy in /far has only 2 orders");
+    assertThat(directory.resolve("data-archive")).doesNotExist();
   }
 }

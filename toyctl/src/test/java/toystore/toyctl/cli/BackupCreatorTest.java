@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
@@ -259,5 +261,36 @@ class BackupCreatorTest extends FakeBackupSource {
       assertThat(linked.exitCode()).as(linked.err()).isEqualTo(ExitCode.IN_USE);
       assertThat(order).hasContent("some");
     }
+  }
+
+  @Test
+  @DisplayName("A later backup asks the store only for records that are in no full file")
+  void reusesTheJournal() throws IOException, InterruptedException {
+    IntStream.range(0, 12).forEach(_ -> append(new JournalEntry.Begun()));
+    var _ = create();
+    IntStream.range(0, 5).forEach(_ -> append(new JournalEntry.Begun()));
+
+    BackupFiles second = create();
+
+    assertThat(requested).isNotEmpty().allMatch(after -> after >= 9);
+    assertThat(records(second)).isEqualTo(journal);
+
+    journal.subList(7, 17).clear();
+    IntStream.range(0, 12).forEach(_ -> append(new JournalEntry.Restored()));
+    assertThat(records(create())).as("the same orders with another journal").isEqualTo(journal);
+  }
+
+  @Test
+  @DisplayName("A backup has no price that was set after an order which it lacks")
+  void hasNoLaterChange() throws IOException, InterruptedException {
+    duringBackup =
+        () -> {
+          if (orders.isEmpty()) {
+            place(1, "a");
+            priceCents = 5;
+          }
+        };
+
+    assertThat(read(create())).hasSize(1);
   }
 }

@@ -29,13 +29,11 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.ChangesFile;
-import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
-import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
@@ -43,15 +41,6 @@ import toystore.toyctl.cluster.ExitCode;
 /** Neither damage nor the text of users gives a backup that cannot be restored. */
 class BackupDamageTest extends FakeBackupSource {
   private static final String FIRST_FILE = "orders-000000000000.csv.gz";
-
-  private static List<JournalRecord> records(BackupFiles backup) throws IOException {
-    List<JournalRecord> read = new ArrayList<>();
-    try (JournalFile file =
-        new JournalFile(backup.directory(), requireNonNull(backup.manifest().journal()))) {
-      file.forEach(read::add);
-    }
-    return read;
-  }
 
   @Test
   @DisplayName("Each order comes from a replica that has it intact, although all have some damage")

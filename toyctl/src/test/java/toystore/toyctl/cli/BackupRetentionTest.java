@@ -48,7 +48,9 @@ class BackupRetentionTest extends FakeBackupSource {
         () -> {
           try (var incomplete = Files.newDirectoryStream(backups(), "*.incomplete")) {
             if (Files.exists(backup)) {
-              Files.createSymbolicLink(incomplete.iterator().next().resolve("products.csv"), full);
+              Path products = incomplete.iterator().next().resolve("products.csv");
+              Files.deleteIfExists(products);
+              Files.createSymbolicLink(products, full);
             }
           } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.checkout.CheckoutPaths;
@@ -48,7 +51,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
  */
 @ExtendWith(TestClock.class)
 abstract class FakeBackupSource {
-  private static final int ORDERS_PER_FILE = 5;
+  static final int ORDERS_PER_FILE = 5;
   private static final int PAGE = 3;
   static final long STOCKED = 100;
 
@@ -223,6 +226,7 @@ abstract class FakeBackupSource {
   }
 
   private Reply records(String node, Request request) {
+    requested.add(request.parameter("from", 0) - 1);
     List<JournalRecord> page =
         journal.stream()
             .skip(request.parameter("from", 0))
@@ -290,6 +294,15 @@ abstract class FakeBackupSource {
       for (LoggedOrder row = rows.next(); row != null; row = rows.next()) {
         read.add(row);
       }
+    }
+    return read;
+  }
+
+  static List<JournalRecord> records(BackupFiles backup) throws IOException {
+    List<JournalRecord> read = new ArrayList<>();
+    try (var file =
+        new JournalFile(backup.directory(), requireNonNull(backup.manifest().journal()))) {
+      file.forEach(read::add);
     }
     return read;
   }

@@ -283,7 +283,7 @@ class HostCommandsTest {
     assertThat(units.resolve("toystore.service"))
         .content()
         .contains(
-            "\nWants=network-online.target toystore-backup.timer toystore-check.timer toystore-renew.timer\n")
+            "\nWants=network-online.target toystore-backup.timer toystore-check.timer toystore-renew.timer toystore-follow.service\n")
         .containsPattern("\nRequiresMountsFor=.*/data .*/certificates .*/store.yaml")
         .doesNotContain("100%");
     assertThat(units.resolve("toystore-check.service")).content().contains("backup check --dir \"");
@@ -295,7 +295,14 @@ class HostCommandsTest {
           .doesNotContain("\nRestart=");
     }
     String job = Files.readString(units.resolve("toystore-backup.service"));
-    assertThat(job).contains("backup create --keep-for 30d --dir \"", "100%% $$a\"\n");
+    assertThat(job)
+        .contains("backup create --keep-for 30d --dir \"", "100%% $$a\" --temp-dir /var/tmp\n");
+    assertThat(units.resolve("toystore-follow.service"))
+        .content()
+        .contains(
+            "backup follow --keep-for 30d --dir \"",
+            "\nRestart=always\n",
+            "\nPartOf=toystore.service\n");
     assertSystemdAccepts(units);
 
     Files.delete(key);

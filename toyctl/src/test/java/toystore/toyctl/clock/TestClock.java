@@ -59,7 +59,7 @@ public final class TestClock implements BeforeEachCallback, AfterEachCallback {
     OF_THREAD.remove();
   }
 
-  static @Nullable TestClock current() {
+  public static @Nullable TestClock current() {
     TestClock clock = OF_THREAD.get();
     return clock != null && clock.inUse ? clock : null;
   }

@@ -34,6 +34,7 @@ import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.checkout.StockMove;
+import toystore.protocol.message.CatalogEdits;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.OrdersSince;
@@ -363,6 +364,26 @@ public final class CatalogState implements ReplicatedState {
   /** Whether {@link CatalogCommand.Rename} would change names that an older version stored. */
   public synchronized boolean hasOldNames() {
     return !state.products().canonicalNames().isEmpty();
+  }
+
+  /** See {@link CatalogEdits.Mark}. */
+  public synchronized CatalogEdits.Mark mark(UUID process) {
+    return new CatalogEdits.Mark(process, state.products().edits().count(), lastChange() + 1);
+  }
+
+  /** The rows that were edited after a count of this process, or all for the count -1. */
+  public CatalogEdits editsAfter(UUID process, long count) {
+    CatalogEdits.Mark mark;
+    long index;
+    boolean whole;
+    List<ProductRow> rows;
+    synchronized (this) {
+      mark = mark(process);
+      index = state.applied().index();
+      whole = state.products().edits().wasClearedAfter(count);
+      rows = whole ? products() : state.products().editedAfter(count);
+    }
+    return new CatalogEdits(mark, index, whole, rows.stream().map(ProductRow::stock).toList());
   }
 
   public Stock.Report report() {

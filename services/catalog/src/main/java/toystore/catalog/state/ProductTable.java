@@ -44,6 +44,7 @@ final class ProductTable implements TermsRules.Rows {
 
   private final NavigableMap<Integer, ProductRow> byPosition = new TreeMap<>();
   private final NavigableSet<Integer> outOfStock = new TreeSet<>();
+  private final EditCounter edits = new EditCounter();
   private PoolIndex shared = new PoolIndex();
   private SaleSchedule schedule = new SaleSchedule();
 
@@ -70,6 +71,7 @@ final class ProductTable implements TermsRules.Rows {
       }
     }
     byPosition.put(product.place(), product);
+    edits.note(before, product);
     anyChanged |= product.version() > 1;
     if (product.onHand() == 0 && product.refills()) {
       outOfStock.add(product.place());
@@ -169,7 +171,16 @@ final class ProductTable implements TermsRules.Rows {
     return outOfStock.stream().map(byPosition::get).filter(wanted).limit(limit).toList();
   }
 
+  EditCounter edits() {
+    return edits;
+  }
+
+  List<ProductRow> editedAfter(long count) {
+    return edits.placesAfter(count).mapToObj(byPosition::get).toList();
+  }
+
   void clear() {
+    edits.clear();
     byName.clear();
     names.clear();
     oddNames.clear();

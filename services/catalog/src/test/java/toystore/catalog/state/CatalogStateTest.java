@@ -43,6 +43,7 @@ import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.checkout.StockMove;
+import toystore.protocol.message.CatalogEdits;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.MessageCodec;
@@ -1257,5 +1258,28 @@ class CatalogStateTest {
           .extracting(Stock::version)
           .containsOnly(NOW * 1_000);
     }
+  }
+
+  @Test
+  @DisplayName("A reader of the edits has each row as it is, apart from sales, which edit nothing")
+  void editsKeepACopyCurrent() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("editsKeepACopyCurrent: -Dseed=" + seed);
+    CatalogState state = catalog().state;
+    CatalogEdits copy = state.editsAfter(id(0), -1);
+    for (CatalogCommand command : randomCommands(new Random(seed), 300)) {
+      var _ = catalog().apply(command);
+      CatalogEdits next = state.editsAfter(id(0), copy.mark().edits());
+      if (command instanceof CatalogCommand.Change) {
+        assertThat(next.rows()).isEmpty();
+        assertThat(next.mark()).isEqualTo(copy.mark());
+      }
+      copy = copy.then(next);
+      assertThat(copy.rows())
+          .usingRecursiveFieldByFieldElementComparatorIgnoringFields(
+              "onHand", "held", "sold", "reserved", "version")
+          .isEqualTo(state.report().stock());
+    }
+    assertThat(copy.mark().changes()).isPositive();
   }
 }

@@ -26,7 +26,10 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.OrdersSince;
 import toystore.tls.PeerRole;
 
@@ -75,6 +78,7 @@ public final class OrderRoutes {
             Set.of(PeerRole.CATALOG),
             replica.readGuard().leaderOnly(this::ordersSince))
         .post(ApiPaths.FENCE, replica.readGuard().leaderOnly(this::fence))
+        .get(OrderHead.PATH, replica.readGuard().leaderOnly(this::head))
         .get(ApiPaths.LOG, this::logRows)
         .get(ApiPaths.LOG + "/{number}", this::history)
         .get(ApiPaths.ORIGINS + "/{number}", replica.readGuard().leaderOnly(this::origin))
@@ -126,6 +130,24 @@ public final class OrderRoutes {
   /** Like {@link #after}, but begins with the first order that is not archived if necessary. */
   private List<LoggedOrder> keptAfter(long number, int limit) {
     return log.lookup().after(Math.max(number, log.archived() - 1), limit);
+  }
+
+  private void head(ServerRequest request, ServerResponse response) throws Exception {
+    if (!request.query().contains(OrderHead.GLANCE)) {
+      replica.readGuard().awaitAllCommitted(timeout);
+    }
+    OrderHead head =
+        log.betweenEntries(
+            () -> {
+              JournalRecord last = log.journal().last();
+              return new OrderHead(
+                  log.applied().index(),
+                  log.head().orders(),
+                  log.head().hash(),
+                  log.journal().count(),
+                  last == null ? RunningHash.START : last.hash());
+            });
+    ApiResponses.sendJson(request, response, head);
   }
 
   private void fence(ServerRequest request, ServerResponse response) throws Exception {

@@ -14,17 +14,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
-import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.message.Stock;
 
 /** The directory of one complete backup. Its file {@code README.txt} describes the format. */
 public final class BackupFiles {
-  private static final String MANIFEST = "manifest.json";
+  public static final String MANIFEST = "manifest.json";
   private static final String PRODUCTS = "products.csv";
   private static final String SETTINGS = "settings.yaml";
   private static final String README = "README.txt";
@@ -134,20 +132,9 @@ public final class BackupFiles {
     return file;
   }
 
-  /** Whether a file with orders still has the content that the manifest states. */
+  /** Whether a file with orders or records still has the content that the manifest states. */
   public boolean isIntact(BackupManifest.OrderFile file) throws IOException {
     return hasHash(directory.resolve(file.name()), file.sha256());
-  }
-
-  /** Reads and checks the whole journal, and returns its units by product and pool. */
-  public Map<String, JournalChain.Units> journalUnits() throws IOException {
-    BackupManifest.Journal stated = manifest.journal();
-    if (stated == null) {
-      return Map.of();
-    }
-    try (JournalFile file = new JournalFile(directory, stated)) {
-      return file.units();
-    }
   }
 
   /** Reads and checks the whole journal, and returns what a restore does now. */

@@ -1,8 +1,11 @@
 package toystore.protocol.backup;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Added;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.OrderHead;
 
 /**
  * The content of the file {@code manifest.json}, which describes a backup.
@@ -13,6 +16,7 @@ import toystore.protocol.codec.Added;
  * @param store the name of the store
  * @param journal null if the store had no journal
  * @param settings null in a backup of format 1
+ * @param taken null before format 5
  */
 public record BackupManifest(
     int format,
@@ -22,12 +26,26 @@ public record BackupManifest(
     Products products,
     Changes changes,
     @Added @Nullable Journal journal,
-    @Added @Nullable Settings settings) {
+    @Added @Nullable Settings settings,
+    @Added @Nullable Taken taken) {
   /**
-   * The version of the format that this program writes. Format 4 can have tickets and refunds in
-   * its journal, so an older release refuses it at once instead of failing at such a record.
+   * The version of the format that this program writes. Format 5 can have pieces and a journal of
+   * several files, so an older release refuses it instead of restoring a part.
    */
-  public static final int FORMAT = 4;
+  public static final int FORMAT = 5;
+
+  /** The manifest of a backup that no piece can continue. */
+  public BackupManifest(
+      int format,
+      String created,
+      String store,
+      Orders orders,
+      Products products,
+      Changes changes,
+      @Nullable Journal journal,
+      @Nullable Settings settings) {
+    this(format, created, store, orders, products, changes, journal, settings, null);
+  }
 
   /** The manifest of a backup without a journal and settings. */
   public BackupManifest(
@@ -40,15 +58,64 @@ public record BackupManifest(
     return journal == null ? 0 : journal.count();
   }
 
+  /** Where the orders and the journal end. */
+  public OrderHead head() {
+    return new OrderHead(
+        orders.logIndex(),
+        orders.count(),
+        orders.hash(),
+        records(),
+        journal == null ? RunningHash.START : journal.hash());
+  }
+
+  /** The files of the journal, the oldest first. */
+  public List<OrderFile> journalFiles() {
+    return journal == null ? List.of() : journal.files();
+  }
+
+  /**
+   * What a reader must know without the large files.
+   *
+   * @param timeMs a time of the wall clock after everything in the backup
+   * @param lastChange the {@link ProductChangeLine#identity} of the last change, or empty
+   */
+  public record Taken(long timeMs, String lastChange, @Nullable String storeId) {}
+
   /** The settings file of the store. */
   public record Settings(String name, String sha256) {}
 
   /**
-   * The file with the first {@code count} records of the journal.
+   * The first {@code count} records of the journal.
    *
+   * @param name the last file, to which {@code sha256} belongs
    * @param hash the running hash of the last record
+   * @param earlier the files before the last one, or null if there are none
    */
-  public record Journal(String name, long count, String hash, String sha256) {}
+  public record Journal(
+      String name,
+      long count,
+      String hash,
+      String sha256,
+      @Added @Nullable List<OrderFile> earlier) {
+    /** Describes consecutive files, at least one. */
+    public static Journal of(List<OrderFile> files, String hash) {
+      OrderFile last = files.get(files.size() - 1);
+      List<OrderFile> earlier = List.copyOf(files.subList(0, files.size() - 1));
+      return new Journal(
+          last.name(),
+          last.first() + last.count(),
+          hash,
+          last.sha256(),
+          earlier.isEmpty() ? null : earlier);
+    }
+
+    List<OrderFile> files() {
+      List<OrderFile> files = new ArrayList<>(earlier == null ? List.of() : earlier);
+      long first = files.stream().mapToLong(OrderFile::count).sum();
+      files.add(new OrderFile(name, first, count - first, sha256));
+      return files;
+    }
+  }
 
   /**
    * The orders in the backup: the first {@code count} orders of the store.
@@ -64,9 +131,9 @@ public record BackupManifest(
   }
 
   /**
-   * A file with consecutive orders.
+   * A file with consecutive orders, or with consecutive records of the journal.
    *
-   * @param first the number of the first order in the file
+   * @param first the number of the first row in the file
    * @param sha256 the SHA-256 hash of the file, in lower-case hex
    */
   public record OrderFile(String name, long first, long count, String sha256) {}

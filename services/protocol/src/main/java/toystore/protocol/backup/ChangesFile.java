@@ -19,7 +19,7 @@ import java.util.List;
  * because automatic restocks make it grow with the sales.
  */
 public final class ChangesFile implements Closeable {
-  static final String NAME = "product-changes.csv";
+  public static final String NAME = "product-changes.csv";
   static final int PAGE_ROWS = 1_000;
 
   /** Returns the next changes after a number, or none after the last one. */

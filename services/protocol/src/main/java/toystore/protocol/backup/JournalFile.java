@@ -1,31 +1,18 @@
 package toystore.protocol.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedOutputStream;
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.zip.GZIPInputStream;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
 
-/** The file of a backup with the journal: one record on each line, as JSON, compressed by gzip. */
+/** Reads and checks the whole journal of a backup. */
 public final class JournalFile implements Closeable {
-  private static final String NAME = "journal.jsonl.gz";
-
   /** Returns the records from a number on, at least one. */
   @FunctionalInterface
   public interface Pages {
@@ -34,61 +21,36 @@ public final class JournalFile implements Closeable {
 
   private final Path file;
   private final BackupManifest.Journal stated;
-  private final BufferedReader lines;
+  private final JournalFileReader lines;
   private final JournalChain chain = new JournalChain();
 
   /** Opens the file for reading. */
   public JournalFile(Path directory, BackupManifest.Journal stated) throws IOException {
     this.file = directory.resolve(stated.name());
     this.stated = stated;
-    if (!BackupFiles.hasHash(file, stated.sha256())) {
-      throw new IOException(file + " was changed or deleted");
+    for (BackupManifest.OrderFile part : stated.files()) {
+      if (!BackupFiles.hasHash(directory.resolve(part.name()), part.sha256())) {
+        throw new IOException(directory.resolve(part.name()) + " was changed or deleted");
+      }
     }
-    this.lines = open(file);
+    this.lines = new JournalFileReader(directory, stated.files());
   }
 
-  private static BufferedReader open(Path file) throws IOException {
-    InputStream in = Files.newInputStream(file);
-    try {
-      return new BufferedReader(new InputStreamReader(new GZIPInputStream(in, 1 << 16), UTF_8));
-    } catch (IOException e) {
-      in.close();
-      throw e;
-    }
-  }
-
-  /** Reads only the first record. */
-  public static JournalRecord first(Path directory, BackupManifest.Journal stated)
-      throws IOException {
-    try (BufferedReader lines = open(directory.resolve(stated.name()))) {
-      return JournalRecord.fromJson(String.valueOf(lines.readLine()));
-    }
-  }
-
-  /**
-   * Writes the first records of a journal, and returns the description for the manifest.
-   *
-   * @param chain an empty chain, which receives the records
-   */
+  /** Writes one file with the records that continue a chain, until the chain has this count. */
   public static BackupManifest.Journal write(
       Path directory, long count, Pages pages, JournalChain chain)
       throws IOException, InterruptedException {
-    MessageDigest digest = BackupFiles.sha256();
-    try (OutputStream file = Files.newOutputStream(directory.resolve(NAME));
-        OutputStream out =
-            new BufferedOutputStream(
-                new OrderFileWriter.FastGzip(new DigestOutputStream(file, digest)))) {
+    try (JournalFileWriter out = new JournalFileWriter(directory, chain.next())) {
       while (chain.next() < count) {
         for (JournalRecord record : pages.from(chain.next())) {
           if (chain.next() < count) {
             chain.add(record);
-            out.write(record.toJson());
-            out.write('\n');
+            out.write(record);
           }
         }
       }
+      return BackupManifest.Journal.of(List.of(out.finish()), chain.hash());
     }
-    return new BackupManifest.Journal(NAME, count, chain.hash(), BackupFiles.hex(digest));
   }
 
   /**
@@ -99,15 +61,15 @@ public final class JournalFile implements Closeable {
   public List<JournalRecord> nextPage() throws IOException {
     List<JournalRecord> page = new ArrayList<>();
     for (long bytes = 0; bytes < ByteBudget.BYTES; bytes += page.get(page.size() - 1).bytes()) {
-      String line = lines.readLine();
-      if (line == null) {
+      JournalRecord record = lines.next();
+      if (record == null) {
         if (chain.next() != stated.count() || !chain.hash().equals(stated.hash())) {
           throw new IOException(file + " does not end as the manifest states");
         }
         break;
       }
-      page.add(JournalRecord.fromJson(line));
-      chain.add(page.get(page.size() - 1));
+      page.add(record);
+      chain.add(record);
     }
     return page;
   }

@@ -18,7 +18,7 @@ public final class OrderFileReader implements Closeable {
   private MappingIterator<LoggedOrder> rows = MappingIterator.emptyIterator();
   private Path file;
 
-  OrderFileReader(Path directory, Iterable<BackupManifest.OrderFile> files) {
+  public OrderFileReader(Path directory, Iterable<BackupManifest.OrderFile> files) {
     this.directory = directory;
     this.files = files.iterator();
     this.file = directory;

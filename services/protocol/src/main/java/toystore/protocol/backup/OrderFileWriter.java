@@ -22,8 +22,8 @@ public final class OrderFileWriter implements Closeable {
   private long count;
 
   /** The better levels take several times as long, and save less than a tenth of the space. */
-  static final class FastGzip extends GZIPOutputStream {
-    FastGzip(OutputStream out) throws IOException {
+  public static final class FastGzip extends GZIPOutputStream {
+    public FastGzip(OutputStream out) throws IOException {
       super(out, 1 << 16);
       def.setLevel(Deflater.BEST_SPEED);
     }

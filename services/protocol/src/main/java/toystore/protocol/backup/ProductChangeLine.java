@@ -65,6 +65,11 @@ public record ProductChangeLine(
         null);
   }
 
+  /** Tells this change from one with the same number in another history. A restore keeps it. */
+  public String identity() {
+    return timeMs + "/" + version;
+  }
+
   public Recorded recorded() {
     Action known = Action.valueOf(action.toUpperCase(Locale.ROOT).replace('-', '_'));
     return new Recorded(

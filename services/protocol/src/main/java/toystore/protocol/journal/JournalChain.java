@@ -20,7 +20,7 @@ public final class JournalChain {
   public record Units(long reserved, long ordered, long returned, boolean pool) {
     public static final Units NONE = new Units(0, 0, 0, false);
 
-    private Units plus(Units other) {
+    public Units plus(Units other) {
       return new Units(
           reserved + other.reserved,
           ordered + other.ordered,

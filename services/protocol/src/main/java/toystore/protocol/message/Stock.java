@@ -3,6 +3,7 @@ package toystore.protocol.message;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Added;
@@ -90,6 +91,18 @@ public record Stock(
   @Override
   public long unitsPerCustomer() {
     return requireNonNullElse(limit, 0L);
+  }
+
+  /** Whether both rows are equal but for what a backup works out from orders and records. */
+  public boolean differsOnlyBySales(Stock other) {
+    return name.equals(other.name)
+        && priceCents == other.priceCents
+        && stocked == other.stocked
+        && retired == other.retired
+        && restock == other.restock
+        && Objects.equals(shortfall, other.shortfall)
+        && Objects.equals(limit, other.limit)
+        && Objects.equals(terms, other.terms);
   }
 
   /** The units of reserved checkouts. */

@@ -57,6 +57,13 @@ public final class LongSuite {
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Upgrades {}
 
+  /** Lost servers, and what the continuous backup outlasts. */
+  @Tag("long")
+  @Tag("backups")
+  @Inherited
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface Backups {}
+
   /** Heals, recoveries, restores and archives. */
   @Tag("long")
   @Tag("rescues")

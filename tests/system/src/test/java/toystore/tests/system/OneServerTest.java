@@ -86,8 +86,14 @@ class OneServerTest {
 
       var _ = servers.run("one", "systemctl start toystore-backup");
       buy(servers, "one", 2);
-      assertThat(follow(servers, "one", "Restore")).contains("restored 2 orders");
-      awaitAnswer(servers, "one", SHOP + SITE + "/products/Poster", "\"quantity\":298");
+      Awaitility.await("the follower")
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          servers.run("one", "bin/toyctl backup list --dir /mnt/backups -o json"))
+                      .containsPattern("newest_orders\": ?3"));
+      assertThat(follow(servers, "one", "Restore")).contains("restored 3 orders");
+      awaitAnswer(servers, "one", SHOP + SITE + "/products/Poster", "\"quantity\":297");
 
       var _ = servers.run("one", "cp secret /mnt/backups; systemctl stop toystore");
       assertThat(curl(servers, "one", SITE + "/products")).endsWith(" 502");
@@ -152,10 +158,10 @@ class OneServerTest {
             .filter(line -> line.contains("backup restore"))
             .findFirst()
             .orElseThrow();
-    assertThat(servers.follow("two", restore)).contains("restored 2 orders");
+    assertThat(servers.follow("two", restore)).contains("restored 3 orders");
     follow(servers, "two", "3.", "4.");
     var _ = servers.run("two", "mv /mnt/backups/secret .");
-    buy(servers, "two", 2);
+    buy(servers, "two", 3);
   }
 
   @Test

@@ -72,6 +72,19 @@ final class ToyctlProcess {
     }
   }
 
+  /** Starts a command that runs until it is ended, and appends its output to a file. */
+  Process start(Path log, String... arguments) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                Stream.of(program, globalOptions, List.of(arguments))
+                    .flatMap(List::stream)
+                    .toList())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    builder.environment().putAll(environment);
+    return builder.start();
+  }
+
   /** Runs a command and waits until it ends. */
   Outcome run(String... arguments) {
     List<String> command = new ArrayList<>(program);

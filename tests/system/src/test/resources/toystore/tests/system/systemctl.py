@@ -60,8 +60,16 @@ class Service:
                 main = self.launch(self.values("ExecStart")[0], stdout=log, stderr=log,
                                    start_new_session=True)
             self.pid.write_text(str(main.pid))
+        for part in self.parts():
+            part.start()
+
+    def parts(self):
+        return [Service(name.removesuffix(".service")) for name in self.value("Wants", "").split()
+                if name.endswith(".service")]
 
     def stop(self):
+        for part in self.parts():
+            part.stop()
         if not self.pid.exists():
             return
         self.run("ExecStop")

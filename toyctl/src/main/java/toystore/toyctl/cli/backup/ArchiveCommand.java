@@ -15,6 +15,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.Archiver;
 import toystore.toyctl.cluster.backup.BackupDirectory;
+import toystore.toyctl.cluster.backup.place.BackupTarget;
 
 /** {@code toyctl archive …} */
 @Command(
@@ -33,6 +34,13 @@ public final class ArchiveCommand {
     private @Nullable Path path;
 
     BackupDirectory open(CommandContext context) {
+      if (path != null && BackupTarget.isBucket(path.toString())) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--archive",
+            "an archive needs a directory, not a bucket",
+            "toyctl archive create --help");
+      }
       Path data = context.dataDirectory().toAbsolutePath().normalize();
       return new BackupDirectory(
           path == null ? data.resolveSibling(data.getFileName() + "-archive") : path,
@@ -44,7 +52,11 @@ public final class ArchiveCommand {
     StoreConfig config = context.settings(OWN_PORTS);
     context.interruption().interruptThisThread();
     return new Archiver(
-        config, context.nodeClient(config), context.timeout(), context.output()::progress);
+        config,
+        context.dataDirectory(),
+        context.nodeClient(config),
+        context.timeout(),
+        context.output()::progress);
   }
 
   /** {@code toyctl archive create} */

@@ -207,7 +207,8 @@ public final class CommandContext {
     return config;
   }
 
-  private void warnOnce(String warning) {
+  /** Prints a warning unless this command has printed it. */
+  public void warnOnce(String warning) {
     if (printedWarnings.add(warning)) {
       output.warn(warning);
     }

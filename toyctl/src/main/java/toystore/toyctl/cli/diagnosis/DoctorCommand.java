@@ -74,7 +74,7 @@ public final class DoctorCommand implements Callable<Integer> {
         "backups",
         status == null || status.needsAttention() ? Finding.Result.WARNING : Finding.Result.OK,
         status == null
-            ? "none is known; run " + Hints.program() + " backup create every day"
+            ? "none is known; run " + Hints.program() + " backup follow"
             : String.join("; ", status.sentences()));
   }
 

@@ -6,17 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the service keeps its backups.
  *
+ * @param place the directory, or the address of a bucket
  * @param mountPoint must be mounted, or else the backups would go to the local disk below it
+ * @param credentials the file with the access to the bucket, or null for a directory
  */
-record BackupShare(Path directory, Path mountPoint) {
+record BackupShare(String place, Path mountPoint, @Nullable Path credentials) {
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
   BackupShare(Path directory) {
-    this(directory, Path.of("/"));
+    this(directory.toString(), Path.of("/"), null);
   }
 
   /**
@@ -24,18 +27,19 @@ record BackupShare(Path directory, Path mountPoint) {
    * mounted now. This method does not touch the share, which may hang.
    */
   BackupShare asMounted() throws IOException {
-    if (!Files.exists(MOUNTS)) {
+    if (credentials != null || !Files.exists(MOUNTS)) {
       return this;
     }
     Stream<Path> mounted =
         new String(Files.readAllBytes(MOUNTS), StandardCharsets.UTF_8)
             .lines()
             .map(line -> Path.of(line.split(" ", -1)[1].translateEscapes()))
-            .filter(directory::startsWith);
+            .filter(Path.of(place)::startsWith);
     return new BackupShare(
-        directory,
+        place,
         Stream.concat(Stream.of(mountPoint), mounted)
             .max(Comparator.comparingInt(Path::getNameCount))
-            .orElseThrow());
+            .orElseThrow(),
+        null);
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +24,9 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.backup.BackupNotes;
+import toystore.toyctl.cluster.backup.place.BackupTarget;
 import toystore.toyctl.cluster.datadir.StartObstacles;
 
 /** {@code toyctl service …} */
@@ -57,19 +60,18 @@ public final class ServiceCommand {
           : null;
     }
 
-    /** Writes these files, and deletes those of other timers. */
+    /** Writes these files, and deletes those of other jobs. */
     void replace(Map<String, String> files) throws IOException {
       for (Map.Entry<String, String> file : files.entrySet()) {
         // systemd would take a file that a hard reset has emptied for a masked unit.
         DurableFiles.replace(
             directory.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
       }
-      for (SystemdTimer timer : SystemdTimer.values()) {
-        for (String name : timer.files()) {
-          if (!files.containsKey(name)) {
-            Files.deleteIfExists(directory.resolve(name));
-          }
-        }
+      List<String> others = new ArrayList<>(List.of(SystemdUnit.FOLLOWER));
+      Stream.of(SystemdTimer.values()).forEach(timer -> others.addAll(timer.files()));
+      others.removeAll(files.keySet());
+      for (String name : others) {
+        Files.deleteIfExists(directory.resolve(name));
       }
     }
 
@@ -112,9 +114,16 @@ public final class ServiceCommand {
         names = "--backups",
         paramLabel = "DIR",
         description =
-            "Make a backup in this directory every day, keep each for 30 days, and check the newest"
-                + " every week. Default: the directory of the installed service, or no backups.")
-    private @Nullable Path backups;
+            "Keep a copy in this directory or in s3://BUCKET/PREFIX, which follows the store every"
+                + " second. Also make a new backup there every day, keep each for 30 days, and check the newest"
+                + " every week. Default: the place of the installed service, or no backups.")
+    private @Nullable String place;
+
+    @Option(
+        names = "--credentials",
+        paramLabel = "FILE",
+        description = "The file with the access to the bucket; see 'toyctl backup follow --help'.")
+    private @Nullable Path credentials;
 
     @Mixin private final UnitDirectory unit = new UnitDirectory();
 
@@ -125,7 +134,9 @@ public final class ServiceCommand {
     @Override
     public Integer call() throws IOException {
       requireUser();
-      requireBackupDirectory();
+      BackupShare bucket = bucket();
+      Path backups = place == null || bucket != null ? null : Path.of(place);
+      requireBackupDirectory(backups);
       StoreConfig config = context.settings();
       // The program find, which changes the owner of the files, does not follow symbolic links.
       Path data = Files.createDirectories(context.dataDirectory()).toRealPath();
@@ -143,7 +154,8 @@ public final class ServiceCommand {
       Path used = settings == null ? RememberedSettings.file(data) : settings;
       warnOfClosedPaths(owned, used);
       permitFirstStart(data);
-      BackupShare target = share(data);
+      BackupShare before = unit.backupsOf(data);
+      BackupShare target = bucket == null ? share(before, backups) : bucket;
       if (backups != null && Files.getFileStore(backups).equals(Files.getFileStore(data))) {
         context
             .output()
@@ -165,8 +177,16 @@ public final class ServiceCommand {
                   target,
                   renews)
               .files());
-      if (backups != null) {
-        BackupNotes.ofCreate(data, context.output()::warn).expect(backups.toRealPath());
+      if (target != null) {
+        BackupNotes notes = BackupNotes.ofCreate(data, context.output()::warn);
+        if (place != null) {
+          notes.expect(target.place());
+        }
+        if (before != null && !before.place().equals(target.place())) {
+          Files.deleteIfExists(data.resolve(notes.follower(before.place()).fileName()));
+        }
+        // A follower that never starts must be missed.
+        notes.note(notes.follower(target.place()));
       }
       context
           .output()
@@ -178,8 +198,8 @@ public final class ServiceCommand {
                       + (target == null
                           ? ""
                           : "\nthe service makes a backup in "
-                              + target.directory()
-                              + " every day, and checks one every week")
+                              + target.place()
+                              + " every day, adds to it every second, and checks it every week")
                       + (renews
                           ? "\nthe service renews the certificates on this host every week"
                           : ""));
@@ -187,9 +207,35 @@ public final class ServiceCommand {
       return ExitCode.OK;
     }
 
-    private @Nullable BackupShare share(Path data) throws IOException {
-      BackupShare share = unit.backupsOf(data);
-      if (backups != null && (share == null || !share.directory().equals(backups.toRealPath()))) {
+    /** The bucket of the options, which must answer, or null if they name none. */
+    private @Nullable BackupShare bucket() throws IOException {
+      if ((place != null && BackupTarget.isBucket(place)) != (credentials != null)) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--credentials",
+            "goes together with --backups s3://BUCKET/PREFIX, because the service does not get your environment variables",
+            "toyctl service install --help");
+      }
+      if (place == null || credentials == null) {
+        return null;
+      }
+      try (BackupDirectory bucket =
+          BackupDirectory.at(
+              place,
+              credentials,
+              Path.of(System.getProperty("java.io.tmpdir")),
+              context.output()::warn)) {
+        bucket.requireWritable();
+        return new BackupShare(
+            bucket.target().address(), Path.of("/"), credentials.toAbsolutePath().normalize());
+      }
+    }
+
+    private static @Nullable BackupShare share(
+        @Nullable BackupShare installed, @Nullable Path backups) throws IOException {
+      BackupShare share = installed;
+      if (backups != null
+          && (share == null || !share.place().equals(backups.toRealPath().toString()))) {
         share = new BackupShare(backups.toRealPath());
       }
       return share == null ? null : share.asMounted();
@@ -232,7 +278,7 @@ public final class ServiceCommand {
     }
 
     /** A missing directory is more likely a disk that is not mounted than one to create. */
-    private void requireBackupDirectory() throws IOException {
+    private void requireBackupDirectory(@Nullable Path backups) throws IOException {
       if (backups == null) {
         return;
       }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings file of the store, or null
  * @param user the user who runs the nodes
  * @param options the options of toyctl that select the store
- * @param backups the place of the daily backups, or null for none
+ * @param backups the place of the backups, or null for none
  * @param renews whether this host renews the certificates
  */
 record SystemdUnit(
@@ -36,6 +36,11 @@ record SystemdUnit(
     @Nullable BackupShare backups,
     boolean renews) {
   static final String NAME = "toystore.service";
+
+  static final String FOLLOWER = "toystore-follow.service";
+
+  /** systemd ignores such a line, from which the next installation learns the bucket. */
+  private static final String BUCKET = "X-Bucket=";
 
   private static final String DATA = "ReadWritePaths=";
 
@@ -60,13 +65,25 @@ record SystemdUnit(
   /** The text of each file, by its name. */
   Map<String, String> files() {
     Map<SystemdTimer, String> jobs = new EnumMap<>(SystemdTimer.class);
+    Map<String, String> files = new LinkedHashMap<>();
     if (backups != null) {
-      String needs = BACKUPS + word(backups.directory()) + "\n";
+      Path credentials = backups.credentials();
+      String needs =
+          credentials == null
+              ? BACKUPS + word(backups.place()) + "\n"
+              : BACKUPS + word(credentials) + "\n" + BUCKET + word(backups.place()) + "\n";
       String mounted = MOUNTED + words(Stream.of(backups.mountPoint())) + "\n";
-      String directory = " --dir " + words(Stream.of(backups.directory()));
-      String create = toyctl() + " --timeout 60 backup create --keep-for 30d" + directory;
       // Debian 13 keeps /tmp in memory.
-      String check = toyctl() + " --timeout 600 backup check" + directory + " --temp-dir /var/tmp";
+      String directory =
+          " --dir "
+              + words(Stream.of(backups.place()))
+              + (credentials == null ? "" : " --credentials " + words(Stream.of(credentials)))
+              + " --temp-dir /var/tmp";
+      String create = toyctl() + " --timeout 60 backup create --keep-for 30d" + directory;
+      String check = toyctl() + " --timeout 600 backup check" + directory;
+      files.put(
+          FOLLOWER,
+          follower(mounted + job(toyctl() + " backup follow --keep-for 30d" + directory)));
       jobs.put(
           SystemdTimer.BACKUP,
           SystemdTimer.BACKUP.serviceText(needs, mounted + job(FIVE_TRIES + create)));
@@ -82,7 +99,6 @@ record SystemdUnit(
           SystemdTimer.RENEWAL,
           SystemdTimer.RENEWAL.serviceText("", job(toyctl() + " certs renew")));
     }
-    Map<String, String> files = new LinkedHashMap<>();
     files.put(NAME, text(jobs.keySet()));
     jobs.forEach(
         (timer, service) -> {
@@ -90,6 +106,33 @@ record SystemdUnit(
           files.put(timer.serviceFile(), service);
         });
     return files;
+  }
+
+  /**
+   * It does not require its mount, because systemd restarts no unit whose requirement has failed.
+   */
+  private static String follower(String commands) {
+    return """
+        # Written by 'toyctl service install'. The service of the store starts and stops the follower. It
+        # runs as root, so the nodes cannot change the backups.
+        [Unit]
+        Description=Keep the backup of the toy store up to date
+        PartOf=%1$s
+        After=%1$s
+        StartLimitIntervalSec=0
+
+        [Service]
+        Type=exec
+        %2$s
+        SuccessExitStatus=143
+        Restart=always
+        RestartSec=5
+        OOMScoreAdjust=500
+        UMask=0077
+        PrivateTmp=yes
+        NoNewPrivileges=yes
+        """
+        .formatted(NAME, commands);
   }
 
   /** The nodes must be able to read what a job has written, even if it has failed afterwards. */
@@ -103,21 +146,28 @@ record SystemdUnit(
 
   /** The place of the backups in the text of their job. Version 1.2.0 wrote no mount point. */
   static Optional<BackupShare> backupsIn(String text) {
-    Path mountPoint = pathAfter(MOUNTED, text.replace("$$", "$")).orElse(Path.of("/"));
-    return pathAfter(BACKUPS, text).map(directory -> new BackupShare(directory, mountPoint));
+    Path mountPoint = Path.of(wordAfter(MOUNTED, text.replace("$$", "$")).orElse("/"));
+    String bucket = wordAfter(BUCKET, text).orElse(null);
+    return wordAfter(BACKUPS, text)
+        .map(
+            needed ->
+                bucket == null
+                    ? new BackupShare(needed, mountPoint, null)
+                    : new BackupShare(bucket, mountPoint, Path.of(needed)));
   }
 
-  private static Optional<Path> pathAfter(String key, String text) {
+  private static Optional<String> wordAfter(String key, String text) {
     return text.lines()
         .filter(line -> line.startsWith(key))
         .map(line -> line.substring(key.length()).replaceFirst("^\"(.*)\"$", "$1"))
-        .map(word -> Path.of(word.replaceAll("\\\\(.)", "$1").replace("%%", "%")))
+        .map(word -> word.replaceAll("\\\\(.)", "$1").replace("%%", "%"))
         .findFirst();
   }
 
   private String text(Set<SystemdTimer> timers) {
     String wanted =
-        timers.stream().map(timer -> " " + timer.timerFile()).collect(Collectors.joining());
+        timers.stream().map(timer -> " " + timer.timerFile()).collect(Collectors.joining())
+            + (backups == null ? "" : " " + FOLLOWER);
     String needed =
         Stream.concat(owned.stream(), Stream.of(settings, home, javaHome))
             .filter(Objects::nonNull)

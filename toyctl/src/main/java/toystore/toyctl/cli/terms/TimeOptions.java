@@ -30,7 +30,7 @@ public final class TimeOptions {
   private @Nullable Long closesAtMs;
 
   /** Reads a time of the command line. */
-  static final class Converter implements CommandLine.ITypeConverter<Long> {
+  public static final class Converter implements CommandLine.ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
       try {

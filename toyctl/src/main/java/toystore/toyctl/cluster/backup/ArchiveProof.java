@@ -65,7 +65,7 @@ public final class ArchiveProof {
         throw new IOException(file.name() + " was changed or deleted");
       }
     }
-    BackupProof.requireCatalog(archive);
+    new BackupProof().requireCatalog(archive);
   }
 
   private static void readOrders(

@@ -1,14 +1,20 @@
 package toystore.toyctl.cluster.backup;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
+import toystore.cluster.StatusClient;
+import toystore.config.BackupState;
+import toystore.config.FollowerNote;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -18,6 +24,7 @@ import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.OrderFence;
@@ -37,7 +44,7 @@ import toystore.toyctl.cluster.verify.OrderFence;
  * @param progress receives a sentence about each step
  */
 public record Archiver(
-    StoreConfig config, NodeClient client, Duration timeout, Consumer<String> progress) {
+    StoreConfig config, Path data, NodeClient client, Duration timeout, Consumer<String> progress) {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration MAX_REST = Duration.ofSeconds(1);
   private static final Duration PROBE_TIME = Duration.ofSeconds(3);
@@ -66,6 +73,7 @@ public record Archiver(
       return new Result(null, first, 0);
     }
     requireSpace();
+    awaitFollowers(end);
     BackupFiles archive =
         new BackupCreator(config, client, timeout, BackupCreator.ORDERS_PER_FILE, progress)
             .create(directory, directory);
@@ -96,6 +104,38 @@ public record Archiver(
     return new Result(archive.directory().toString(), end, end - first);
   }
 
+  /** A follower cannot copy an order that the store has dropped. */
+  private void awaitFollowers(long orders) throws InterruptedException {
+    StatusClient hosts = new StatusClient(config);
+    Deadline deadline = Deadline.in(timeout);
+    while (true) {
+      List<BackupState> states = new ArrayList<>(List.of(BackupState.read(data)));
+      ParallelTasks.forEach(config.nodes(Role.ORDER), node -> hosts.backups(node, PROBE_TIME))
+          .values()
+          .forEach(answer -> answer.ifPresent(states::add));
+      Optional<FollowerNote> behind =
+          BackupState.copies(states, System.currentTimeMillis()).stream()
+              .filter(copy -> copy.orders() < orders)
+              .findFirst();
+      if (behind.isEmpty()) {
+        return;
+      }
+      if (deadline.passed()) {
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            "nothing was archived",
+            "the copy in "
+                + behind.get().place()
+                + " has only "
+                + behind.get().orders()
+                + " orders; "
+                + behind.get().advice(),
+            "toyctl status");
+      }
+      deadline.pause(PAUSE);
+    }
+  }
+
   private void requireSpace() throws InterruptedException {
     ArchiveSpace.require(client.probeAll(config.nodes(Role.ORDER), PROBE_TIME));
   }
@@ -105,7 +145,10 @@ public record Archiver(
     List<BackupFiles> all = directory.all();
     if (!all.isEmpty()) {
       BackupFiles newest =
-          new StoreHistory(client, timeout).own(all, List.of(fence().leader())).getLast();
+          new StoreHistory(client, timeout)
+              .own(all.stream().map(Moment::of).toList(), List.of(fence().leader()))
+              .getLast()
+              .backup();
       return new Result(newest.directory().toString(), prove(newest, _ -> {}), 0);
     }
     long archived = client.archived(fence().leader(), timeout).count();

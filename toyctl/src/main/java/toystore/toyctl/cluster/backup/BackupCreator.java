@@ -6,13 +6,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import toystore.client.Deadline;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -20,10 +21,8 @@ import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
-import toystore.protocol.backup.JournalFile;
 import toystore.protocol.journal.JournalChain;
-import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -43,7 +42,7 @@ import toystore.toyctl.cluster.verify.StockReader;
  * quantities from the orders and the journal. All other pieces are on hand.
  */
 public final class BackupCreator {
-  /** The number of orders in each file of a backup except the last one. */
+  /** The number of orders or records in each file of a backup except the last one. */
   public static final int ORDERS_PER_FILE = 100_000;
 
   /** A replica that has not applied the fence after this time is not used as the source. */
@@ -89,75 +88,96 @@ public final class BackupCreator {
   public BackupFiles create(
       BackupDirectory directory, BackupDirectory archive, StoreConfig original)
       throws IOException, InterruptedException {
-    Instant time = Instant.now();
     return directory.create(
-        time, incomplete -> write(incomplete, directory, archive, time, original));
+        Instant.now(), incomplete -> write(incomplete, directory, archive, original));
   }
 
-  private void write(
-      Path target,
-      BackupDirectory directory,
-      BackupDirectory archive,
-      Instant time,
-      StoreConfig original)
+  private record Cut(OrderFence fence, Stock.Report stock, long timeMs) {}
+
+  /** Finds a fence around which nobody has edited the catalog; see {@link MomentReader}. */
+  private Cut cut(StockReader catalog) throws InterruptedException {
+    List<Stock> before = List.of();
+    Deadline patience = Deadline.in(MomentReader.PATIENCE);
+    for (int tries = 1; ; tries++) {
+      OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
+      Stock.Report stock = catalog.read(Deadline.in(timeout));
+      if (stock == null) {
+        throw ProductHistory.unanswered();
+      }
+      if (differOnlyBySales(before, stock.stock())
+          || (tries >= MomentReader.TRIES && patience.passed())) {
+        return new Cut(fence, stock, System.currentTimeMillis());
+      }
+      before = stock.stock();
+    }
+  }
+
+  private static boolean differOnlyBySales(List<Stock> before, List<Stock> after) {
+    return before.size() == after.size()
+        && IntStream.range(0, before.size())
+            .allMatch(i -> before.get(i).differsOnlyBySales(after.get(i)));
+  }
+
+  private Map<String, Path> write(
+      Path target, BackupDirectory directory, BackupDirectory archive, StoreConfig original)
       throws IOException, InterruptedException {
     Consumer<String> warnings = directory.warnings();
+    // These are listed first, so that none of them ends after the fence.
+    List<BackupFiles> present = directory.all();
     CatalogCheck.requireAgreement(
         new CatalogComparison(config, client, Deadline.in(MAX_LAG)), warnings);
-    OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
     StockReader catalog = new StockReader(config, client);
-    Stock.Report stock = catalog.read(Deadline.in(timeout));
-    if (stock == null) {
-      throw ProductHistory.unanswered();
-    }
-    BackupManifest.Changes changes =
-        ChangesFile.write(target, new ProductHistory(catalog, timeout).upTo(stock.stock()));
-    RowSources sources = new RowSources(client, sources(fence), timeout, warnings);
-    List<BackupFiles> earlier = continued(directory, sources);
-    List<BackupFiles> copies = new ArrayList<>(earlier);
+    Cut cut = cut(catalog);
+    OrderFence fence = cut.fence();
+    Stock.Report stock = cut.stock();
+    ProductHistory edits = new ProductHistory(catalog, timeout);
+    BackupManifest.Changes changes = ChangesFile.write(target, edits.upTo(stock.stock()));
+
+    List<Node> replicas = sources(fence);
+    StoreHistory history = new StoreHistory(client, timeout);
+    List<BackupFiles> sameOrders =
+        directory.reusable(history.withFirstOrders(present, replicas).reversed());
+    List<BackupFiles> sameJournal =
+        directory.reusable(history.ancestors(present, replicas).reversed());
+    List<BackupFiles> copies = new ArrayList<>(sameOrders);
     long archived = client.archived(fence.leader(), timeout).count();
     if (archived > 0) {
-      copies.addAll(continued(archive, sources));
+      copies.addAll(history.withFirstOrders(archive.all(), replicas).reversed());
       if (copies.isEmpty()) {
         throw lostArchive(archive, archived);
       }
     }
     progress.accept("copying and checking " + fence.orders() + " orders");
-    BackupProof proof = new BackupProof();
-    OrderCopy copy = new OrderCopy(target, ordersPerFile, proof, warnings);
-    BackupManifest.Orders orders;
-    try (CheckedRows<LoggedOrder> rows = sources.orders(copies)) {
-      orders = copy.copy(fence, rows, earlier);
-    }
-    JournalChain sales = new JournalChain();
-    BackupManifest.Journal journal =
-        fence.records() == 0 ? null : copyJournal(target, fence.records(), sources, sales);
+    BackupWriter writer =
+        new BackupWriter(
+            target,
+            ordersPerFile,
+            new RowSources(warnings)
+                .replicas(client, replicas, timeout)
+                .ordersOf(copies)
+                .recordsOf(sameJournal),
+            warnings);
+    RowCopy.Copied orders = writer.orders(fence.orders(), sameOrders);
+    RowCopy.Copied records = writer.records(fence.records(), sameJournal);
+
+    Map<String, Long> sold = new HashMap<>();
+    orders.units().forEach((name, units) -> sold.put(name, units.ordered()));
     List<Stock> products =
-        afterOrders(stock.stock(), copy.sold(), sales.units(), stock.records() > fence.records());
-    BackupFiles.writeManifest(
+        afterOrders(stock.stock(), sold, records.units(), stock.records() > fence.records());
+    var head =
+        new OrderHead(
+            fence.index(), fence.orders(), orders.hash(), fence.records(), records.hash());
+    BackupWriter.writeManifest(
         target,
-        new BackupManifest(
-            BackupManifest.FORMAT,
-            time.truncatedTo(ChronoUnit.SECONDS).toString(),
+        new Moment.State(cut.timeMs(), head, changes.count(), edits.lastOf(changes.count())),
+        orders.files(),
+        records.files(),
+        new BackupWriter.Rest(
             config.cluster(),
-            orders,
             BackupFiles.writeProducts(target, products, stock.appliedIndex()),
             changes,
-            journal,
-            BackupSettings.write(target, original, warnings)));
-    BackupFiles written = BackupFiles.open(target);
-    proof.require(written);
-    CatalogCheck.comparePrices(written, warnings);
-  }
-
-  private static BackupManifest.Journal copyJournal(
-      Path target, long count, RowSources sources, JournalChain sales)
-      throws IOException, InterruptedException {
-    JournalChain checked = new JournalChain();
-    try (CheckedRows<JournalRecord> rows = sources.records()) {
-      return JournalFile.write(
-          target, count, from -> List.of(rows.read(from, checked::add)), sales);
-    }
+            BackupFiles.writeSettings(target, BackupSettings.text(original, warnings))));
+    return writer.prove();
   }
 
   /**
@@ -178,14 +198,6 @@ public final class BackupCreator {
             });
     sources.add(fence.leader());
     return sources;
-  }
-
-  /** The backups whose orders are the first orders of this store, the newest first. */
-  private List<BackupFiles> continued(BackupDirectory directory, RowSources sources)
-      throws IOException, InterruptedException {
-    return new StoreHistory(client, timeout)
-        .withFirstOrders(directory.all(), sources.replicas())
-        .reversed();
   }
 
   private static ToyctlException lostArchive(BackupDirectory archive, long archived) {

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,31 +18,33 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
-import toystore.toyctl.cluster.ErrorText;
+import toystore.protocol.backup.BackupManifest;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.backup.place.BackupTarget;
+import toystore.toyctl.cluster.backup.place.BucketAccess;
+import toystore.toyctl.cluster.backup.place.BucketTarget;
+import toystore.toyctl.cluster.backup.place.FolderTarget;
 
 /**
- * A directory that contains backups. Each backup is a directory of its own. It gets the time of the
- * backup in UTC as its name, but people can rename it.
- *
- * @param warnings receives a sentence about each backup that cannot be read, or that others can
- *     read
+ * A directory or a bucket that contains backups. Each backup is a directory of its own. It gets the
+ * time of its creation in UTC as its name, but people can rename it. Not thread-safe.
  */
-public record BackupDirectory(Path path, Consumer<String> warnings) {
+public final class BackupDirectory implements Closeable {
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private static final String NAME_PATTERN = "[0-9]{8}-[0-9]{6}-[0-9]{3}";
-  private static final String INCOMPLETE = ".incomplete";
   private static final String LOCK = ".lock";
   private static final Pattern NO_ROOM =
       Pattern.compile("no space left on device|dis[ck] quota exceeded");
@@ -51,15 +54,131 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
       Comparator.comparing((BackupFiles backup) -> backup.manifest().created())
           .thenComparingLong(backup -> backup.manifest().orders().logIndex());
 
+  private final Path temporary;
+  private final Consumer<String> warnings;
+  private final BackupTarget target;
+  private final Path path;
+  private @Nullable Path scratch;
+
+  /**
+   * @param warnings receives a sentence about each backup that cannot be read, or that others can
+   *     read
+   */
+  public BackupDirectory(Path path, Consumer<String> warnings) {
+    this(new FolderTarget(path), Path.of(System.getProperty("java.io.tmpdir")), null, warnings);
+  }
+
+  private BackupDirectory(
+      BackupTarget target, Path temporary, @Nullable Path scratch, Consumer<String> warnings) {
+    this.target = target;
+    this.path = target.root();
+    this.temporary = temporary;
+    this.scratch = scratch;
+    this.warnings = warnings;
+  }
+
+  /**
+   * Opens a directory or a bucket.
+   *
+   * @param credentials the file with the access to a bucket, or null for the environment
+   * @param temporary takes the files from a bucket and the joined pieces, until {@link #close}
+   */
+  public static BackupDirectory at(
+      String place, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
+      throws IOException {
+    if (!BackupTarget.isBucket(place)) {
+      return new BackupDirectory(new FolderTarget(Path.of(place)), temporary, null, warnings);
+    }
+    BucketAccess access = new BucketAccess(System.getenv(), credentials);
+    Path scratch = CheckDirectory.scratch(temporary);
+    try {
+      return new BackupDirectory(
+          new BucketTarget(place, access, Files.createDirectory(scratch.resolve("bucket"))),
+          temporary,
+          scratch,
+          warnings);
+    } catch (ToyctlException e) {
+      DurableFiles.deleteTree(scratch);
+      throw e;
+    }
+  }
+
+  /** Where the files of the backups are read and written on this host. */
+  public Path path() {
+    return path;
+  }
+
+  public BackupTarget target() {
+    return target;
+  }
+
+  public Consumer<String> warnings() {
+    return text -> warnings.accept(shown(text));
+  }
+
+  /** A temporary directory for joined pieces. */
+  Path joined() throws IOException {
+    scratch = scratch == null ? CheckDirectory.scratch(temporary) : scratch;
+    return scratch.resolve("joined");
+  }
+
+  /** A path or a message, with the user's place instead of temporary directories. */
+  public String shown(Object text) {
+    return scratch == null
+        ? text.toString()
+        : text.toString()
+            .replaceAll(
+                Pattern.quote(scratch.toString()) + "/(bucket|joined)",
+                Matcher.quoteReplacement(target.address()))
+            .replaceAll("(-[0-9]{3})\\+[0-9]+/", "$1/");
+  }
+
+  /** Makes the files of a backup readable, apart from its pieces. */
+  BackupFiles fetch(BackupFiles backup) {
+    fileNames(backup).forEach(name -> target.fetch(backup.directory().resolve(name)));
+    return backup;
+  }
+
+  static List<String> fileNames(BackupFiles backup) {
+    BackupManifest stated = backup.manifest();
+    List<String> names =
+        new ArrayList<>(
+            List.of(BackupFiles.MANIFEST, stated.products().name(), stated.changes().name()));
+    RowKind.allFiles(stated).forEach(file -> names.add(file.name()));
+    Optional.ofNullable(stated.settings()).ifPresent(settings -> names.add(settings.name()));
+    return names;
+  }
+
+  /** Those of these backups whose files a new one may take. In a bucket, it is only the first. */
+  List<BackupFiles> reusable(List<BackupFiles> backups) {
+    return backups.stream()
+        .limit(target instanceof FolderTarget ? backups.size() : 1)
+        .map(this::fetch)
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    target.close();
+    if (scratch != null) {
+      DurableFiles.deleteTree(scratch);
+    }
+  }
+
   /** All backups that can be read, the oldest first. */
   public List<BackupFiles> all() throws IOException {
+    return all(warnings());
+  }
+
+  List<BackupFiles> all(Consumer<String> unreadable) throws IOException {
+    target.fetchManifests();
     List<BackupFiles> backups = new ArrayList<>();
     for (Path backup : BackupFiles.exist(path) ? List.of(path) : entries()) {
       if (BackupFiles.exist(backup) && !isIncomplete(backup)) {
         try {
           backups.add(BackupFiles.open(backup));
         } catch (IOException e) {
-          warnings.accept(
+          unreadable.accept(
               "the backup "
                   + backup.getFileName()
                   + " cannot be read: "
@@ -80,97 +199,17 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
     }
   }
 
-  private static boolean isIncomplete(Path backup) {
-    return String.valueOf(backup.getFileName()).matches(NAME_PATTERN + Pattern.quote(INCOMPLETE));
+  static boolean isIncomplete(Path backup) {
+    return BackupTarget.isIncomplete(String.valueOf(backup.getFileName()));
   }
 
-  /** Narrows down the backups from which a command chooses. */
-  @FunctionalInterface
-  public interface Candidates {
-    List<BackupFiles> among(List<BackupFiles> all) throws InterruptedException;
-  }
-
-  /** Finds a backup of any store; see {@link #find(String, Candidates)}. */
+  /** The files of the named moment, or of the newest one; see {@link MomentChoice}. */
   public BackupFiles find(@Nullable String name) throws InterruptedException {
-    return find(name, all -> all);
+    return new MomentChoice(this).choose(name, null, all -> all).files();
   }
 
-  /**
-   * Finds a backup.
-   *
-   * @param name the name or the path of the backup, or null for the newest candidate
-   * @throws ToyctlException if the backup does not exist or cannot be read, or if the newest one
-   *     lacks something that another one may have
-   */
-  public BackupFiles find(@Nullable String name, Candidates candidates)
-      throws InterruptedException {
-    try {
-      if (name != null) {
-        return named(name);
-      }
-      List<String> unreadable = new ArrayList<>();
-      List<BackupFiles> all = new BackupDirectory(path, unreadable::add).all();
-      if (!unreadable.isEmpty()) {
-        throw doubtful(String.join("; ", unreadable) + "; it may be the newest");
-      }
-      if (all.isEmpty()) {
-        throw new ToyctlException(
-            ExitCode.USAGE, "no backup", path + " contains no backup", hint("create"));
-      }
-      return newest(candidates.among(all));
-    } catch (IOException e) {
-      throw new ToyctlException(
-          ExitCode.FAILED,
-          "backups in " + path,
-          FailureText.reasonWithPath(e),
-          "toyctl backup list --dir OTHER_DIRECTORY",
-          e);
-    }
-  }
-
-  private BackupFiles named(String name) throws IOException {
-    Path inside = path.resolve(name);
-    Path backup = BackupFiles.exist(inside) || !name.contains("/") ? inside : Path.of(name);
-    if (!BackupFiles.exist(backup) || isIncomplete(backup)) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "backup " + name,
-          path + " contains no backup with this name",
-          hint(all().isEmpty() ? "create" : "list"));
-    }
-    return BackupFiles.open(backup);
-  }
-
-  private BackupFiles newest(List<BackupFiles> backups) {
-    BackupFiles newest = backups.getLast();
-    String named = "the newest backup, " + BackupHistory.describe(newest) + ", ";
-    List<BackupFiles> others;
-    try {
-      others = BackupHistory.notContainedIn(newest, backups.subList(0, backups.size() - 1));
-    } catch (IOException e) {
-      throw doubtful(named + "is damaged: " + ErrorText.reason(e));
-    }
-    if (!others.isEmpty()) {
-      throw doubtful(
-          named
-              + "lacks data of "
-              + BackupHistory.describe(others.getLast())
-              + "; they are from different stores, a restore came between them, or a clock was"
-              + " wrong");
-    }
-    return newest;
-  }
-
-  private ToyctlException doubtful(String why) {
-    return new ToyctlException(
-        ExitCode.USAGE,
-        "backups in " + path,
-        why + ". Name the backup that you mean, or move the others away",
-        hint("list"));
-  }
-
-  private String hint(String command) {
-    return "toyctl backup " + command + " --dir " + ShellWord.quoted(path.toString());
+  String hint(String command) {
+    return "toyctl backup " + command + " --dir " + ShellWord.quoted(shown(path));
   }
 
   /** The name of a backup, with which a user selects it. */
@@ -188,7 +227,8 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
   /** Writes the files of a new backup to an empty directory. */
   @FunctionalInterface
   interface Writer {
-    void write(Path directory) throws IOException, InterruptedException;
+    /** Returns the file of another backup that each reused file comes from, by its name. */
+    Map<String, Path> write(Path directory) throws IOException, InterruptedException;
   }
 
   /**
@@ -208,14 +248,22 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
     }
   }
 
-  private BackupFiles write(Instant time, Writer writer) throws IOException, InterruptedException {
-    if (BackupFiles.exist(path)) {
+  /** Creates the directory if it is missing. Fails if it cannot take backups. */
+  public void requireWritable() throws IOException {
+    if (BackupFiles.exist(path) || target.list(path).contains(BackupFiles.MANIFEST)) {
       throw new IOException("this directory is a backup itself; name the directory above it");
     }
     if (!Files.isDirectory(path)) {
       Files.createDirectories(path);
       DurableFiles.syncDirectory(path.resolve(".."));
     }
+    if (!Files.isWritable(path)) {
+      throw new AccessDeniedException(path.toString());
+    }
+  }
+
+  private BackupFiles write(Instant time, Writer writer) throws IOException, InterruptedException {
+    requireWritable();
     try (Closeable _ = lock()) {
       // A process that ended in the middle has left these files.
       for (Path entry : entries()) {
@@ -224,13 +272,14 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
         }
       }
       Path complete = path.resolve(NAME.format(time));
-      Path incomplete = path.resolve(complete.getFileName() + INCOMPLETE);
+      Path incomplete = path.resolve(complete.getFileName() + BackupTarget.INCOMPLETE);
       // Other users of this computer must read neither the orders nor the secret of the tickets.
       Files.createDirectory(
           incomplete,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      Map<String, Path> reused;
       try {
-        writer.write(incomplete);
+        reused = writer.write(incomplete);
         keepFromOthers(incomplete);
         DurableFiles.syncAll(incomplete);
         DurableFiles.rename(incomplete, complete);
@@ -240,11 +289,12 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
       } finally {
         DurableFiles.deleteTree(incomplete);
       }
+      target.publish(complete, reused);
       return BackupFiles.open(complete);
     }
   }
 
-  private boolean isFull() {
+  public boolean isFull() {
     return path.toFile().getTotalSpace() > 0 && path.toFile().getUsableSpace() < 1 << 16;
   }
 
@@ -264,7 +314,7 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
   }
 
   /** The time in the name of a backup, or null if somebody has renamed it. */
-  static @Nullable Instant timeInName(BackupFiles backup) {
+  public static @Nullable Instant timeInName(BackupFiles backup) {
     try {
       return Instant.from(NAME.parse(name(backup)));
     } catch (DateTimeException _) {
@@ -274,8 +324,9 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
 
   /** The caller holds the {@link #lock}. */
   void delete(BackupFiles backup) throws IOException {
+    target.withdraw(backup.directory());
     // A crash must not leave half a backup, at which a restore would stop.
-    Path doomed = path.resolve(name(backup) + INCOMPLETE);
+    Path doomed = path.resolve(name(backup) + BackupTarget.INCOMPLETE);
     DurableFiles.rename(backup.directory(), doomed);
     DurableFiles.deleteTree(doomed);
   }

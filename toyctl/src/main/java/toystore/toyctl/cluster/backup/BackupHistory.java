@@ -1,6 +1,7 @@
 package toystore.toyctl.cluster.backup;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -8,11 +9,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.BackupManifest.OrderFile;
 import toystore.protocol.backup.JournalFile;
+import toystore.protocol.backup.JournalFileReader;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
 
 /**
  * Tells by their running hashes how backups are related. Names of directories and of stores prove
@@ -31,10 +35,18 @@ public final class BackupHistory {
    * survives upgrades and restores. Null if the backup has neither, or if it is damaged.
    */
   public static @Nullable String storeId(BackupFiles backup) {
-    BackupManifest.Journal journal = backup.manifest().journal();
-    try (OrderFileReader orders = backup.orders()) {
-      JournalRecord record =
-          journal == null ? null : JournalFile.first(backup.directory(), journal);
+    BackupManifest stated = backup.manifest();
+    BackupManifest.Taken taken = stated.taken();
+    return taken != null
+        ? taken.storeId()
+        : storeId(backup.directory(), stated.orders().files(), stated.journalFiles());
+  }
+
+  static @Nullable String storeId(
+      Path backup, List<OrderFile> orderFiles, List<OrderFile> journal) {
+    try (var orders = new OrderFileReader(backup, orderFiles);
+        var records = new JournalFileReader(backup, journal)) {
+      JournalRecord record = records.next();
       if (record != null && record.orders() == 0) {
         return id(record.hash());
       }
@@ -50,40 +62,35 @@ public final class BackupHistory {
   }
 
   /**
-   * The other backups that have something which one backup lacks.
+   * The moments that have something which one backup lacks.
    *
    * @throws IOException if this backup is damaged
    */
-  static List<BackupFiles> notContainedIn(BackupFiles backup, List<BackupFiles> others)
-      throws IOException {
-    List<BackupManifest> manifests = others.stream().map(BackupFiles::manifest).toList();
-    Set<String> orders = orderHashes(backup, manifests);
-    Set<String> records = recordHashes(backup, manifests);
+  static List<Moment> notContainedIn(BackupFiles backup, List<Moment> others) throws IOException {
+    List<OrderHead> heads = others.stream().map(Moment::head).toList();
+    Set<String> orders = orderHashes(backup, heads);
+    Set<String> records = recordHashes(backup, heads);
     return others.stream()
         .filter(
-            other -> {
-              BackupManifest.Journal journal = other.manifest().journal();
-              return !orders.contains(other.manifest().orders().hash())
-                  || (journal != null && !records.contains(journal.hash()))
-                  || hasOnlyMoreChanges(other.manifest(), backup.manifest());
-            })
+            other ->
+                !orders.contains(other.head().orderHash())
+                    || !records.contains(other.head().recordHash())
+                    || hasOnlyMoreChanges(other, backup.manifest()))
         .toList();
   }
 
   /** Changes of products have no running hash, so they decide only if nothing else does. */
-  private static boolean hasOnlyMoreChanges(BackupManifest one, BackupManifest other) {
-    return one.orders().count() == other.orders().count()
-        && one.records() == other.records()
-        && one.changes().count() > other.changes().count();
+  private static boolean hasOnlyMoreChanges(Moment one, BackupManifest other) {
+    return one.head().hasSameRows(other.head()) && one.state().changes() > other.changes().count();
   }
 
   /** The running hashes of the orders with which the others should end. */
-  private static Set<String> orderHashes(BackupFiles backup, List<BackupManifest> others)
+  private static Set<String> orderHashes(BackupFiles backup, List<OrderHead> others)
       throws IOException {
     BackupManifest.Orders own = backup.manifest().orders();
     Set<String> hashes = new HashSet<>(List.of(RunningHash.START, own.hash()));
     TreeSet<Long> numbers = new TreeSet<>();
-    others.forEach(other -> numbers.add(other.orders().count() - 1));
+    others.forEach(other -> numbers.add(other.orders() - 1));
     numbers.remove(own.count() - 1);
     for (BackupManifest.OrderFile file : own.files()) {
       Long last = numbers.lower(file.first() + file.count());
@@ -103,10 +110,10 @@ public final class BackupHistory {
   }
 
   /** Like {@link #orderHashes}, for the journal. */
-  private static Set<String> recordHashes(BackupFiles backup, List<BackupManifest> others)
+  private static Set<String> recordHashes(BackupFiles backup, List<OrderHead> others)
       throws IOException {
-    Set<String> hashes = new HashSet<>();
-    Set<Long> counts = new HashSet<>(others.stream().map(BackupManifest::records).toList());
+    Set<String> hashes = new HashSet<>(List.of(RunningHash.START));
+    Set<Long> counts = new HashSet<>(others.stream().map(OrderHead::records).toList());
     BackupManifest.Journal own = backup.manifest().journal();
     if (own != null && !others.isEmpty()) {
       try (JournalFile file = new JournalFile(backup.directory(), own)) {
@@ -121,14 +128,18 @@ public final class BackupHistory {
   }
 
   /** Names a backup with its store and its moment. */
-  public static String describe(BackupFiles backup) {
-    String id = storeId(backup);
-    return BackupDirectory.name(backup)
+  public static String describe(Moment moment) {
+    String id = storeId(moment.backup());
+    return moment.name()
         + " (store "
-        + backup.manifest().store()
+        + moment.backup().manifest().store()
         + (id == null ? "" : " " + id)
         + ", "
-        + backup.manifest().created()
+        + moment.time()
         + ")";
+  }
+
+  public static String describe(BackupFiles backup) {
+    return describe(Moment.of(backup));
   }
 }

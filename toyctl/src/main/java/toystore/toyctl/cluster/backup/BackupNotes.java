@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.DateTimeException;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.config.BackupState;
 import toystore.config.BackupState.Job;
+import toystore.config.FollowerNote;
 import toystore.config.RecordedSettings;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
@@ -24,6 +27,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.backup.place.BackupTarget;
 
 /** Writes one file of the {@link BackupState}. A note that cannot be written fails no backup. */
 public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
@@ -64,45 +68,49 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /** Notes that backups in this directory were set up. */
-  public void expect(Path directory) {
+  public void expect(String directory) {
     Job job = Job.read(file);
     write(
         new Job(job.backup(), job.goodMs(), awaitedMs(job), job.failure(), otherDisks(directory)));
   }
 
-  public void succeeded(BackupFiles backup) {
-    Path path = backup.directory();
+  public void succeeded(BackupDirectory directory, BackupFiles backup) {
+    String path = directory.shown(backup.directory().toAbsolutePath().normalize());
     try {
       long madeMs = Instant.parse(backup.manifest().created()).toEpochMilli();
-      write(new Job(text(path), madeMs, null, null, otherDisks(path.resolve(".."))));
+      write(
+          new Job(path, madeMs, null, null, otherDisks(path.substring(0, path.lastIndexOf('/')))));
     } catch (DateTimeException _) {
       warnings.accept("the manifest of " + path + " has no valid date");
     }
   }
 
-  /** The last good backup if it is in this directory, or null. */
-  public @Nullable String lastIn(Path directory) {
-    String last = Job.read(file).backup();
-    return last != null && text(Path.of(last, "..")).equals(text(directory)) ? last : null;
+  /** The name of the last good backup if it is in this place, or null. */
+  public @Nullable String lastIn(String directory) {
+    Job job = Job.read(file);
+    String last = job.backup();
+    return last != null && directory.equals(job.place())
+        ? last.substring(last.lastIndexOf('/') + 1)
+        : null;
   }
 
   /** Whether this host is known to put backups there. Does not touch the directory. */
-  public boolean uses(Path directory) {
-    return lastIn(directory) != null || Job.read(file).otherDisks().contains(text(directory));
+  public boolean uses(String directory) {
+    return lastIn(directory) != null || Job.read(file).otherDisks().contains(directory);
   }
 
-  private List<String> otherDisks(Path directory) {
+  private List<String> otherDisks(String directory) {
     Set<String> known = new TreeSet<>(Job.read(file).otherDisks());
-    known.remove(text(directory));
+    known.remove(directory);
     if (!isLocal(directory)) {
-      known.add(text(directory));
+      known.add(directory);
     }
     return List.copyOf(known);
   }
 
   /** Backups below an empty mount point would fill the store's disk, and be lost with it. */
-  public void requireMounted(Path directory) {
-    if (Job.read(file).otherDisks().contains(text(directory)) && isLocal(directory)) {
+  public void requireMounted(String directory) {
+    if (Job.read(file).otherDisks().contains(directory) && isLocal(directory)) {
       throw new ToyctlException(
           ExitCode.FAILED,
           "backups in " + directory,
@@ -113,8 +121,9 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /** If the data have a disk of their own, an empty mount point is on the system's disk. */
-  private boolean isLocal(Path directory) {
-    return List.of(device(data), device(Path.of("/"))).contains(device(directory));
+  private boolean isLocal(String directory) {
+    return !BackupTarget.isBucket(directory)
+        && List.of(device(data), device(Path.of("/"))).contains(device(Path.of(directory)));
   }
 
   /** The file system on which a directory is, or would be created. */
@@ -127,12 +136,25 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     }
   }
 
-  private static String text(Path path) {
-    return path.toAbsolutePath().normalize().toString();
+  /** What this host has noted about a copy, or the note of one that is yet to begin. */
+  public FollowerNote follower(String place) {
+    return BackupState.read(data).followers().stream()
+        .filter(note -> note.place().equals(place))
+        .findFirst()
+        .orElse(new FollowerNote(place, 1_000, null, 0, null));
+  }
+
+  /** Notes a round of the follower. It syncs nothing, so that it delays no sync of a sale. */
+  public void note(FollowerNote note) {
+    write(data.resolve(note.fileName()), note, false);
+  }
+
+  private void write(Job job) {
+    write(file, job, true);
   }
 
   /** Without a store, the data directory must stay empty for a restore. */
-  private void write(Job job) {
+  private void write(Path file, Object note, boolean durably) {
     if (!Files.exists(RecordedSettings.file(data))) {
       return;
     }
@@ -144,7 +166,13 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
       Files.getFileAttributeView(
               Files.createFile(temporary), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
           .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
-      DurableFiles.replace(file, Json.toJson(job), temporary);
+      if (durably) {
+        DurableFiles.replace(file, Json.toJson(note), temporary);
+      } else {
+        Files.write(
+            temporary, Json.toJson(note), StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      }
     } catch (IOException e) {
       warnings.accept(
           "status and the alerts will not know of this run: " + FailureText.reasonWithPath(e));

@@ -2,15 +2,14 @@ package toystore.toyctl.cluster.backup;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
-import toystore.protocol.backup.OrderChain;
-import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.codec.RunningHash;
-import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
 
 /**
  * Reads a backup as a restore does, without starting a store. The hash of a file is no proof,
@@ -24,49 +23,62 @@ final class BackupProof {
 
   /** Throws an exception that names the first missing or damaged part. */
   void require(BackupFiles backup) throws IOException {
-    BackupManifest.Orders stated = backup.manifest().orders();
-    String hash = RunningHash.START;
-    long count = 0;
-    for (BackupManifest.OrderFile file : stated.files()) {
-      String known = proved.get(new Link(hash, file));
-      hash = known != null && backup.isIntact(file) ? known : read(backup, file, hash).hash();
-      count += file.count();
-    }
-    if (count != stated.count() || !hash.equals(stated.hash())) {
-      throw new IOException("its orders do not end as its manifest states");
-    }
+    OrderHead head = backup.manifest().head();
+    requireRows(RowKind.ORDERS, backup, head.orders(), head.orderHash());
     requireCatalog(backup);
     var _ = backup.settings();
   }
 
+  private void requireRows(RowKind kind, BackupFiles backup, long stated, String lastHash)
+      throws IOException {
+    String hash = RunningHash.START;
+    long count = 0;
+    for (BackupManifest.OrderFile file : kind.files(backup.manifest())) {
+      String known = proved.get(new Link(hash, file));
+      hash = known != null && backup.isIntact(file) ? known : read(kind, backup, file, hash).hash();
+      count += file.count();
+    }
+    if (count != stated || !hash.equals(lastHash)) {
+      throw new IOException(
+          "its " + kind.name().toLowerCase(Locale.ROOT) + " do not end as its manifest states");
+    }
+  }
+
   /** Checks the files from which a lost catalog is restored. */
-  static void requireCatalog(BackupFiles backup) throws IOException {
+  void requireCatalog(BackupFiles backup) throws IOException {
     var _ = backup.products();
     try (ChangesFile changes = backup.changes()) {
       changes.check();
     }
-    var _ = backup.journalUnits();
+    OrderHead head = backup.manifest().head();
+    requireRows(RowKind.RECORDS, backup, head.records(), head.recordHash());
   }
 
-  /**
-   * Checks each order of a file against its running hash, and returns the chain of these orders.
-   */
-  OrderChain read(BackupFiles backup, BackupManifest.OrderFile file, String hashBefore)
+  /** Checks only the hashes of the files, which is enough for a backup that was once proved. */
+  static void requireUnchanged(BackupFiles backup) throws IOException {
+    for (BackupManifest.OrderFile file : RowKind.allFiles(backup.manifest())) {
+      requireIntact(backup, file);
+    }
+    var _ = backup.products();
+    backup.changes().close();
+    var _ = backup.settings();
+  }
+
+  private static void requireIntact(BackupFiles backup, BackupManifest.OrderFile file)
       throws IOException {
     if (!backup.isIntact(file)) {
       throw new IOException(file.name() + " was changed or deleted");
     }
-    OrderChain chain = new OrderChain(file.first(), hashBefore);
-    try (OrderFileReader rows = backup.ordersIn(file)) {
-      for (LoggedOrder order = rows.next(); order != null; order = rows.next()) {
-        chain.add(order);
-      }
-    }
-    if (chain.next() != file.first() + file.count()) {
-      throw new IOException(file.name() + " does not end as the manifest states");
-    }
-    proved.put(new Link(hashBefore, file), chain.hash());
-    return chain;
+  }
+
+  /** Checks each row of a file against its running hash. */
+  RowKind.Span read(
+      RowKind kind, BackupFiles backup, BackupManifest.OrderFile file, String hashBefore)
+      throws IOException {
+    requireIntact(backup, file);
+    RowKind.Span span = kind.read(backup, file, hashBefore);
+    proved.put(new Link(hashBefore, file), span.hash());
+    return span;
   }
 
   /** The warning about a backup whose proof has failed. */

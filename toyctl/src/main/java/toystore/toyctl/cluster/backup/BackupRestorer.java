@@ -132,7 +132,7 @@ public final class BackupRestorer {
   }
 
   /** The backups that the running store continues, or else all. */
-  public BackupDirectory.Candidates ownBackups(NodeClient client, Duration timeout) {
+  public MomentChoice.Candidates ownBackups(NodeClient client, Duration timeout) {
     return all -> new StoreHistory(client, timeout).own(all, config.nodes(Role.ORDER));
   }
 
@@ -236,8 +236,7 @@ public final class BackupRestorer {
               "this backup lacks archived orders, so the catalog could not correct its stock",
               "toyctl backup restore --catalog --dir ARCHIVE_DIRECTORY");
         }
-        if (!history.beginsWith(backup.manifest().orders(), replica)
-            || !history.journalBeginsWith(backup.manifest().journal(), replica)) {
+        if (!history.continues(backup.manifest().head(), replica)) {
           throw new ToyctlException(
               ExitCode.USAGE,
               "backup " + BackupDirectory.name(backup),

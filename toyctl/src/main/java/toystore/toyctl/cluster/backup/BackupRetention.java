@@ -19,7 +19,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 /**
  * Deletes old backups. Whatever the clock says, a minimum number stays, and only those count that
  * were just read without a fault. A backup also stays if it has something that the newest intact
- * one lacks, or if somebody has renamed it.
+ * one lacks, or if somebody has renamed it. A backup is as old as its newest piece.
  *
  * @param progress receives a sentence about each deleted backup
  */
@@ -29,7 +29,7 @@ public record BackupRetention(
   public static final int MINIMUM = 2;
 
   /** The order in which the backups of one store were made. It needs no clock. */
-  private static final Comparator<BackupFiles> HISTORY =
+  static final Comparator<BackupFiles> HISTORY =
       Comparator.comparing(
           BackupFiles::manifest,
           Comparator.comparingLong(BackupManifest::records)
@@ -75,9 +75,13 @@ public record BackupRetention(
 
   private boolean deleteBefore(BackupFiles newest, List<BackupFiles> others, BackupProof proof)
       throws IOException {
-    List<BackupFiles> older = new ArrayList<>(others);
-    older.removeAll(BackupHistory.notContainedIn(newest, older));
-    List<BackupFiles> doomed = new ArrayList<>(older.subList(0, expired(older)));
+    List<Moment> ends = new ArrayList<>();
+    for (BackupFiles other : others) {
+      ends.add(new Pieces(directory, other).newest());
+    }
+    ends.removeAll(BackupHistory.notContainedIn(newest, ends));
+    List<BackupFiles> older = ends.stream().map(Moment::backup).toList();
+    List<BackupFiles> doomed = new ArrayList<>(older.subList(0, expired(ends)));
     int intact = 1;
     for (BackupFiles backup : older.reversed()) {
       if (!doomed.isEmpty() && intact < minimum) {
@@ -97,11 +101,15 @@ public record BackupRetention(
    * How many of the first backups are too old. One that follows a young backup is young, whatever
    * its date. One with a date in the future expires with the next backup.
    */
-  private int expired(List<BackupFiles> backups) {
+  private int expired(List<Moment> backups) {
     Instant now = Instant.now();
     int expired = 0;
     for (int i = 0; i < backups.size(); i++) {
-      Instant time = requireNonNull(BackupDirectory.timeInName(backups.get(i)));
+      Moment end = backups.get(i);
+      Instant time =
+          end.piece() > 0
+              ? Instant.ofEpochMilli(end.state().timeMs())
+              : requireNonNull(BackupDirectory.timeInName(end.backup()));
       if (time.isBefore(now.minus(keepFor))) {
         expired = i + 1;
       } else if (!time.isAfter(now)) {
@@ -113,7 +121,7 @@ public record BackupRetention(
 
   private boolean isIntact(BackupFiles backup, BackupProof proof) {
     try {
-      proof.require(backup);
+      proof.require(directory.fetch(backup));
       return true;
     } catch (IOException e) {
       directory.warnings().accept(BackupProof.damaged(backup, e));

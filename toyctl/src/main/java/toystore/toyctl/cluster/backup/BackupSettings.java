@@ -18,7 +18,6 @@ import toystore.config.SavedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupFiles;
-import toystore.protocol.backup.BackupManifest;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
@@ -35,10 +34,10 @@ public final class BackupSettings {
   private BackupSettings() {}
 
   /**
-   * Writes the settings with which the nodes run. They can differ from those of this process, for
+   * Returns the settings with which the nodes run. They can differ from those of this process, for
    * example through environment variables.
    */
-  static BackupManifest.Settings write(Path backup, StoreConfig config, Consumer<String> warnings)
+  static String text(StoreConfig config, Consumer<String> warnings)
       throws IOException, InterruptedException {
     StatusClient client = new StatusClient(config);
     Map<Node, Optional<NodeSettings>> answers =
@@ -62,7 +61,7 @@ public final class BackupSettings {
             "the nodes differ in " + key + "; the backup has '" + values.getFirst() + "'");
       }
     }
-    return BackupFiles.writeSettings(backup, SavedSettings.text(config, running));
+    return SavedSettings.text(config, running);
   }
 
   /** The role whose value of a setting counts most. */

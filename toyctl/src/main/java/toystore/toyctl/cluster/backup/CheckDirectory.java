@@ -32,8 +32,8 @@ import toystore.toyctl.cluster.datadir.RunFiles;
  * @param spareBytes how much more the check may write
  */
 record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
-  private static final String PREFIX = "toystore-backup-check-";
-  private static final Pattern NAME = Pattern.compile(PREFIX + "([0-9]{1,18})-[0-9]+");
+
+  private static final Pattern NAME = Pattern.compile("[a-z-]+([0-9]{1,18})-[0-9]+");
   private static final long RESERVE_BYTES = 1L << 30;
   private static final long POLL_MS = 50;
   private static final long KILL_SECONDS = 20;
@@ -56,11 +56,26 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
     return directory.resolve("data");
   }
 
-  <T> T use(Use<T> use) throws IOException, InterruptedException {
+  /** Creates a directory that the caller deletes. If the caller is killed, a later one does. */
+  static Path scratch(Path parent) throws IOException {
+    return in(parent, List.of()).create().toAbsolutePath().normalize();
+  }
+
+  /** Directories without nodes have their own name, because only a check can end its nodes. */
+  private String prefix() {
+    return nodes.isEmpty() ? "toystore-backup-files-" : "toystore-backup-check-";
+  }
+
+  private Path create() throws IOException {
     Path directory =
-        Files.createTempDirectory(parent, PREFIX + ProcessHandle.current().pid() + "-");
+        Files.createTempDirectory(parent, prefix() + ProcessHandle.current().pid() + "-");
+    deleteAbandoned(directory);
+    return directory;
+  }
+
+  <T> T use(Use<T> use) throws IOException, InterruptedException {
+    Path directory = create();
     try {
-      deleteAbandoned(directory);
       requireSpace();
       return watch(() -> use.apply(directory));
     } finally {
@@ -104,7 +119,7 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
 
   /** Deletes what killed checks of the same user have left. */
   private void deleteAbandoned(Path own) throws IOException {
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(parent, PREFIX + "*")) {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(parent, prefix() + "*")) {
       for (Path entry : entries) {
         Matcher name = NAME.matcher(String.valueOf(entry.getFileName()));
         try {

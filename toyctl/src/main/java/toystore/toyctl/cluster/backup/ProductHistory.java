@@ -37,13 +37,19 @@ record ProductHistory(StockReader catalog, Duration timeout) {
     Map<String, Long> versions = new HashMap<>();
     stock.forEach(product -> versions.put(product.name(), product.version()));
     return last ->
-        after(last).stream()
+        after(last, ApiPaths.PRODUCT_PAGE).stream()
             .takeWhile(change -> change.version() <= versions.getOrDefault(change.name(), 0L))
             .toList();
   }
 
-  private List<ProductChangeLine> after(long last) throws InterruptedException {
-    String query = "?view=full&limit=" + ApiPaths.PRODUCT_PAGE + "&after=" + last;
+  /** Identifies the last of the first changes. It is empty if the catalog has no such change. */
+  String lastOf(long count) throws InterruptedException {
+    List<ProductChangeLine> last = count == 0 ? List.of() : after(count - 2, 1);
+    return last.isEmpty() ? "" : last.getFirst().identity();
+  }
+
+  List<ProductChangeLine> after(long last, long limit) throws InterruptedException {
+    String query = "?view=full&limit=" + Math.min(limit, ApiPaths.PRODUCT_PAGE) + "&after=" + last;
     List<ProductChangeLine> page =
         catalog.get(ApiPaths.PRODUCT_CHANGES + query, ProductHistory::page, Deadline.in(timeout));
     if (page == null) {

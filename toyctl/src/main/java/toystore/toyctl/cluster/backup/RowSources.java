@@ -1,102 +1,129 @@
 package toystore.toyctl.cluster.backup;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.JournalFileReader;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.toyctl.cluster.backup.CheckedRows.Cursor;
 import toystore.toyctl.cluster.backup.CheckedRows.Source;
 import toystore.toyctl.cluster.nodes.NodeClient;
-import toystore.toyctl.cluster.verify.LogCursor;
 
-/**
- * The places from which a backup takes its orders and records.
- *
- * @param replicas the order replicas that have all rows of the backup, the preferred one first
- * @param timeout the time limit for one page
- */
-record RowSources(
-    NodeClient client, List<Node> replicas, Duration timeout, Consumer<String> warnings) {
-  /** The orders of the replicas, and then those of backups that the store continues. */
-  CheckedRows<LoggedOrder> orders(List<BackupFiles> earlier) {
-    return new CheckedRows<>(
-        "order",
-        Stream.concat(
-            replicas.stream().map(node -> new Source<>(node.name(), from -> ordersOf(node, from))),
-            earlier.stream()
-                .map(
-                    backup ->
-                        new Source<>(
-                            "the backup " + backup.directory(), from -> ordersOf(backup, from)))),
-        warnings);
+/** The places from which a backup takes its orders and records, the preferred one first. */
+final class RowSources {
+  private static final int PAGE = 2_000;
+
+  private final List<Source<LoggedOrder>> orders = new ArrayList<>();
+  private final List<Source<JournalRecord>> records = new ArrayList<>();
+  private final Consumer<String> warnings;
+
+  RowSources(Consumer<String> warnings) {
+    this.warnings = warnings;
+  }
+
+  /**
+   * Adds order replicas.
+   *
+   * @param timeout the time limit for one page
+   */
+  RowSources replicas(NodeClient client, List<Node> replicas, Duration timeout) {
+    for (Node node : replicas) {
+      orders.add(paged(node, from -> client.log(node, from - 1, PAGE, timeout).orders()));
+      records.add(paged(node, from -> client.journal(node, from, timeout)));
+    }
+    return this;
+  }
+
+  /** Adds backups whose orders the store continues. */
+  RowSources ordersOf(List<BackupFiles> backups) {
+    for (BackupFiles backup : backups) {
+      orders.add(
+          new Source<>(
+              "the backup " + backup.directory(),
+              from -> {
+                OrderFileReader rows = backup.ordersFrom(from);
+                return skipping(rows::next, rows, row -> row.number() < from);
+              }));
+    }
+    return this;
+  }
+
+  /** Adds backups whose journal the store continues. */
+  RowSources recordsOf(List<BackupFiles> backups) {
+    for (BackupFiles backup : backups) {
+      records.add(
+          new Source<>(
+              "the backup " + backup.directory(),
+              from -> {
+                var rows =
+                    new JournalFileReader(
+                        backup.directory(),
+                        backup.manifest().journalFiles().stream()
+                            .filter(file -> file.first() + file.count() > from)
+                            .toList());
+                return skipping(rows::next, rows, row -> row.number() < from);
+              }));
+    }
+    return this;
+  }
+
+  CheckedRows<LoggedOrder> orders() {
+    return new CheckedRows<>("order", orders.stream(), warnings);
   }
 
   CheckedRows<JournalRecord> records() {
-    return new CheckedRows<>(
-        "record",
-        replicas.stream().map(node -> new Source<>(node.name(), from -> recordsOf(node, from))),
-        warnings);
+    return new CheckedRows<>("record", records.stream(), warnings);
   }
 
-  private Cursor<LoggedOrder> ordersOf(Node replica, long from) {
-    ExecutorService fetcher = Executors.newVirtualThreadPerTaskExecutor();
-    LogCursor rows = new LogCursor(client, replica, from - 1, timeout, fetcher);
+  private static <T> Cursor<T> skipping(Cursor<T> rows, Closeable file, Predicate<T> early) {
     return new Cursor<>() {
       @Override
-      public @Nullable LoggedOrder next() throws IOException, InterruptedException {
-        return rows.next();
-      }
-
-      @Override
-      public void close() {
-        fetcher.shutdownNow();
-      }
-    };
-  }
-
-  private static Cursor<LoggedOrder> ordersOf(BackupFiles backup, long from) {
-    OrderFileReader rows = backup.ordersFrom(from);
-    return new Cursor<>() {
-      @Override
-      public @Nullable LoggedOrder next() throws IOException {
-        LoggedOrder order = rows.next();
-        while (order != null && order.number() < from) {
-          order = rows.next();
+      public @Nullable T next() throws IOException, InterruptedException {
+        T row = rows.next();
+        while (row != null && early.test(row)) {
+          row = rows.next();
         }
-        return order;
+        return row;
       }
 
       @Override
       public void close() throws IOException {
-        rows.close();
+        file.close();
       }
     };
   }
 
-  private Cursor<JournalRecord> recordsOf(Node replica, long from) {
-    return new Cursor<>() {
-      private final Deque<JournalRecord> page = new ArrayDeque<>();
-      private long fetched = from;
+  private interface Pages<T> {
+    List<T> from(long number) throws IOException, InterruptedException;
+  }
 
-      @Override
-      public @Nullable JournalRecord next() throws IOException, InterruptedException {
-        if (page.isEmpty()) {
-          page.addAll(client.journal(replica, fetched, timeout));
-          fetched += page.size();
-        }
-        return page.poll();
-      }
-    };
+  private static <T> Source<T> paged(Node replica, Pages<T> pages) {
+    return new Source<>(
+        replica.name(),
+        from ->
+            new Cursor<T>() {
+              private final Deque<T> page = new ArrayDeque<>();
+              private long fetched = from;
+
+              @Override
+              public @Nullable T next() throws IOException, InterruptedException {
+                if (page.isEmpty()) {
+                  page.addAll(pages.from(fetched));
+                  fetched += page.size();
+                }
+                return page.poll();
+              }
+            });
   }
 }

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupFiles;
-import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
@@ -26,36 +26,28 @@ record StoreHistory(NodeClient client, Duration timeout) {
    * @return false also if the backup lacks archived orders, because the store cannot complete it
    * @throws IOException if the replica does not answer
    */
-  boolean beginsWith(BackupManifest.Orders backup, Node replica)
-      throws IOException, InterruptedException {
+  boolean beginsWith(OrderHead backup, Node replica) throws IOException, InterruptedException {
     ArchivedOrders archived = client.archived(replica, timeout);
-    if (backup.count() <= archived.count()) {
-      return backup.count() == archived.count() && backup.hash().equals(archived.hash());
+    if (backup.orders() <= archived.count()) {
+      return backup.orders() == archived.count() && backup.orderHash().equals(archived.hash());
     }
-    List<LoggedOrder> last = client.log(replica, backup.count() - 2, 1, timeout).orders();
-    return !last.isEmpty() && last.getFirst().hash().equals(backup.hash());
+    List<LoggedOrder> last = client.log(replica, backup.orders() - 2, 1, timeout).orders();
+    return !last.isEmpty() && last.getFirst().hash().equals(backup.orderHash());
   }
 
   /**
    * The backups that the store continues, as far as the first replica that answers knows. If there
    * are none, returns all, so that the caller can say what is wrong with the newest one.
    */
-  List<BackupFiles> own(List<BackupFiles> backups, List<Node> replicas)
-      throws InterruptedException {
-    List<BackupFiles> own =
-        select(
-            backups,
-            replicas,
-            (backup, replica) ->
-                beginsWith(backup.orders(), replica)
-                    && journalBeginsWith(backup.journal(), replica));
+  List<Moment> own(List<Moment> backups, List<Node> replicas) throws InterruptedException {
+    List<Moment> own = select(backups, Moment::head, replicas, this::continues);
     return own.isEmpty() ? backups : own;
   }
 
   /** The backups that {@link #beginsWith} accepts. */
   List<BackupFiles> withFirstOrders(List<BackupFiles> backups, List<Node> replicas)
       throws InterruptedException {
-    return select(backups, replicas, (backup, replica) -> beginsWith(backup.orders(), replica));
+    return select(backups, backup -> backup.manifest().head(), replicas, this::beginsWith);
   }
 
   /** The backups of this store. The journal alone decides for those that end in archived orders. */
@@ -63,25 +55,27 @@ record StoreHistory(NodeClient client, Duration timeout) {
       throws InterruptedException {
     return select(
         backups,
+        backup -> backup.manifest().head(),
         replicas,
         (backup, replica) ->
-            journalBeginsWith(backup.journal(), replica)
-                && (beginsWith(backup.orders(), replica)
-                    || (backup.journal() != null
-                        && backup.orders().count() < client.archived(replica, timeout).count())));
+            journalBeginsWith(backup, replica)
+                && (beginsWith(backup, replica)
+                    || (backup.records() > 0
+                        && backup.orders() < client.archived(replica, timeout).count())));
   }
 
   private interface Match {
-    boolean test(BackupManifest backup, Node replica) throws IOException, InterruptedException;
+    boolean test(OrderHead backup, Node replica) throws IOException, InterruptedException;
   }
 
-  private static List<BackupFiles> select(
-      List<BackupFiles> backups, List<Node> replicas, Match match) throws InterruptedException {
+  private static <T> List<T> select(
+      List<T> backups, Function<T, OrderHead> head, List<Node> replicas, Match match)
+      throws InterruptedException {
     for (Node replica : replicas) {
       try {
-        List<BackupFiles> found = new ArrayList<>();
-        for (BackupFiles backup : backups) {
-          if (match.test(backup.manifest(), replica)) {
+        List<T> found = new ArrayList<>();
+        for (T backup : backups) {
+          if (match.test(head.apply(backup), replica)) {
             found.add(backup);
           }
         }
@@ -94,11 +88,16 @@ record StoreHistory(NodeClient client, Duration timeout) {
   }
 
   /** Whether the journal of a backup is the beginning of the store's journal. */
-  boolean journalBeginsWith(BackupManifest.@Nullable Journal backup, Node replica)
+  private boolean journalBeginsWith(OrderHead backup, Node replica)
       throws IOException, InterruptedException {
-    return backup == null
-        || client.journal(replica, backup.count() - 1, timeout).stream()
+    return backup.records() == 0
+        || client.journal(replica, backup.records() - 1, timeout).stream()
             .limit(1)
-            .anyMatch(last -> last.hash().equals(backup.hash()));
+            .anyMatch(last -> last.hash().equals(backup.recordHash()));
+  }
+
+  /** Whether the store continues both the orders and the journal of a backup. */
+  boolean continues(OrderHead backup, Node replica) throws IOException, InterruptedException {
+    return beginsWith(backup, replica) && journalBeginsWith(backup, replica);
   }
 }

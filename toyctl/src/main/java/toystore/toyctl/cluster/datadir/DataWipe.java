@@ -32,6 +32,12 @@ public final class DataWipe {
           "(orders|catalog)\\.((mv|trace)\\.db|unsynced|overwritten|damaged|opening).*|raft(\\.converted|\\.previous|\\.trial)?(\\.new|\\.quarantine-.*)?|owner(\\.old\\d*)?|"
               + RehearsalCue.DIRECTORY);
 
+  /** The list of what a restore of an earlier moment has left out. */
+  public static final String DROPPED_SALES = "dropped-by-restore.csv";
+
+  private static final Pattern MADE_BY_BACKUPS =
+      Pattern.compile("following-\\p{XDigit}{8}\\.json.*|" + Pattern.quote(DROPPED_SALES));
+
   private static final Pattern MADE_BY_MONITORING =
       Pattern.compile("prometheus|prometheus\\.yml|targets\\.json.*|grafana|provisioning");
 
@@ -77,6 +83,7 @@ public final class DataWipe {
     new RecoveryFiles(data).delete();
     Files.deleteIfExists(BackupState.createFile(data));
     Files.deleteIfExists(BackupState.checkFile(data));
+    deleteEntries(data, MADE_BY_BACKUPS);
     Files.deleteIfExists(NodeChanges.file(data));
     Files.deleteIfExists(RememberedSettings.pointer(data));
     Files.deleteIfExists(RememberedSettings.sparePointer(data));

@@ -2,6 +2,7 @@ package toystore.toyctl.cluster.status;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -10,22 +11,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.BackupState;
+import toystore.config.FollowerNote;
 
 /**
  * What all hosts together know about the store's backups.
  *
  * @param directory the last good backup, or null if none is known
- * @param created when it was made, in UTC
+ * @param created the newest moment that is saved, in UTC
  * @param ageS its age in seconds; negative if a clock is or was wrong
  * @param overdue whether the store has been without a new backup for too long
- * @param failures a sentence for each host's last backup or check that has failed
+ * @param failures a sentence for each host's last backup or check that has failed, and for each
+ *     copy that is late
+ * @param following the places that a follower keeps up to date
  */
 public record BackupStatus(
     @Nullable String directory,
     @Nullable String created,
     @Nullable Long ageS,
     boolean overdue,
-    List<String> failures) {
+    List<String> failures,
+    List<String> following) {
   /**
    * Null for a store that has just started, and in which nobody has set up backups.
    *
@@ -36,7 +41,7 @@ public record BackupStatus(
     BackupState best =
         Collections.min(
             hosts,
-            Comparator.comparing((BackupState host) -> host.create().goodMs() == null)
+            Comparator.comparing((BackupState host) -> host.savedMs(nowMs) == null)
                 .thenComparingDouble(host -> host.ageSeconds(nowMs)));
     double age = best.ageSeconds(nowMs);
     boolean overdue = (Double.isFinite(age) ? age : uptimeS) > BackupState.MAX_AGE.toSeconds();
@@ -49,18 +54,28 @@ public record BackupStatus(
         failures.add("the last backup check failed: " + host.checkFailure(nowMs));
       }
     }
+    List<String> following = new ArrayList<>();
+    for (FollowerNote copy : BackupState.copies(hosts, nowMs)) {
+      overdue |= copy.isOverdue(nowMs);
+      if (copy.failure() != null || copy.isOverdue(nowMs)) {
+        failures.add("the copy in " + copy.place() + " is not up to date: " + copy.advice());
+      } else {
+        following.add(copy.place());
+      }
+    }
     if (!Double.isFinite(age) && !overdue && failures.isEmpty()) {
       return null;
     }
-    Long goodMs = best.create().goodMs();
+    Long goodMs = best.savedMs(nowMs);
     return goodMs == null
-        ? new BackupStatus(null, null, null, overdue, List.copyOf(failures))
+        ? new BackupStatus(null, null, null, overdue, List.copyOf(failures), following)
         : new BackupStatus(
             best.create().backup(),
             Instant.ofEpochMilli(goodMs).toString(),
             (nowMs - goodMs) / 1000,
             overdue,
-            List.copyOf(failures));
+            List.copyOf(failures),
+            following);
   }
 
   /** The age, and then the failures. */
@@ -68,11 +83,17 @@ public record BackupStatus(
     String age =
         ageS == null
             ? "no good backup is known"
-            : "the last good backup is "
-                + StatusReport.words(Duration.ofSeconds(Math.abs(ageS)))
-                + (ageS < 0 ? " ahead of the clock (" : " old (")
-                + directory
-                + ")";
+            : !following.isEmpty()
+                ? "the copy in "
+                    + String.join(" and ", following)
+                    + " is "
+                    + Math.max(0, ageS)
+                    + " s behind"
+                : "the last good backup is "
+                    + StatusReport.words(Duration.ofSeconds(Math.abs(ageS)))
+                    + (ageS < 0 ? " ahead of the clock (" : " old (")
+                    + directory
+                    + ")";
     return Stream.concat(
             Stream.of((overdue ? "a backup is overdue: " : "") + age), failures.stream())
         .toList();

@@ -31,7 +31,12 @@ public final class StockReader {
   private final NodeClient client;
 
   public StockReader(StoreConfig config, NodeClient client) {
-    this.catalogs = config.nodes(Role.CATALOG);
+    this(config.nodes(Role.CATALOG), client);
+  }
+
+  /** Asks these replicas in turn. */
+  public StockReader(List<Node> catalogs, NodeClient client) {
+    this.catalogs = catalogs;
     this.client = client;
   }
 

@@ -16,26 +16,31 @@ import java.util.Map;
 import java.util.function.Consumer;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.backup.OrderChain;
-import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.codec.RunningHash;
-import toystore.protocol.message.LoggedOrder;
-import toystore.toyctl.cluster.verify.OrderFence;
+import toystore.protocol.journal.JournalChain.Units;
 
 /**
- * Writes the files with the orders of a backup. Each order is checked against its running hash,
- * also in a reused file. Memory use does not depend on the number of orders.
+ * Writes the files with the orders or the records of a backup. Each row is checked against its
+ * running hash, also in a reused file. Memory use does not depend on the number of rows.
  */
-final class OrderCopy {
+final class RowCopy {
+  /** Writes a new file with rows that it checks. */
+  interface NewFile {
+    RowKind.Span write(long first, String hashBefore, long count)
+        throws IOException, InterruptedException;
+  }
+
+  private final RowKind kind;
   private final Path target;
-  private final int ordersPerFile;
+  private final int rowsPerFile;
   private final BackupProof proof;
   private final Consumer<String> warnings;
   private final List<BackupManifest.OrderFile> files = new ArrayList<>();
-  private final Map<String, Long> sold = new HashMap<>();
+  private final Map<String, Units> units = new HashMap<>();
+  private final Map<String, Path> reused = new HashMap<>();
   private String hash = RunningHash.START;
 
-  /** The number of the first order that no file contains yet. */
+  /** The number of the first row that no file contains yet. */
   private long next;
 
   private record Earlier(BackupFiles backup, BackupManifest.OrderFile file) {
@@ -46,50 +51,51 @@ final class OrderCopy {
 
   /**
    * @param target the directory of the backup
-   * @param ordersPerFile the number of orders in each file except the last one
+   * @param rowsPerFile the number of rows in each file except the last one
    */
-  OrderCopy(Path target, int ordersPerFile, BackupProof proof, Consumer<String> warnings) {
+  RowCopy(
+      RowKind kind, Path target, int rowsPerFile, BackupProof proof, Consumer<String> warnings) {
+    this.kind = kind;
     this.target = target;
-    this.ordersPerFile = ordersPerFile;
+    this.rowsPerFile = rowsPerFile;
     this.proof = proof;
     this.warnings = warnings;
   }
 
-  /** The quantity of each product in all orders of the backup. */
-  Map<String, Long> sold() {
-    return sold;
-  }
+  /**
+   * All rows of one kind.
+   *
+   * @param reused the source of each reused file, by its name
+   */
+  record Copied(
+      List<BackupManifest.OrderFile> files,
+      String hash,
+      Map<String, Units> units,
+      Map<String, Path> reused) {}
 
   /**
-   * Copies all orders before the fence.
+   * Copies this many rows.
    *
-   * @param earlier the backups in the same directory that the store continues, the newest first
-   * @throws IOException if the files cannot be written, or if no source has an order intact
+   * @param earlier the backups in the same directory that these rows continue, the newest first
+   * @throws IOException if the files cannot be written, or if no source has a row intact
    */
-  BackupManifest.Orders copy(
-      OrderFence fence, CheckedRows<LoggedOrder> rows, List<BackupFiles> earlier)
+  Copied copy(long rows, List<BackupFiles> earlier, NewFile file)
       throws IOException, InterruptedException {
-    while (next < fence.orders()) {
-      long count = Math.min(ordersPerFile, fence.orders() - next);
-      if (count < ordersPerFile || !reuse(copiesOfNextFile(earlier))) {
-        OrderChain chain = new OrderChain(next, hash);
-        try (OrderFileWriter file = new OrderFileWriter(target, next)) {
-          while (file.count() < count) {
-            file.write(rows.read(chain.next(), chain::add));
-          }
-          add(file.finish(), chain);
-        }
+    while (next < rows) {
+      long count = Math.min(rowsPerFile, rows - next);
+      if (count < rowsPerFile || !reuse(copiesOfNextFile(earlier))) {
+        add(file.write(next, hash, count));
       }
     }
-    return new BackupManifest.Orders(next, hash, fence.index(), files);
+    return new Copied(files, hash, units, reused);
   }
 
   /** The copies on the disk, the newest first. Hard links to one file are one copy. */
   private List<Earlier> copiesOfNextFile(List<BackupFiles> backups) {
     Map<Object, Earlier> copies = new LinkedHashMap<>();
     for (BackupFiles backup : backups) {
-      for (BackupManifest.OrderFile file : backup.manifest().orders().files()) {
-        if (file.first() == next && file.count() == ordersPerFile) {
+      for (BackupManifest.OrderFile file : kind.files(backup.manifest())) {
+        if (file.first() == next && file.count() == rowsPerFile) {
           Earlier copy = new Earlier(backup, file);
           try {
             Object key = Files.readAttributes(copy.path(), BasicFileAttributes.class).fileKey();
@@ -111,9 +117,9 @@ final class OrderCopy {
     for (int i = 1; i <= copies.size(); i++) {
       boolean newest = i == copies.size();
       Earlier copy = copies.get(newest ? 0 : i);
-      OrderChain chain;
+      RowKind.Span span;
       try {
-        chain = proof.read(copy.backup(), copy.file(), hash);
+        span = proof.read(kind, copy.backup(), copy.file(), hash);
       } catch (IOException e) {
         warnings.accept(BackupProof.damaged(copy.backup(), e));
         continue;
@@ -126,7 +132,8 @@ final class OrderCopy {
           in.transferTo(out);
         }
       }
-      add(copy.file(), chain);
+      reused.put(copy.file().name(), copy.path());
+      add(span);
       return true;
     }
     return false;
@@ -141,10 +148,10 @@ final class OrderCopy {
     }
   }
 
-  private void add(BackupManifest.OrderFile file, OrderChain chain) {
-    files.add(file);
-    chain.quantities().forEach((name, quantity) -> sold.merge(name, quantity, Long::sum));
-    hash = chain.hash();
-    next = chain.next();
+  private void add(RowKind.Span span) {
+    files.add(span.file());
+    span.units().forEach((name, more) -> units.merge(name, more, Units::plus));
+    hash = span.hash();
+    next += span.file().count();
   }
 }
