@@ -94,7 +94,7 @@ class FollowerOutagesTest {
         run("up --skip-cache");
         sellAndAwaitTheCopy();
         String beforeRefund = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
-        run("order cancel 5 1");
+        run("order cancel 5 1 --restock");
         sellAndAwaitTheCopy();
         follower.destroy();
         assertThat(follower.waitFor()).isEqualTo(143);
