@@ -53,7 +53,8 @@ public class ReplacingLoader extends ClassLoader {
 
   @Override
   protected final Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (loaded.stream().noneMatch(name::startsWith)) {
+    // Each copy of TestPorts would reserve one of the few regions of ports.
+    if (loaded.stream().noneMatch(name::startsWith) || name.startsWith("toystore.tests.ports.")) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {

@@ -27,7 +27,7 @@ enum PlantedRace {
       Search.APPLIER,
       "Applier",
       "retention.deleteIfDue(appliedIndex);",
-      "retention.deleteIfDue(appliedIndex); return;",
+      "retention.deleteIfDue(appliedIndex); return true;",
       "an actor still waits|has left out a committed entry"),
 
   /** A read does not notice that another thread has just applied its entry. */
@@ -38,7 +38,7 @@ enum PlantedRace {
   NO_CHECK_FOR_CLOSE(
       Search.APPLIER,
       "Applier",
-      "if (closed) {\n          return;",
+      "if (closed) {\n          return true;",
       "{",
       "applied after the close"),
 
