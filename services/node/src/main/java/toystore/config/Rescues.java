@@ -50,7 +50,9 @@ public record Rescues(StoreConfig config, Path data) {
   /** Where the last backup went, or else a word that the operator replaces. */
   private String backupDirectory() {
     String last = BackupState.read(data).create().place();
-    return last == null ? "BACKUP_DIRECTORY" : word(last);
+    return last == null
+        ? "BACKUP_DIRECTORY"
+        : word(last) + (last.startsWith("s3://") ? " --credentials FILE" : "");
   }
 
   private String replaceCatalog(Node catalog) {

@@ -364,7 +364,8 @@ class BackupFollowerTest extends FakeBackupSource {
     assertThat(base(returned)).isEqualTo(base(lost));
     assertHasAll(returned.name());
     assertThat(read(find(restored.name()))).isEqualTo(ofRestored);
-    assertThat(backup("restore").err()).contains("lacks data of", restored.name(), returned.name());
+    assertThat(backup("restore").err())
+        .contains("lacks data of", restored.name(), "backup restore " + returned.name());
     assertThat(cli.data).doesNotExist();
   }
 
@@ -426,6 +427,7 @@ class BackupFollowerTest extends FakeBackupSource {
     if (!fault.equals("last")) {
       sell(follower, 1);
     }
+    follower.close();
     byte[] content = load(bad);
     switch (fault) {
       case "missing" -> delete(bad);
@@ -448,14 +450,16 @@ class BackupFollowerTest extends FakeBackupSource {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "/products.csv", "/pieces"})
+  @ValueSource(strings = {"", "/products.csv", "/pieces", "/pieces/000000/000000001.jsonl.gz"})
   @DisplayName("A running follower notices that files of its backup are gone, and makes a new one")
   void deleted(String part) throws Exception {
     BackupFollower follower = follower();
     Moment first = sell(follower, 2);
+    sell(follower, 1);
     delete(base(first) + part);
+    place(1, "a");
 
-    assertThat(base(sell(follower, 1))).isNotEqualTo(base(first));
+    awaitNewBase(follower, first);
     assertHasAll(null);
   }
 

@@ -102,6 +102,9 @@ class BucketFollowerTest extends BackupFollowerTest {
         assertThat(result.exitCode()).isNotZero();
       }
     }
+    Path readOnly =
+        Files.writeString(directory.resolve("wrong"), right.replace("=store", "=reader"));
+    assertThat(backupIn(address(), readOnly, "follow").err()).contains("403", "their rights");
     assertThat(directory.toFile().list()).containsExactly("wrong");
     assertThat(backup("list", "-o", "json").json()).isEmpty();
   }

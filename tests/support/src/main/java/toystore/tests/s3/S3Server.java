@@ -41,7 +41,9 @@ public final class S3Server implements AutoCloseable {
         directory.resolve("users.json"),
         """
         {"identities": [{"name": "store", "actions": ["Read", "Write", "List"],
-          "credentials": [{"accessKey": "store", "secretKey": "the-secret"}]}]}
+          "credentials": [{"accessKey": "store", "secretKey": "the-secret"}]},
+          {"name": "reader", "actions": ["Read", "List"],
+          "credentials": [{"accessKey": "reader", "secretKey": "the-secret"}]}]}
         """);
     Files.writeString(
         credentials(),

@@ -95,7 +95,12 @@ class FollowerOutagesTest {
         sellAndAwaitTheCopy();
         String beforeRefund = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         run("order cancel 5 1 --restock");
-        sellAndAwaitTheCopy();
+        follower.destroyForcibly().waitFor();
+        long killedMs = System.currentTimeMillis();
+        follower = toyctl.start(log, "backup", "follow", "--every=1h", "--dir=" + S3Server.BUCKET);
+        Awaitility.await().until(() -> LostServerTest.reportedMs(temp.resolve("data")) > killedMs);
+        // Only the last round, at the signal, can copy this sale.
+        run("buy Tux 1");
         follower.destroy();
         assertThat(follower.waitFor()).isEqualTo(143);
 

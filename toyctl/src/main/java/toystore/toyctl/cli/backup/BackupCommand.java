@@ -205,7 +205,8 @@ public final class BackupCommand {
               "PRODUCTS",
               "STORE ID",
               "UNTIL",
-              "NEWEST MOMENT");
+              "NEWEST MOMENT",
+              "ITS ORDERS");
       for (Backup backup : backups) {
         table.row(
             backup.name(),
@@ -215,7 +216,8 @@ public final class BackupCommand {
             backup.products(),
             backup.storeId(),
             backup.until(),
-            backup.newest());
+            backup.newest(),
+            backup.newestOrders());
       }
       context.output().rows(Backup.class, backups, table::render);
       return ExitCode.OK;

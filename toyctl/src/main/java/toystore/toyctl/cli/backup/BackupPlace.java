@@ -77,7 +77,7 @@ public final class BackupPlace {
   }
 
   private String withCredentials(String command) {
-    return credentials != null && command.matches("toyctl backup .* --dir '?s3://.*")
+    return credentials != null && command.matches("toyctl .*backup .* --dir '?s3://.*")
         ? command + " --credentials " + ShellWord.quoted(credentials)
         : command;
   }

@@ -72,19 +72,31 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
     String place = directory.use(context, this::usable);
     context.output().endProgress();
     context.interruption().interruptThisThread();
-    FollowerNote known = notes().follower(place);
     try (BackupFollower follower =
         new BackupFollower(this, context.timeout(), BackupFollower.Limits.USUAL)) {
+      follow(follower, notes().follower(place));
+    }
+    return ExitCode.OK;
+  }
+
+  private void follow(BackupFollower follower, FollowerNote first) throws InterruptedException {
+    FollowerNote known = first;
+    boolean current = false;
+    try {
       while (!context.interruption().isRequested()) {
         Deadline next = Deadline.in(every);
         known = round(follower, known);
-        notes().note(known);
-        Thread.sleep(known.failure() == null ? next.left() : RETRY);
+        current = known.failure() == null;
+        Thread.sleep(current ? next.left() : RETRY);
       }
     } catch (InterruptedException _) {
       // This is how the command ends.
     }
-    return ExitCode.OK;
+    if (current) {
+      // Whoever stops the follower after the last sale expects that sale in the copy.
+      var _ = Thread.interrupted();
+      var _ = round(follower, known);
+    }
   }
 
   private String usable(BackupDirectory place) throws IOException {
@@ -95,6 +107,7 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
 
   private FollowerNote round(BackupFollower follower, FollowerNote before)
       throws InterruptedException {
+    FollowerNote after;
     long begunMs = System.currentTimeMillis();
     try {
       long orders = follower.copy().head().orders();
@@ -102,9 +115,9 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
         context.output().progress("the copy is up to date again");
         warned.clear();
       }
-      return new FollowerNote(before.place(), every.toMillis(), begunMs, orders, null);
+      after = new FollowerNote(before.place(), every.toMillis(), begunMs, orders, null);
     } catch (IOException | RuntimeException e) {
-      if (Thread.interrupted() || context.interruption().isRequested()) {
+      if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       String why =
@@ -113,9 +126,12 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
               : e.toString();
       warn("the copy falls behind: " + why);
       tidyIfFull();
-      return new FollowerNote(
-          before.place(), every.toMillis(), before.currentMs(), before.orders(), why);
+      after =
+          new FollowerNote(
+              before.place(), every.toMillis(), before.currentMs(), before.orders(), why);
     }
+    notes().note(after);
+    return after;
   }
 
   private void tidyIfFull() throws InterruptedException {

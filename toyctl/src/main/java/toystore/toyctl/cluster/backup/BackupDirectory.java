@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -253,13 +252,7 @@ public final class BackupDirectory implements Closeable {
     if (BackupFiles.exist(path) || target.list(path).contains(BackupFiles.MANIFEST)) {
       throw new IOException("this directory is a backup itself; name the directory above it");
     }
-    if (!Files.isDirectory(path)) {
-      Files.createDirectories(path);
-      DurableFiles.syncDirectory(path.resolve(".."));
-    }
-    if (!Files.isWritable(path)) {
-      throw new AccessDeniedException(path.toString());
-    }
+    target.requireWritable();
   }
 
   private BackupFiles write(Instant time, Writer writer) throws IOException, InterruptedException {

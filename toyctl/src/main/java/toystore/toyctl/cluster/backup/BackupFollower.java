@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,8 @@ public final class BackupFollower implements Closeable {
    *
    * @param pieces after so many pieces it joins them, which limits the time of a restore
    * @param age it also joins those of a backup of this age. A nightly backup comes first
-   * @param inspection how often it looks for a newer backup, and whether its own is still there
+   * @param inspection how often it looks for a newer backup, and whether its own is still there.
+   *     Each fifth time, it reads the new pieces back
    */
   public record Limits(int pieces, Duration age, Duration inspection, int rowsPerFile) {
     public static final Limits USUAL =
@@ -62,7 +64,7 @@ public final class BackupFollower implements Closeable {
             20_000, Duration.ofHours(25), Duration.ofMinutes(1), BackupCreator.ORDERS_PER_FILE);
   }
 
-  private static final Duration JOIN_PAUSE = Duration.ofMinutes(10);
+  private static final Duration LONG_PAUSE = Duration.ofMinutes(5);
   private static final int MAX_CONFLICTS = 5;
 
   private final Surroundings surroundings;
@@ -76,7 +78,10 @@ public final class BackupFollower implements Closeable {
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
 
   private volatile Deadline nextInspection = Deadline.in(Duration.ZERO);
-  private volatile String proved = "";
+
+  /** Up to this moment, a backup has been read back. */
+  private volatile @Nullable Moment proved;
+
   private Future<?> upkeep = CompletableFuture.completedFuture(null);
   private Deadline nextUpkeep = Deadline.in(Duration.ZERO);
   private Deadline nextBase = Deadline.in(Duration.ZERO);
@@ -133,7 +138,11 @@ public final class BackupFollower implements Closeable {
         if (last != null) {
           break;
         }
-        last = intactEnd(place, before.backup());
+        // Mostly the other follower is one piece ahead, which spares the listings.
+        last =
+            conflicts == 0
+                ? new Pieces(place, before.backup()).newestUpTo(before.piece() + 1)
+                : intactEnd(place, before.backup());
       } catch (PieceWriter.OtherHistoryException e) {
         end(followed, ErrorText.reason(e));
         last = null;
@@ -166,12 +175,14 @@ public final class BackupFollower implements Closeable {
       nextBase.pause(nextBase.length());
       long begun = System.nanoTime();
       try (BackupDirectory place = surroundings.open()) {
-        proved = BackupDirectory.name(surroundings.create(place, store.config()));
+        proved = Moment.of(surroundings.create(place, store.config()));
         found = search(store);
       } finally {
         // A backup that fails late must not keep the store busy.
+        Duration pause = nextBase.length().plusNanos(System.nanoTime() - begun).multipliedBy(2);
         nextBase =
-            Deadline.in(Duration.ofNanos(found == null ? 3 * (System.nanoTime() - begun) : 0));
+            Deadline.in(
+                found == null ? Collections.min(List.of(pause, LONG_PAUSE)) : Duration.ZERO);
       }
     }
     if (found == null) {
@@ -227,8 +238,8 @@ public final class BackupFollower implements Closeable {
     boolean joins =
         moment.piece() >= limits.pieces()
             || (moment.piece() > 1 && ageMs >= limits.age().toMillis());
-    if (upkeep.isDone() && nextUpkeep.passed() && (joins || !proved.equals(followed))) {
-      nextUpkeep = Deadline.in(joins ? JOIN_PAUSE : limits.inspection());
+    if (upkeep.isDone() && nextUpkeep.passed()) {
+      nextUpkeep = Deadline.in(joins ? LONG_PAUSE : limits.inspection().multipliedBy(5));
       upkeep =
           background.submit(
               () -> keepUp(BackupDirectory.name(moment.backup()), moment.piece(), joins));
@@ -240,9 +251,13 @@ public final class BackupFollower implements Closeable {
       Moment moment;
       try {
         place.target().fetch(place.path().resolve(name).resolve(BackupFiles.MANIFEST));
-        BackupFiles backup = place.fetch(BackupFiles.open(place.path().resolve(name)));
-        BackupProof.requireUnchanged(backup);
-        moment = new Pieces(place, backup).replay(piece);
+        BackupFiles backup = BackupFiles.open(place.path().resolve(name));
+        Moment checked = proved;
+        if (joins || checked == null || !checked.backup().manifest().equals(backup.manifest())) {
+          BackupProof.requireUnchanged(place.fetch(backup));
+          checked = Moment.of(backup);
+        }
+        moment = new Pieces(place, backup).checkAfter(checked, piece);
       } catch (IOException | Pieces.GapException e) {
         if (!background.isShutdown()) {
           end(
@@ -256,7 +271,7 @@ public final class BackupFollower implements Closeable {
         }
         return;
       }
-      proved = name;
+      proved = moment;
       if (joins) {
         surroundings.join(place, () -> PieceJoin.intoBase(place, moment, limits.rowsPerFile()));
         nextInspection = Deadline.in(Duration.ZERO);

@@ -326,7 +326,10 @@ public final class BackupRestorer {
           "the directory is not empty: it contains "
               + data.relativize(present.get())
               + ". A restore never replaces a store, so stop it and move the directory aside",
-          "toyctl --data OTHER_DIRECTORY backup restore " + ShellWord.quoted(backup.directory()));
+          "toyctl --data OTHER_DIRECTORY backup restore "
+              + ShellWord.quoted(BackupDirectory.name(backup))
+              + " --dir "
+              + ShellWord.quoted(backup.directory().toAbsolutePath().resolveSibling("")));
     }
   }
 

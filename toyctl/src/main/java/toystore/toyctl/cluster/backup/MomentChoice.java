@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.backup;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
@@ -17,6 +18,7 @@ import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** Finds the moment that a command means, and refuses to guess between two histories. */
@@ -137,9 +139,9 @@ public record MomentChoice(BackupDirectory directory) {
       Pieces.GapException gap = gaps.get(end.backup());
       // A later backup has what an earlier one has lost, if the follower has moved on to it.
       if (gap != null
-          && (newest.piece() == 0
-              || backups.indexOf(end.backup()) >= backups.indexOf(newest.backup()))) {
-        throw gap;
+          && backups.indexOf(end.backup())
+              >= backups.indexOf(newest.backup()) - (newest.piece() == 0 ? 1 : 0)) {
+        throw new Pieces.GapException(directory, newest, requireNonNull(gap.getCause()));
       }
     }
     others.remove(newest);
@@ -173,15 +175,19 @@ public record MomentChoice(BackupDirectory directory) {
       throw doubtful(named + "is damaged: " + ErrorText.reason(e));
     }
     if (!lacking.isEmpty()) {
-      // The advice must not call the longer of two histories the newer one.
-      Moment other = lacking.getLast();
-      throw doubtful(
-          (other.state().timeMs() > newest.state().timeMs()
-                  ? BackupHistory.describe(newest) + " "
-                  : named)
-              + "lacks data of "
+      Moment other = latest(lacking);
+      Moment later = other.state().timeMs() > newest.state().timeMs() ? other : newest;
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "backups in " + directory.path(),
+          BackupHistory.describe(newest)
+              + " lacks data of "
               + BackupHistory.describe(other)
-              + "; they are from different stores, a restore came between them, or a clock was wrong");
+              + "; they are from different stores, a restore came between them, or a clock was wrong."
+              + " Give the whole name of the one that you mean, or move the others away. By the clock, "
+              + later.name()
+              + " is the later one",
+          directory.hint("restore " + ShellWord.quoted(later.name())));
     }
     return chosen;
   }
@@ -190,7 +196,7 @@ public record MomentChoice(BackupDirectory directory) {
     return new ToyctlException(
         ExitCode.USAGE,
         "backups in " + directory.path(),
-        why + ". Name the backup that you mean, or move the others away",
+        why + ". Name the newest moment of the backup that you mean, or move the others away",
         directory.hint("list"));
   }
 }

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -107,7 +107,7 @@ final class MomentReader {
   private <T> T ask(List<Node> group, String path, Class<T> type, Duration first)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(timeout);
-    Set<String> reasons = new TreeSet<>();
+    Map<String, String> reasons = new TreeMap<>();
     // A crowded machine gets more time in the second round.
     for (Duration limit = first; ; limit = deadline.atMost(first.multipliedBy(3))) {
       for (int i = 0; i < group.size(); i++) {
@@ -117,19 +117,20 @@ final class MomentReader {
           if (answer.ok()) {
             return Json.fromJson(answer.body(), type);
           }
-          reasons.add(
+          reasons.put(
+              node.name(),
               node.name()
                   + (answer.status() == 404
                       ? " runs an older version"
                       : ": " + answer.errorMessage()));
         } catch (IOException e) {
-          reasons.add(node.name() + ": " + ErrorText.reason(e));
+          reasons.put(node.name(), node.name() + ": " + ErrorText.reason(e));
         }
         Collections.rotate(group, -1);
       }
       deadline.pause(POLL);
       if (deadline.passed()) {
-        throw new IOException("no leader answers: " + String.join("; ", reasons));
+        throw new IOException("no leader answers: " + String.join("; ", reasons.values()));
       }
     }
   }

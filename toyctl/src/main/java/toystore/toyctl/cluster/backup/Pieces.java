@@ -1,10 +1,13 @@
 package toystore.toyctl.cluster.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -29,12 +32,12 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
   static final class GapException extends ToyctlException {
     final transient Moment intact;
 
-    GapException(BackupDirectory directory, Moment intact, PieceFile.UnreadableException cause) {
+    GapException(BackupDirectory directory, Moment intact, Throwable cause) {
       super(
           ExitCode.VERIFICATION_FAILED,
-          "backup " + BackupDirectory.name(intact.backup()),
+          "backups in " + directory.path(),
           cause.getMessage()
-              + ". The moment before it is "
+              + ". The last moment without it is "
               + intact.name()
               + " of "
               + intact.time()
@@ -118,9 +121,14 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
    * @throws GapException if a piece is missing or damaged
    */
   Moment replay(long last, long untilMs, PieceFile.Sink sink) throws IOException {
-    Moment reached = Moment.of(backup);
+    return replay(Moment.of(backup), last, untilMs, sink);
+  }
+
+  private Moment replay(Moment from, long last, long untilMs, PieceFile.Sink sink)
+      throws IOException {
+    Moment reached = from;
     try {
-      for (Iterator<Long> numbers = fetching(1, last); numbers.hasNext(); ) {
+      for (Iterator<Long> numbers = fetching(from.piece() + 1, last); numbers.hasNext(); ) {
         Moment next = read(numbers.next(), reached.state(), sink);
         if (next.state().timeMs() > untilMs) {
           break;
@@ -136,5 +144,24 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
   /** Checks the pieces up to a number. */
   Moment replay(long last) throws IOException {
     return replay(last, Long.MAX_VALUE, PieceFile.Sink.NONE);
+  }
+
+  /** Checks the pieces after a checked moment, and that the earlier ones are still there. */
+  Moment checkAfter(Moment checked, long last) throws IOException {
+    Set<String> names = Set.of();
+    for (long number = 1; number <= checked.piece(); number++) {
+      Path file = file(number);
+      if (number == 1 || number % PER_FOLDER == 0) {
+        names = Set.copyOf(directory.target().list(requireNonNull(file.getParent())));
+      }
+      if (!names.contains(String.valueOf(file.getFileName()))) {
+        throw new PieceFile.UnreadableException(file, "is missing", null);
+      }
+    }
+    return replay(
+        new Moment(backup, checked.piece(), checked.state(), checked.mark()),
+        last,
+        Long.MAX_VALUE,
+        PieceFile.Sink.NONE);
   }
 }

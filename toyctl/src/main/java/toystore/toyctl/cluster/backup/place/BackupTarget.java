@@ -46,6 +46,9 @@ public interface BackupTarget extends AutoCloseable {
    */
   boolean add(Path backup, Path file, Content content) throws IOException, InterruptedException;
 
+  /** Fails unless files can be added without overwriting, and deleted. */
+  void requireWritable() throws IOException;
+
   /** Makes a file readable at its path, if it exists. */
   default void fetch(Path file) {}
 

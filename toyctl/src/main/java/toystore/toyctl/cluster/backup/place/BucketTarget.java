@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
@@ -169,16 +170,23 @@ public final class BucketTarget implements BackupTarget {
   }
 
   @Override
+  public void requireWritable() {
+    String probe = prefix + UUID.randomUUID() + INCOMPLETE;
+    var _ = upload(probe, RequestBody.empty());
+    boolean overwrites = upload(probe, RequestBody.empty());
+    delete(List.of(probe));
+    if (overwrites) {
+      throw failed(
+          "the server ignores If-None-Match, so one writer could overwrite another; use a server with conditional writes",
+          null);
+    }
+  }
+
+  @Override
   public void publish(Path backup, Map<String, Path> known) throws IOException {
     String marker = key(backup) + INCOMPLETE;
     if (!list(backup).isEmpty() || !upload(marker, RequestBody.empty())) {
       throw failed("another process has taken the name of the new backup; try again", null);
-    }
-    if (upload(marker, RequestBody.empty())) {
-      delete(List.of(marker));
-      throw failed(
-          "the server ignores If-None-Match, so one writer could overwrite another; use a server with conditional writes",
-          null);
     }
     deleteAbandoned(marker);
     for (String name : new FolderTarget(root).list(backup)) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -30,6 +31,17 @@ public record FolderTarget(Path root) implements BackupTarget {
       return entries.map(entry -> String.valueOf(entry.getFileName())).sorted().toList();
     } catch (NoSuchFileException | NotDirectoryException _) {
       return List.of();
+    }
+  }
+
+  @Override
+  public void requireWritable() throws IOException {
+    if (!Files.isDirectory(root)) {
+      Files.createDirectories(root);
+      DurableFiles.syncDirectory(root.resolve(".."));
+    }
+    if (!Files.isWritable(root)) {
+      throw new AccessDeniedException(root.toString());
     }
   }
 
