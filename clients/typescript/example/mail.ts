@@ -3,11 +3,13 @@
 
 import { createHash } from 'node:crypto';
 import { createTransport, type NodemailerError, type SendMailOptions } from 'nodemailer';
-import { StoreError, type ToyStore } from 'toystore-client';
+import { StoreError } from 'toystore-client';
 import { basketsOf } from './buyers.js';
 import type { Programme } from './programme.js';
 import { report, workOff, type Records } from './records.js';
-import { letter } from './ticket-views.js';
+import type { Refunds } from './refunds.js';
+import type { Sales } from './sales.js';
+import { apology, letter } from './ticket-views.js';
 import type { Tickets } from './tickets.js';
 import { HttpError } from './web.js';
 
@@ -27,7 +29,8 @@ export class Mailer {
   private readonly server;
 
   constructor(
-    private readonly store: ToyStore,
+    private readonly sales: Sales,
+    private readonly refunds: Refunds,
     private readonly tickets: Tickets,
     private readonly records: Records,
     private readonly settings: MailSettings,
@@ -61,9 +64,9 @@ export class Mailer {
   }
 
   async tryToSend(key: string): Promise<void> {
-    const { addresses, outbox, sent, mails, problems } = this.records;
+    const { addresses, outbox, sent, mails, problems, repairs } = this.records;
     const basket = await outbox.get(key);
-    if (!basket) return;
+    if (!basket || (await repairs.get(basket))) return;
     if (!(await sent.get(key))) {
       try {
         await this.send(key, basket);
@@ -81,13 +84,11 @@ export class Mailer {
   }
 
   private async send(key: string, basket: string): Promise<void> {
-    const { from, url, programme } = this.settings;
+    const { from, programme } = this.settings;
     const address = await this.records.addresses.get(basket);
     if (!address) return;
-    const tickets = await this.tickets.of(await this.store.checkout(basket));
-    if (tickets.length === 0) throw new Error('a restore has undone its confirm');
     const mail: SendMailOptions = {
-      ...letter(tickets, programme, `${url.href}baskets/${basket}`),
+      ...(await this.content(key, basket)),
       // As objects, names and addresses are never parsed as lists.
       from: { name: programme.venue, address: from },
       to: { name: '', address },
@@ -99,11 +100,24 @@ export class Mailer {
     const { message } = await writer.sendMail(mail);
     await this.records.mails.set(key, (message as Buffer).toString());
   }
+
+  private async content(key: string, basket: string): Promise<SendMailOptions> {
+    const { url, programme } = this.settings;
+    const link = `${url.href}baskets/${basket}`;
+    if (await this.refunds.coversWhole(basket)) return apology('lost', programme, link);
+    const isNews = key.startsWith(`${basket}-restored-`);
+    const { history, checkout, differs } = await this.sales.compare(basket);
+    if (history.unclear && (isNews || !checkout)) return apology('unclear', programme, link);
+    const tickets =
+      checkout && (history.unclear || !differs) ? await this.tickets.of(checkout) : [];
+    if (tickets.length === 0) throw new Error('it waits for its repair after a restore');
+    return letter(tickets, programme, link, isNews);
+  }
 }
 
-/** Whether the server refuses this recipient for good, or the basket is lost or archived. */
+/** Whether the server refuses this recipient for good, or the basket is archived. */
 function isFinal(error: unknown): boolean {
-  if (error instanceof StoreError) return [404, 410].includes(error.details?.code ?? 0);
+  if (error instanceof StoreError) return error.details?.code === 410;
   const { command, responseCode = 0 } = error as NodemailerError;
   return command === 'RCPT TO' && responseCode >= 500;
 }

@@ -22,12 +22,15 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { ToyStore } from 'toystore-client';
 import { isAddress } from './buyers.js';
+import { Follower } from './follower.js';
 import { Mailer } from './mail.js';
 import { Payments, SESSION_SECONDS } from './payments.js';
 import { parseProgramme } from './programme.js';
 import { recordsIn } from './records.js';
 import { Refunds } from './refunds.js';
+import { Repairs } from './repairs.js';
 import { routes } from './routes.js';
+import { Sales } from './sales.js';
 import { connectToStripe } from './stripe.js';
 import { Tickets } from './tickets.js';
 
@@ -71,11 +74,12 @@ const store = new ToyStore(setting('STORE_URLS').split(','), {
 });
 const stripe = connectToStripe(setting('STRIPE_SECRET_KEY'), STRIPE_STAND_IN_PORT);
 const records = recordsIn(setting('SHOP_DATA'));
-const refunds = new Refunds(store, stripe, records);
+const sales = new Sales(store, records);
+const refunds = new Refunds(sales, stripe, records);
 // By default the reservation outlasts the session, with two minutes for the callback. A shorter
 // time frees places sooner, but a slow buyer may then pay for places that are gone.
 const holdSeconds = count('SHOP_HOLD_SECONDS', SESSION_SECONDS + 120, 86_400);
-const payments = new Payments(store, stripe, records, refunds, holdSeconds);
+const payments = new Payments(store, stripe, records, sales, refunds, holdSeconds);
 
 const port = count('SHOP_PORT', 3000, 65_535);
 const url = address('SHOP_URL', `http://127.0.0.1:${port}`);
@@ -87,11 +91,16 @@ const programme = parseProgramme(
 const tickets = new Tickets(store, records, programme);
 const from = setting('SHOP_MAIL_FROM', SHOP_SMTP_URL ? undefined : 'tickets@shop.invalid');
 if (!isAddress(from)) throw new Error('SHOP_MAIL_FROM must be like tickets@shop.example');
-const mailer = new Mailer(store, tickets, records, { server: SHOP_SMTP_URL, from, url, programme });
+const mailSettings = { server: SHOP_SMTP_URL, from, url, programme };
+const mailer = new Mailer(sales, refunds, tickets, records, mailSettings);
+const repairs = new Repairs(store, records, sales, refunds, tickets);
+const follower = new Follower(store, records, sales, payments, refunds, repairs);
 
 const shop = routes({
   store,
   records,
+  sales,
+  follower,
   payments,
   refunds,
   tickets,
@@ -105,9 +114,4 @@ const shop = routes({
 });
 createServer(shop).listen(port, '127.0.0.1', () => console.log(`The shop is at ${url.href}`));
 
-await Promise.all([
-  refunds.followCancellations(),
-  refunds.payDebts(),
-  payments.sweep(),
-  mailer.sendOutbox(),
-]);
+await Promise.all([follower.run(), refunds.payDebts(), payments.sweep(), mailer.sendOutbox()]);

@@ -172,6 +172,33 @@ export function notice(title: string, text: string): Page {
   return { title, content: html`<p class="card">${text}</p>${home}` };
 }
 
+const FAULT = 'A fault in our system has affected your purchase, and we are sorry.';
+
+/** The title and the text for a buyer after a restore, on the basket's page and in a mail. */
+export const AFTER_RESTORE = {
+  repairing: [
+    'We are recovering your tickets',
+    `${FAULT} You get your tickets or your money back. Please do not pay again.`,
+  ],
+  repaired: [
+    'Please use these tickets',
+    `${FAULT} This mail replaces all earlier ones, whose codes may no longer work. If it has a ticket that you had returned, please return it again.`,
+  ],
+  lost: [
+    'Your tickets are cancelled',
+    `${FAULT} We could not keep your places, so your tickets are not valid. You get back what you paid for them, unless you already have.`,
+  ],
+  unclear: [
+    'We are checking your purchase',
+    `${FAULT} Your tickets may not work. The seller is checking this, and will write to you. Please do not pay again.`,
+  ],
+} as const;
+
+export function afterRestore(state: keyof typeof AFTER_RESTORE): Page {
+  const [title, text] = AFTER_RESTORE[state];
+  return { ...notice(title, text), reloadSeconds: state === 'repairing' ? 10 : undefined };
+}
+
 export const UNPAYABLE = `We can only take payments from ${price(LEAST)} to ${price(MOST)}. Choose other tickets.`;
 
 export function explain(refusal: Refusal, times: Times): string {

@@ -6,9 +6,10 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
-import { RefusedError, StoreError, toCents, type Checkout, type ToyStore } from 'toystore-client';
-import { FREE, report, type Records } from './records.js';
+import { RefusedError, toCents, type Checkout, type ToyStore } from 'toystore-client';
+import { FREE, type Records } from './records.js';
 import type { Refunds } from './refunds.js';
+import { isLost, isSubstitute, NO_RESTORE, type Sales } from './sales.js';
 import { lineItems } from './stripe.js';
 
 /** Stripe refuses a session that would end less than 30 minutes after it has got the request. */
@@ -17,8 +18,17 @@ const SWEEP_MS = 10 * 60_000;
 
 type Session = Stripe.Checkout.Session;
 
-/** Only the first two can still change. */
-export type PaymentState = 'unpaid' | 'pending' | 'paid' | 'refunded' | 'failed' | 'ended';
+/** The first two wait for the buyer's money. The last three follow only from a restore. */
+export type PaymentState =
+  | 'unpaid'
+  | 'pending'
+  | 'paid'
+  | 'refunded'
+  | 'failed'
+  | 'ended'
+  | 'repairing'
+  | 'lost'
+  | 'unclear';
 
 export class Payments {
   /** @param holdSeconds how long the places stay reserved once the buyer has begun to pay */
@@ -26,6 +36,7 @@ export class Payments {
     private readonly store: ToyStore,
     private readonly stripe: Stripe,
     private readonly records: Records,
+    private readonly sales: Sales,
     private readonly refunds: Refunds,
     private readonly holdSeconds: number,
   ) {}
@@ -33,9 +44,11 @@ export class Payments {
   /** Returns the address at which the buyer pays, or nothing if there is nothing to pay now. */
   async begin(checkout: Checkout, returnUrl: string): Promise<string | undefined> {
     const { id, state, total } = checkout;
-    if (state !== 'reserved') return undefined;
+    // A checkout that the shop has made after a restore is already paid.
+    if (state !== 'reserved' || isSubstitute(checkout)) return undefined;
     let created: Session | undefined;
     if (!(await this.records.sessions.get(id))) {
+      await this.sales.keepCopy(checkout);
       // Two tabs can both get here. Only the session that is stored first is ever shown, so nobody
       // can pay twice for one basket.
       if (toCents(total) > 0n) created = await this.createSession(checkout, returnUrl);
@@ -70,13 +83,16 @@ export class Payments {
    * instead of believing one.
    */
   async settle(id: string): Promise<PaymentState> {
+    if (await this.records.repairs.get(id)) return 'repairing';
+    const hadTickets = await this.records.confirmations.get(id);
+    // A restore may bring back the places of a buyer who has got the money back.
+    if (await this.refunds.coversWhole(id)) return hadTickets ? 'lost' : 'refunded';
+    const { checkout, unclear } = await this.sales.history(id);
     // A buyer who has tickets sees them also while Stripe is down. A restore may have lost them.
-    if (await this.records.confirmations.get(id)) {
-      const checkout = await this.store.checkout(id).catch(() => undefined);
-      if (checkout?.state === 'confirmed') return 'paid';
+    if (hadTickets || unclear) {
+      if ((await this.sales.confirmed(id))?.id === checkout) return 'paid';
+      return unclear ? 'unclear' : this.repair(id);
     }
-    // A restore may bring back the reservation of a buyer who has got the money back.
-    if (await this.refunds.coversWhole(id)) return 'refunded';
     if ((await this.records.sessions.get(id)) === FREE) return this.confirm(id, 0);
     const session = await this.sessionOf(id);
     if (!session || session.status === 'open') return 'unpaid';
@@ -90,29 +106,34 @@ export class Payments {
 
   private async confirm(id: string, paidCents: number): Promise<PaymentState> {
     try {
-      const { lines } = await this.store.confirm(id, { if_expired: 'retry' });
-      const tickets = lines.map(
-        (line) => `order ${line.order_number}: ${line.quantity} ${line.name}\n`,
-      );
+      const checkout = await this.store.confirm(id, { if_expired: 'retry' });
+      await this.sales.keepCopy(checkout);
       // The mail comes first, because nothing repeats these steps once the confirmation exists.
       await this.records.outbox.insert(id, id);
-      await this.records.confirmations.insert(
-        id,
-        `Your tickets of basket ${id}\n${tickets.join('')}`,
-      );
-      return 'paid';
+      await this.sales.noteConfirmed(id, checkout);
+      // The box office may have confirmed it first, and a restore may have lost what it cancelled.
+      const { cancellations } = await this.sales.history(id);
+      const differs = cancellations.length > 0 && (await this.sales.compare(id)).differs;
+      return differs ? this.repair(id) : 'paid';
     } catch (error) {
-      if (isLost(error)) {
-        await report(this.records, id, `basket ${id} is paid, but a restore has lost it`);
-        return 'ended';
-      }
+      if (isLost(error)) return this.repair(id);
       // Only a final refusal allows a refund. After any other error the orders may exist, so the
       // callback must fail and come again.
       if (!(error instanceof RefusedError) || error.refusal.reason === 'waiting') throw error;
+      // A restore closes all reservations, though their places may be free. It gives no cause.
+      if (error.refusal.reason === 'expired' && !error.refusal.cause) {
+        const isRestored = (await this.sales.lastRestore()) !== NO_RESTORE;
+        if (isRestored && (await this.sales.copy(id))) return this.repair(id);
+      }
       if (paidCents === 0) return 'ended';
       await this.refunds.oweWhole(id, paidCents);
       return 'refunded';
     }
+  }
+
+  private async repair(id: string): Promise<PaymentState> {
+    await this.sales.askForRepair(id);
+    return 'repairing';
   }
 
   /** Settles the payments whose callbacks never came, for example while the shop was down. */
@@ -149,9 +170,4 @@ export class Payments {
     const session = (await this.records.sessions.get(id)) ?? FREE;
     return session === FREE ? undefined : this.stripe.checkout.sessions.retrieve(session);
   }
-}
-
-/** Whether a restore has lost the checkout. A proxy's 404 has no details. */
-function isLost(error: unknown): boolean {
-  return error instanceof StoreError && error.details?.code === 404;
 }

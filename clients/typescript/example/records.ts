@@ -80,7 +80,15 @@ export function recordsIn(directory: string) {
     sessions: new Table(join(directory, 'sessions')),
     /** The checkouts whose payment has begun, and may not have ended. */
     unsettled: new Table(join(directory, 'unsettled')),
-    /** The orders of each paid checkout. */
+    /** The shop's copy of each basket whose payment has begun. */
+    baskets: new Table(join(directory, 'baskets')),
+    /** What has happened to a basket since its sale. */
+    histories: new Table(join(directory, 'histories')),
+    /** The basket of each checkout that the shop has made after a restore. */
+    origins: new Table(join(directory, 'origins')),
+    /** The paid baskets that differ from the store, and since when the shop knows it. */
+    repairs: new Table(join(directory, 'repairs')),
+    /** The first orders of each paid basket. */
     confirmations: new Table(join(directory, 'confirmations')),
     /** The pools that the products of each confirmed checkout used. */
     pools: new Table(join(directory, 'pools')),
@@ -96,9 +104,11 @@ export function recordsIn(directory: string) {
     debts: new Table(join(directory, 'debts')),
     /** The debts that the shop has paid, or has left to a person. */
     refunds: new Table(join(directory, 'refunds')),
+    /** The cancellations without a payment of which the shop has told a person. */
+    reported: new Table(join(directory, 'reported')),
     /** What a person must look at. Your monitoring would watch this. */
     problems: new Table(join(directory, 'problems')),
-    /** Under the key `feed`, the id of the last event that the shop has handled. */
+    /** The last event that the shop has handled, under `feed`, and the last `restore`. */
     places: new Table(join(directory, 'places')),
   };
 }
@@ -106,6 +116,7 @@ export function recordsIn(directory: string) {
 export type Records = ReturnType<typeof recordsIn>;
 
 export async function report(records: Records, key: string, problem: string): Promise<void> {
+  if ((await records.problems.get(key)) === problem) return;
   console.error(problem);
   await records.problems.set(key, problem);
 }

@@ -2,10 +2,11 @@
 // loses no refund, and a refund that Stripe does not make holds up no other.
 
 import Stripe from 'stripe';
-import { toCents, type Refund, type ToyStore } from 'toystore-client';
+import { toCents, type Refund } from 'toystore-client';
 import { FREE, report, workOff, type Records } from './records.js';
+import { hasSameNumber, isSame, sum, type Cancellation, type Sales } from './sales.js';
 
-/** The purpose of the refund of a payment that has got no tickets. */
+/** The purpose of the refund of a payment that has got no tickets, or has lost them. */
 const WHOLE = 'no-tickets';
 /** For this long after an error, Stripe may still make the refund. */
 const DOUBT_MS = 24 * 3_600_000;
@@ -19,19 +20,24 @@ interface Debt {
   /** The shop refunds once for each basket and purpose. */
   purpose: string;
   cents: number;
+  /** What had been refunded for other tickets of the basket when a restore lost the rest. */
+  before?: number;
   /** The last request for this refund. It is recorded before Stripe gets it. */
   attempt?: { amount: number; time: number };
 }
 
 export class Refunds {
   constructor(
-    private readonly store: ToyStore,
+    private readonly sales: Sales,
     private readonly stripe: Stripe,
     private readonly records: Records,
   ) {}
 
-  async oweWhole(basket: string, cents: number): Promise<void> {
-    await this.owe({ basket, purpose: WHOLE, cents });
+  /** From now on, the basket gets no tickets. */
+  async oweWhole(basket: string, cents: number, before?: number): Promise<void> {
+    const debt: Debt = { basket, purpose: WHOLE, cents, before };
+    if (cents > 0) await this.owe(debt);
+    else await this.records.refunds.insert(`${basket}-${WHOLE}`, JSON.stringify(debt));
   }
 
   async coversWhole(basket: string): Promise<boolean> {
@@ -39,35 +45,69 @@ export class Refunds {
     return Boolean((await this.records.debts.get(key)) ?? (await this.records.refunds.get(key)));
   }
 
-  /**
-   * Owes the amount of each cancellation, whether the buyer or the box office has made it.
-   * It ends only with an error, such as the PlaceLostError after a restore of the store.
-   */
-  async followCancellations(): Promise<void> {
-    const after = await this.records.places.get('feed');
-    let saved = -Infinity;
-    for await (const event of this.store.allEvents({ after, onUnavailable: console.error })) {
-      if (event.type === 'order.cancelled' || event.type === 'order.refunded') {
-        await this.oweFor(event.data);
-      } else if (performance.now() - saved < 1_000) {
-        continue; // A rush has too many events to save each place. Reading again is harmless.
-      }
-      await this.records.places.set('feed', event.id);
-      saved = performance.now();
-    }
+  /** Owes the amount of a cancellation once, whether the buyer or the box office has made it. */
+  async oweFor(refund: Refund): Promise<void> {
+    const basket = refund.checkout && (await this.sales.basketOf(refund.checkout));
+    const session = basket && (await this.records.sessions.get(basket));
+    if (!basket || !session) return this.leaveToPerson(refund);
+    if (await this.coversWhole(basket)) return;
+    const { cancellations, unclear } = await this.sales.history(basket);
+    const known = cancellations.find((one) => hasSameNumber(one, refund));
+    if (known && isSame(known, refund) && !unclear) return;
+    const [purpose, cents] = [purposeOf(refund, basket, cancellations), owedFor(refund)];
+    if (cents > 0) await this.owe({ basket, purpose, cents });
+    if (known) return; // The repair needs the one that the store has lost.
+    await this.sales.amend(basket, { cancellations: [...cancellations, { ...refund, purpose }] });
   }
 
-  private async oweFor(refund: Refund): Promise<void> {
-    const { checkout: basket, order_number, name, amount } = refund;
-    const [purpose, cents] = [purposeOf(refund), owedFor(refund)];
-    if (cents === 0) return;
-    if (basket && ((await this.records.sessions.get(basket)) ?? FREE) !== FREE) {
-      return this.owe({ basket, purpose, cents });
-    }
+  private async leaveToPerson(refund: Refund): Promise<void> {
+    const { problems, reported } = this.records;
+    const { order_number, name, amount, time } = refund;
+    const key = `${nameOf(refund)}-no-payment`;
+    // After a restore, the shop reads the feed again, and another buyer can have the same key.
+    const event = `${key}-${Date.parse(time)}`;
+    if (owedFor(refund) === 0 || (await reported.get(event))) return;
     const note =
-      `the buyer of order ${order_number} (${name}) is owed ${amount}, but this shop has no ` +
-      'payment for it. It may come from the counter, or from an exchange. Pay it in another way.';
-    await report(this.records, `${purpose}-no-payment`, note);
+      `the buyer of order ${order_number} (${name}) is owed ${amount} since ${time}, but this ` +
+      'shop has no payment for it. It may come from the counter, or from an exchange. Pay it in ' +
+      'another way, unless you already have.';
+    const notes = new Set((await problems.get(key))?.split('\n')).add(note);
+    await report(this.records, key, [...notes].join('\n'));
+    await reported.insert(event, note);
+  }
+
+  /** Whether the shop owes the amount of a cancellation, and has not yet asked Stripe for it. */
+  async isUntried(basket: string, { purpose }: Cancellation): Promise<boolean> {
+    const record = await this.records.debts.get(`${basket}-${purpose}`);
+    if (!record || (await this.records.refunds.get(`${basket}-${purpose}`))) return false;
+    return !(JSON.parse(record) as Debt).attempt;
+  }
+
+  /** For each basket, the purposes of the cancellations whose money may have reached the buyer. */
+  async paidOut(): Promise<Map<string, string[]>> {
+    const { debts, refunds } = this.records;
+    const purposes = new Map<string, string[]>();
+    for (const table of [debts, refunds]) {
+      for (const key of (await table.keys()).filter((key) => key.includes('-refund-'))) {
+        const { basket, purpose, attempt } = JSON.parse((await table.get(key)) ?? '{}') as Debt;
+        if (table === debts && !attempt) continue;
+        purposes.set(basket, [...(purposes.get(basket) ?? []), purpose]);
+      }
+    }
+    return purposes;
+  }
+
+  /** The cents of all refunds of a paid basket, also of those by hand. */
+  async refundedAtStripe(basket: string): Promise<number> {
+    const id = (await this.records.sessions.get(basket)) ?? FREE;
+    if (id === FREE) return 0;
+    const session = await this.stripe.checkout.sessions.retrieve(id);
+    const payment_intent = session.payment_intent as string;
+    let cents = 0;
+    for await (const refund of this.stripe.refunds.list({ payment_intent, limit: 100 })) {
+      if (!hasFailed(refund)) cents += refund.amount;
+    }
+    return cents;
   }
 
   private async owe(debt: Debt): Promise<void> {
@@ -87,6 +127,7 @@ export class Refunds {
       let outcome;
       try {
         outcome = await this.pay(key, debt);
+        if (outcome === 'later') return;
         await problems.delete(key);
       } catch (error) {
         const why = `${record} is not refunded: ${(error as Error).message}`;
@@ -102,8 +143,8 @@ export class Refunds {
     await debts.delete(key);
   }
 
-  private async pay(key: string, debt: Debt): Promise<'nothing due' | void> {
-    const { basket, purpose, cents, attempt } = debt;
+  private async pay(key: string, debt: Debt): Promise<'nothing due' | 'later' | void> {
+    const { basket, purpose, cents, before = 0, attempt } = debt;
     const id = await this.records.sessions.get(basket);
     if (!id) throw new Error('the record of its session is gone');
     const session = await this.stripe.checkout.sessions.retrieve(id);
@@ -124,7 +165,8 @@ export class Refunds {
       unlisted.delete(earlier.metadata?.purpose ?? '');
     }
     unlisted.forEach((amount) => (refunded += amount));
-    const due = purpose === WHOLE ? cents : await this.dueInAll(debt);
+    const due = purpose === WHOLE ? before + cents : await this.dueInAll(debt);
+    if (due === 'later') return due;
     const amount = attempt?.amount ?? Math.max(0, Math.min(cents, due - refunded));
     if (attempt && amount > due - refunded) {
       throw new Error(`Stripe has not made a refund of ${amount} cents yet, and less is due now`);
@@ -160,12 +202,12 @@ export class Refunds {
   }
 
   /** What the basket's cancellations ask for, or 0 if a restore has lost the one of this debt. */
-  private async dueInAll({ basket, purpose }: Debt): Promise<number> {
-    const { lines } = await this.store.checkout(basket);
-    const orders = lines.flatMap((line) => line.order_number ?? []);
-    const refunds = (await Promise.all(orders.map((order) => this.store.refunds(order)))).flat();
-    if (!refunds.some((refund) => purposeOf(refund) === purpose)) return 0;
-    return refunds.reduce((sum, refund) => sum + owedFor(refund), 0);
+  private async dueInAll({ basket, purpose }: Debt): Promise<number | 'later'> {
+    const { history, stored, differs } = await this.sales.compare(basket);
+    if (await this.coversWhole(basket)) return 0;
+    if (differs && !history.unclear) return 'later'; // Its repair comes first.
+    const purposes = stored.map((one) => purposeOf(one, basket, history.cancellations));
+    return purposes.includes(purpose) ? sum(stored.map(owedFor)) : 0;
   }
 
   /** A refund can fail days later, for example at a closed account. Another would fail too. */
@@ -177,13 +219,19 @@ export class Refunds {
 }
 
 /** Never the price: the seller may keep a fee, refund a part of a pass, or settle it in cash. */
-function owedFor({ amount, pay_back }: Refund): number {
+export function owedFor({ amount, pay_back }: Refund): number {
   return pay_back ? Number(toCents(amount)) : 0;
 }
 
 /** After a restore, a cancellation can have the number of a lost one, and another amount. */
-function purposeOf(refund: Refund): string {
+function nameOf(refund: Refund): string {
   return `order-${refund.order_number}-refund-${refund.number}-of-${owedFor(refund)}`;
+}
+
+/** In a basket that was bought again, one line can have the old order number of another. */
+function purposeOf(refund: Refund, basket: string, known: Cancellation[]): string {
+  const suffix = refund.checkout === basket ? '' : `-in-${refund.checkout?.slice(0, 8)}`;
+  return known.find((one) => isSame(one, refund))?.purpose ?? nameOf(refund) + suffix;
 }
 
 function hasFailed({ status }: Stripe.Refund): boolean {

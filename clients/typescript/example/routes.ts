@@ -5,6 +5,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import Stripe from 'stripe';
 import { RefusedError, StoreError, type Checkout, type ToyStore } from 'toystore-client';
 import { erase, isAddress } from './buyers.js';
+import type { Follower } from './follower.js';
 import type { Mailer } from './mail.js';
 import { offerOf } from './offers.js';
 import * as pages from './pages.js';
@@ -12,6 +13,7 @@ import type { Payments } from './payments.js';
 import type { Programme } from './programme.js';
 import type { Records } from './records.js';
 import type { Refunds } from './refunds.js';
+import type { Sales } from './sales.js';
 import { isPayable } from './stripe.js';
 import { askToReturn, ticketsPage } from './ticket-views.js';
 import type { Tickets } from './tickets.js';
@@ -20,6 +22,8 @@ import { HttpError, readBody, readForm, redirect, sendPage, type Page } from './
 export interface Shop {
   store: ToyStore;
   records: Records;
+  sales: Sales;
+  follower: Follower;
   payments: Payments;
   refunds: Refunds;
   tickets: Tickets;
@@ -40,7 +44,7 @@ const UUID = /^[0-9a-f-]{36}$/;
 const OTHER_BROWSER = 'Use the browser in which you chose these tickets, or ask the seller.';
 
 export function routes(shop: Shop): RequestListener {
-  const { store, records, payments, refunds, tickets, mailer, programme } = shop;
+  const { store, records, sales, follower, payments, refunds, tickets, mailer, programme } = shop;
   const base = shop.url.pathname;
   const send = (response: ServerResponse, page: Page, status?: number) =>
     sendPage(response, { ...page, site: programme.venue }, base, status);
@@ -62,7 +66,8 @@ export function routes(shop: Shop): RequestListener {
       case 'POST /baskets/{id}/pay':
         return redirect(response, (await pay(id, request, shop.url.origin + basket)) ?? basket);
       case 'POST /baskets/{id}/abandon':
-        await payments.abandon((await own(id, customer)).id);
+        await own(id, customer);
+        await payments.abandon(id);
         return redirect(response, basket);
       case 'GET /baskets/{id}/return': {
         const offer = await tickets.offer(await sold(id, customer), query.get('ticket') ?? '');
@@ -70,6 +75,7 @@ export function routes(shop: Shop): RequestListener {
         return send(response, askToReturn(id, offer.ticket, offer.amount));
       }
       case 'POST /baskets/{id}/return':
+        await requireInStep(id);
         await tickets.takeBack(await sold(id, customer), query.get('ticket') ?? '');
         return redirect(response, basket);
       case 'POST /baskets/{id}/mail': {
@@ -85,7 +91,7 @@ export function routes(shop: Shop): RequestListener {
       }
       case 'POST /erase': {
         if (!customer) throw new HttpError(403, OTHER_BROWSER);
-        for (const one of await store.checkouts({ customer })) await erase(records, one.id);
+        for (const one of await sales.basketsOf(customer)) await erase(records, one);
         const text = 'Your tickets stay valid, but we can no longer mail them to you.';
         return send(response, pages.notice('Your address is erased', text));
       }
@@ -102,7 +108,7 @@ export function routes(shop: Shop): RequestListener {
       store.pool(shop.pool),
       store.pools(),
       store.products(),
-      store.checkouts({ customer }),
+      sales.listed(customer),
     ]);
     const offers = products
       .filter(({ uses }) => uses?.some(({ name }) => name === pool.name))
@@ -122,15 +128,22 @@ export function routes(shop: Shop): RequestListener {
     if (lines.length === 0 || !lines.every(({ quantity }) => Number.isInteger(quantity))) {
       throw new HttpError(400, 'Choose how many tickets you want.');
     }
+    await requireInStep();
     const basket = { customer, lines, wait: true, expires_in: shop.turnSeconds };
     const checkout = await store.createCheckout(basket, { key: `${customer}:${keyOf(form)}` });
     await requirePayable(checkout);
     return checkout.id;
   }
 
+  /** After a restore, those who have paid come first, and lost returns come before new ones. */
+  async function requireInStep(id?: string): Promise<void> {
+    if ((await follower.isInStep()) && !(id && (await records.repairs.get(id)))) return;
+    throw new HttpError(503, 'The shop is recovering from a fault. Reload this page in a minute.');
+  }
+
   async function pay(id: string, request: IncomingMessage, returnUrl: string) {
     // The prices are those of the turn, so the total may have changed in the queue.
-    const checkout = await store.checkout(id);
+    const checkout = await sales.checkout(id);
     const address = addressOf(await readForm(request));
     await requirePayable(checkout);
     if (checkout.state === 'reserved') await records.addresses.set(id, address);
@@ -146,7 +159,10 @@ export function routes(shop: Shop): RequestListener {
   async function show(id: string, customer: string | undefined) {
     // The buyer can be back from Stripe before the callback.
     const payment = await payments.settle(id);
-    const checkout = await store.checkout(id);
+    if (payment === 'repairing' || payment === 'lost' || payment === 'unclear') {
+      return pages.afterRestore(payment);
+    }
+    const checkout = await sales.checkout(id);
     const address = await records.addresses.get(id);
     const buyer = isBuyer(checkout, customer) ? { address } : undefined;
     return checkout.state === 'confirmed'
@@ -156,7 +172,7 @@ export function routes(shop: Shop): RequestListener {
 
   /** Whoever has the link can see a basket and pay for it. Only its buyer can give anything up. */
   async function own(id: string, customer: string | undefined): Promise<Checkout> {
-    const checkout = await store.checkout(id);
+    const checkout = await sales.checkout(id);
     if (isBuyer(checkout, customer)) return checkout;
     throw new HttpError(403, OTHER_BROWSER);
   }

@@ -2,7 +2,7 @@
 
 import qrcode from 'qrcode-generator';
 import type { Money } from 'toystore-client';
-import { addressField, home, key, price } from './pages.js';
+import { addressField, AFTER_RESTORE, home, key, price } from './pages.js';
 import type { Programme } from './programme.js';
 import { hasBegun, numberOf, type SoldTicket } from './tickets.js';
 import { Html, html, type Page } from './web.js';
@@ -72,8 +72,16 @@ export function askToReturn(id: string, ticket: SoldTicket, amount: Money): Page
   return { title: 'Return a ticket?', content };
 }
 
+/** A mail without tickets. */
+export function apology(state: 'lost' | 'unclear', { venue, title }: Programme, link: string) {
+  const [subject, text] = AFTER_RESTORE[state];
+  return { subject: `${subject}: ${title}`, text: [text, link, venue].join('\n\n') };
+}
+
 /** Mail programs show no SVG, and load no pictures from elsewhere. So each code is attached. */
-export function letter(all: SoldTicket[], { venue, title }: Programme, link: string) {
+export function letter(all: SoldTicket[], programme: Programme, link: string, isRepaired: boolean) {
+  const { venue, title } = programme;
+  const [subject, ...news] = isRepaired ? AFTER_RESTORE.repaired : ['Your tickets'];
   const valid = all.filter(({ state }) => state === 'valid');
   const tickets = valid.slice(0, MOST_IN_A_MAIL);
   const cid = (ticket: SoldTicket) => `${numberOf(ticket)}@tickets`;
@@ -96,10 +104,10 @@ export function letter(all: SoldTicket[], { venue, title }: Programme, link: str
   );
   const texts = tickets.map((ticket) => [ticket.name, ...linesOf(ticket)].join('\n'));
   return {
-    subject: `Your tickets: ${title}`,
-    text: [opening, ...texts, `${closing}\n${link}`, venue].join('\n\n'),
+    subject: `${subject}: ${title}`,
+    text: [...news, opening, ...texts, `${closing}\n${link}`, venue].join('\n\n'),
     html: html`<div style="max-width: 32em; font-family: sans-serif">
-      <h1>${venue}</h1><p>${opening}</p>${blocks}
+      <h1>${venue}</h1>${news.map((text) => html`<p>${text}</p>`)}<p>${opening}</p>${blocks}
       <hr /><p>${closing} <a href="${link}">your tickets</a></p>
     </div>`.text,
     attachments: tickets.map((ticket) => ({

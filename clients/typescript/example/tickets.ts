@@ -39,6 +39,12 @@ export class Tickets {
     });
   }
 
+  /** Whether one of the basket's evenings has begun. */
+  async mayBeUsed(checkout: Checkout): Promise<boolean> {
+    const pools = [...(await this.poolsOf(checkout)).values()].flat();
+    return hasBegun({ evenings: eveningsAmong(pools, this.programme) });
+  }
+
   /** A ticket keeps its pools when its product gets others or is retired, so the shop notes them. */
   private async poolsOf({ id, lines }: Checkout): Promise<Map<string, string[]>> {
     let record = await this.records.pools.get(id);
@@ -107,6 +113,6 @@ export function numberOf({ order_number, unit }: Ticket): string {
   return `${order_number}-${unit}`;
 }
 
-export function hasBegun({ evenings }: SoldTicket): boolean {
+export function hasBegun({ evenings }: { evenings: Evening[] }): boolean {
   return evenings.some(({ starts }) => starts <= Date.now());
 }

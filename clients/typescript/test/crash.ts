@@ -3,7 +3,7 @@
 // CRASH_RUNS repeats the test, and CRASH_SEED repeats its random choices, though not their timing.
 
 import assert from 'node:assert/strict';
-import { createHash, randomInt, randomUUID } from 'node:crypto';
+import { randomInt, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { recordsIn, type Records } from '../example/records.js';
 import { StandIn, type Session } from '../example/stand-in.js';
 import type { ExampleStore } from './example-store.js';
 import { ShopProcess } from './shop-process.js';
-import { collect, until } from './support.js';
+import { collect, randomOf, until } from './support.js';
 
 const PLANS = [
   'prompt',
@@ -40,13 +40,6 @@ export function crashTests(example: ExampleStore): void {
     test(`after crashes, each payment has its tickets or its refund (run ${run}, seed ${seed})`, (t) =>
       crashRun(t, example, `Hall ${randomUUID().slice(0, 8)}`, seed));
   }
-}
-
-/** Numbers from 0 to 1. Each actor has its own sequence, so that timing does not mix them. */
-function randomOf(seed: string, actor: string): () => number {
-  let drawn = 0;
-  return () =>
-    createHash('sha256').update(`${seed} ${actor} ${drawn++}`).digest().readUInt32BE() / 2 ** 32;
 }
 
 async function crashRun(t: TestContext, example: ExampleStore, pool: string, seed: string) {

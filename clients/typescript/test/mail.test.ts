@@ -10,11 +10,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
+import type Stripe from 'stripe';
 import { ToyStore } from 'toystore-client';
 import { erase, isAddress } from '../example/buyers.js';
 import { Mailer } from '../example/mail.js';
 import { parseProgramme } from '../example/programme.js';
 import { recordsIn } from '../example/records.js';
+import { Refunds } from '../example/refunds.js';
+import { Sales } from '../example/sales.js';
 import { Tickets } from '../example/tickets.js';
 import { frontEnd, ok, PACKAGE, readable } from './support.js';
 
@@ -34,7 +37,7 @@ async function start(t: TestContext, server?: string) {
   const ticket = { code: 'ABCDEFGHJKMNP117', order_number: 7, unit: 1, name: HOSTILE };
   const uses = ['Sunday', 'Friday', 'Public share'].map((name) => ({ name, quantity: 1 }));
   const answers: Record<string, object> = {
-    '/checkouts/b': { id: 'b', lines: [{ name: HOSTILE }] },
+    '/checkouts/b': { id: 'b', state: 'confirmed', lines: [{ name: HOSTILE }] },
     '/checkouts/b/tickets': [{ ...ticket, state: 'valid', admissions: [] }],
     '/products?view=full': [{ name: HOSTILE, uses }],
   };
@@ -49,7 +52,9 @@ async function start(t: TestContext, server?: string) {
   const json = JSON.stringify({ venue: HOSTILE, title: HOSTILE, evenings });
   const programme = parseProgramme(json, 'Europe/Berlin');
   const settings = { server, programme, from: 'a@shop.example', url: new URL('http://127.0.0.1/') };
-  const mailer = new Mailer(store, new Tickets(store, records, programme), records, settings);
+  const [sales, tickets] = [new Sales(store, records), new Tickets(store, records, programme)];
+  const refunds = new Refunds(sales, {} as Stripe, records);
+  const mailer = new Mailer(sales, refunds, tickets, records, settings);
   return {
     ...{ directory, records, mailer, answers },
     async sendAll() {

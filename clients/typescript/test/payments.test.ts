@@ -10,6 +10,7 @@ import { StoreError, ToyStore } from 'toystore-client';
 import { Payments } from '../example/payments.js';
 import { recordsIn } from '../example/records.js';
 import { Refunds } from '../example/refunds.js';
+import { Sales } from '../example/sales.js';
 import { error, failure, frontEnd, ok, reply, type Step } from './support.js';
 
 /** A shop whose basket `b` has the session `cs_1`. Stripe always gives the same answer. */
@@ -23,39 +24,33 @@ async function shop(t: TestContext, atStripe: Step, ...atStore: Step[]) {
   const stripe = new Stripe('sk_test_1', { host: '127.0.0.1', port, protocol: 'http' });
   const store = new ToyStore((await frontEnd(t, ...atStore)).url, { timeoutMs: 60_000 });
   t.after(() => store.close());
-  const refunds = new Refunds(store, stripe, records);
-  return { records, payments: new Payments(store, stripe, records, refunds, 60) };
+  const sales = new Sales(store, records);
+  const refunds = new Refunds(sales, stripe, records);
+  return { records, payments: new Payments(store, stripe, records, sales, refunds, 60) };
 }
-
-test('a payment for a basket that the store has lost is left to a person', async (t) => {
-  const paid = reply(200, { id: 'cs_1', status: 'complete', payment_status: 'paid' });
-  const { records, payments } = await shop(t, paid, error(404));
-
-  assert.equal(await payments.settle('b'), 'ended');
-  assert.match((await records.problems.get('b')) ?? '', /basket b is paid/);
-});
 
 test('a 404 of a proxy fails the callback, so that Stripe repeats it', async (t) => {
   const paid = reply(200, { id: 'cs_1', status: 'complete', payment_status: 'paid' });
   const { records, payments } = await shop(t, paid, reply(404, {}));
 
   await failure(StoreError, payments.settle('b'));
-  assert.deepEqual(await records.problems.keys(), []);
+  assert.deepEqual(await records.repairs.keys(), []);
 });
 
-test('a confirmed basket needs no answer from Stripe, unless a restore has undone it', async (t) => {
-  const states = ['confirmed', 'expired'].map((state) => ok({ state }));
+test('a confirmed basket needs no answer from Stripe, and a repair if it is undone', async (t) => {
+  const states = ['confirmed', 'expired'].map((state) => ok({ id: 'b', state }));
   const { records, payments } = await shop(t, reply(401, { error: {} }), ...states);
   await records.confirmations.insert('b', 'Your tickets');
 
   assert.equal(await payments.settle('b'), 'paid');
-  await assert.rejects(payments.settle('b'), Stripe.errors.StripeAuthenticationError);
+  assert.equal(await payments.settle('b'), 'repairing');
 });
 
 test('a refunded basket gets no tickets, even if a restore has brought back its places', async (t) => {
   const paid = reply(200, { status: 'complete', payment_status: 'paid', amount_total: 2000 });
   const confirmed = ok({ state: 'confirmed', lines: [] });
-  const { records, payments } = await shop(t, paid, error(409, { reason: 'expired' }), confirmed);
+  const refused = error(409, { reason: 'expired', cause: 'out_of_stock' });
+  const { records, payments } = await shop(t, paid, refused, confirmed);
 
   assert.equal(await payments.settle('b'), 'refunded');
   assert.equal(await payments.settle('b'), 'refunded');

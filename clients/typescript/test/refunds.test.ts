@@ -6,12 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import Stripe from 'stripe';
-import { StoreError, ToyStore } from 'toystore-client';
+import { ToyStore, type Refund } from 'toystore-client';
 import { recordsIn } from '../example/records.js';
 import { Refunds } from '../example/refunds.js';
+import { Sales } from '../example/sales.js';
 import { ApiError } from '../example/stand-in-gate.js';
 import { StandIn } from '../example/stand-in.js';
-import { error, failure, frontEnd, ok } from './support.js';
+import { frontEnd, ok } from './support.js';
 
 const debt = (number: number, cents = 2000) => `b-order-7-refund-${number}-of-${cents}`;
 
@@ -37,30 +38,32 @@ async function start(t: TestContext) {
   const payment_intent = standIn.sessions.get(id)?.payment_intent as string;
 
   const line = { order_number: 7, quantity: 3, unit_price: 20 };
-  const events: object[] = [];
   const made: object[] = [];
   const front = await frontEnd(t, (response, request) => {
-    const feed = () => (events.length > 0 ? ok(events.splice(0)) : error(400));
-    const other = request.url?.startsWith('/checkouts') ? ok({ lines: [line] }) : ok(made);
-    (request.url?.startsWith('/events') ? feed() : other)(response, request);
+    const checkout = { id: 'b', state: 'confirmed', lines: [line] };
+    ok(request.url?.startsWith('/checkouts') ? checkout : made)(response, request);
   });
   const store = new ToyStore(front.url, { timeoutMs: 60_000 });
   t.after(() => store.close());
-  const refunds = new Refunds(store, stripe, records);
+  const sales = new Sales(store, records);
+  const refunds = new Refunds(sales, stripe, records);
 
   return {
     records,
     amounts: () => standIn.refunds.map(({ amount }) => amount),
     byHand: (amount: number) => stripe.refunds.create({ payment_intent, amount }),
     pay: (number: number, cents?: number) => refunds['tryToPay'](debt(number, cents)),
-    loseLastCancellation: () => made.pop(),
+    /** The shop has left the basket to a person, so it does not repeat the cancellation. */
+    async loseLastCancellation() {
+      made.pop();
+      await sales.amend('b', { unclear: 'a test' });
+    },
     passDay: () => (standIn.gate.now = () => Date.now() + 86_400_000),
-    async cancel(fields: object = {}, type = 'order.cancelled') {
+    async cancel(fields: object = {}) {
       const terms = { number: made.length + 1, quantity: 1, amount: 20, pay_back: true };
       const data = { ...line, name: 'Seat', checkout: 'b', ...terms, ...fields };
       made.push(data);
-      events.push({ id: 'e', type, data });
-      await failure(StoreError, refunds.followCancellations());
+      await refunds.oweFor((await store.refunds(7)).at(-1) as Refund);
     },
     /** Answers the next refund with this error. The returned function makes it after all. */
     failNextRefund(answer = new ApiError(500, 'broken')) {
@@ -80,7 +83,7 @@ test('the shop pays the amount, and nothing that is settled in another way', asy
   await shop.cancel({ pay_back: false });
   await shop.cancel({ amount: 0 });
   await shop.cancel({ amount: 17.5 });
-  for (let i = 0; i < 2; i++) await shop.cancel({ quantity: 0, amount: 3 }, 'order.refunded');
+  for (let i = 0; i < 2; i++) await shop.cancel({ quantity: 0, amount: 3 });
   assert.deepEqual((await shop.records.debts.keys()).sort(), [
     debt(3, 1750),
     debt(4, 300),
@@ -110,7 +113,7 @@ test('after a restore has lost a paid refund, a larger one gets the difference',
   const shop = await start(t);
   await shop.cancel({ amount: 5 });
   await shop.pay(1, 500);
-  shop.loseLastCancellation();
+  await shop.loseLastCancellation();
   await shop.cancel();
   await shop.pay(1);
 
@@ -169,7 +172,7 @@ for (const kept of [0, 1]) {
   test(`a ticket is refunded when it is returned again after a restore that kept ${kept} before it`, async (t) => {
     const shop = await start(t);
     for (let i = 0; i <= kept; i++) await shop.cancel();
-    shop.loseLastCancellation();
+    await shop.loseLastCancellation();
     await shop.pay(1 + kept);
     await shop.pay(1);
     assert.deepEqual(shop.amounts(), Array<number>(kept).fill(2000));

@@ -7,6 +7,7 @@ import { browserTests } from './browser.js';
 import { crashTests } from './crash.js';
 import { ExampleStore, isRunning } from './example-store.js';
 import { realClientTests } from './real-client.js';
+import { realRestoreTests } from './real-restore.js';
 import { shopTests } from './shop.js';
 
 suite('with the store of example/start', { timeout: 1_800_000 }, () => {
@@ -18,6 +19,7 @@ suite('with the store of example/start', { timeout: 1_800_000 }, () => {
   realClientTests(example);
   shopTests(example);
   crashTests(example);
+  realRestoreTests(example);
 
   test('Ctrl-C stops the shop and the store, and deletes their data', async () => {
     const pids = (await example.nodes()).flatMap(({ status }) => status?.pid ?? []);

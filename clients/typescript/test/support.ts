@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { createServer } from 'node:http';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { connect, type AddressInfo, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { TestContext } from 'node:test';
@@ -45,6 +47,21 @@ export async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
   return all;
 }
 
+/** Numbers from 0 to 1. Each actor has its own sequence, so that timing does not mix them. */
+export function randomOf(seed: string, actor: string): () => number {
+  let drawn = 0;
+  return () =>
+    createHash('sha256').update(`${seed} ${actor} ${drawn++}`).digest().readUInt32BE() / 2 ** 32;
+}
+
+/** Serves on a free port until the test ends, and returns the address. */
+export async function serve(t: TestContext, listener: RequestListener): Promise<string> {
+  const server = createServer({ keepAliveTimeout: 0 }, listener);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
 /** Undoes quoted-printable in a whole mail, which is good enough for its ASCII texts. */
 export function readable(mail: string): string {
   return mail
@@ -75,7 +92,7 @@ export async function frontEnd(t: TestContext, ...steps: Step[]) {
   /** Does what a firewall does that has forgotten the connections: it answers nothing on them. */
   const dropConnections = () => open.forEach((socket) => dropped.add(socket));
   const fake = { url: '', requests, silent: false, dropConnections };
-  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
+  fake.url = await serve(t, (request, response) => {
     open.add(request.socket);
     if (dropped.has(request.socket)) return;
     if (request.method === 'HEAD') {
@@ -90,9 +107,6 @@ export async function frontEnd(t: TestContext, ...steps: Step[]) {
       () => {},
     );
   });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  fake.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  t.after(() => server.close().closeAllConnections());
   return fake;
 }
 

@@ -1,0 +1,141 @@
+// Keeps the shop in step with the store. It reads the feed, and after each restore it compares all
+// baskets with the store.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { PlaceLostError, StoreError, type ToyStore } from 'toystore-client';
+import type { Payments } from './payments.js';
+import { report, type Records } from './records.js';
+import type { Refunds } from './refunds.js';
+import type { Repairs } from './repairs.js';
+import { NO_RESTORE, remainder, type Sales } from './sales.js';
+
+/** In a rush the feed never ends, and repairs must get their turn. */
+const EVENTS_IN_A_ROUND = 1_000;
+const PLACE_LOST =
+  'The shop has lost its place in the feed, but the store names no new restore. The shop takes ' +
+  'no new baskets. If the store is empty or the wrong one, start the right one. Otherwise delete ' +
+  'the directory places: the shop then buys again or refunds each basket that the store lacks.';
+
+export class Follower {
+  private hasLostPlace = false;
+
+  constructor(
+    private readonly store: ToyStore,
+    private readonly records: Records,
+    private readonly sales: Sales,
+    private readonly payments: Payments,
+    private readonly refunds: Refunds,
+    private readonly repairs: Repairs,
+  ) {}
+
+  /** After a restore, the places of those who have paid are on sale until this is true. */
+  async isInStep(): Promise<boolean> {
+    const known = (await this.records.places.get('restore')) ?? NO_RESTORE;
+    return !this.hasLostPlace && known === (await this.sales.lastRestore());
+  }
+
+  async run(): Promise<never> {
+    for (;;) {
+      const hasMore = await this.round().catch(async (error: unknown) => {
+        await report(this.records, 'feed', `the shop cannot follow the store: ${String(error)}`);
+      });
+      if (!hasMore) await sleep(500);
+    }
+  }
+
+  /** Returns whether the feed has more events. */
+  async round(): Promise<boolean> {
+    const { places, problems } = this.records;
+    // A shop that lags keeps its place in a restore, so the feed alone would not tell.
+    const restore = await this.sales.lastRestore();
+    const isNew = restore !== (await places.get('restore'));
+    let hasMore = true;
+    try {
+      hasMore = await this.readFeed();
+    } catch (error) {
+      if (!(error instanceof PlaceLostError)) throw error;
+      if (restore !== (await this.sales.lastRestore())) return true;
+      // A store that was started empty by mistake must not make the shop refund everybody.
+      if (!isNew || restore === NO_RESTORE) {
+        this.hasLostPlace = true;
+        await report(this.records, 'feed', PLACE_LOST);
+        return false;
+      }
+      await places.delete('feed');
+    }
+    if (isNew) await this.compareAll(restore);
+    await this.repairs.tryAll(restore);
+    if (isNew) await places.set('restore', restore);
+    this.hasLostPlace = false;
+    await problems.delete('feed');
+    return hasMore;
+  }
+
+  /** Reading an event again is harmless. */
+  private async readFeed(): Promise<boolean> {
+    const after = await this.records.places.get('feed');
+    let [place, count] = ['', 0];
+    for await (const { id, type, data } of this.store.allEvents({ after, follow: false })) {
+      if (type === 'order.cancelled' || type === 'order.refunded') await this.refunds.oweFor(data);
+      if (type === 'ticket.admitted') await this.noteUse(data.order_number).catch(unlessArchived);
+      place = id;
+      if (++count === EVENTS_IN_A_ROUND) break;
+    }
+    if (place) await this.records.places.set('feed', place);
+    return count === EVENTS_IN_A_ROUND;
+  }
+
+  private async noteUse(order: number): Promise<void> {
+    const { checkout } = await this.store.order(order);
+    const basket = checkout && (await this.sales.basketOf(checkout));
+    if (basket && (await this.records.sessions.get(basket))) {
+      await this.sales.amend(basket, { isUsed: true });
+    }
+  }
+
+  /** It also runs at the first start, and then copies the sales of release 1.2.0. */
+  private async compareAll(restore: string): Promise<void> {
+    const { unsettled, sessions } = this.records;
+    // The sweep repeats what fails here.
+    for (const basket of restore === NO_RESTORE ? [] : await unsettled.keys()) {
+      await this.payments.settle(basket).catch(console.error);
+    }
+    const paidOut = await this.refunds.paidOut();
+    for (const basket of await sessions.keys()) {
+      if (await this.needsRepair(basket, paidOut.get(basket) ?? []).catch(unlessArchived)) {
+        await this.sales.askForRepair(basket);
+      }
+    }
+  }
+
+  /** @param paidOut the purposes for which the buyer has got money back */
+  private async needsRepair(basket: string, paidOut: string[]): Promise<boolean> {
+    const { sales, refunds } = this;
+    // The restore may have lost what the person has done.
+    if ((await sales.history(basket)).unclear) return true;
+    const isRefunded = await refunds.coversWhole(basket);
+    if (!isRefunded && !(await this.records.confirmations.get(basket))) return false;
+    const { checkout, stored, differs } = await sales.compare(basket);
+    if (isRefunded) return checkout !== undefined && remainder(checkout, stored).length > 0;
+
+    for (const refund of stored) await refunds.oweFor(refund);
+    if (checkout && !(await sales.copy(basket))) {
+      const tickets = await this.store.checkoutTickets(basket);
+      if (tickets.some(({ admissions }) => admissions.length > 0)) {
+        await sales.amend(basket, { isUsed: true });
+      }
+      await sales.keepCopy(checkout, 0);
+    }
+    const known = (await sales.history(basket)).cancellations.map(({ purpose }) => purpose);
+    const unknown = paidOut.filter((purpose) => !known.includes(purpose));
+    if (unknown.length === 0) return differs;
+    const unclear = `the shop has paid ${unknown.join(', ')}, and does not know for which tickets`;
+    await sales.amend(basket, { unclear });
+    return true;
+  }
+}
+
+/** Archived orders have no tickets. */
+function unlessArchived(error: unknown): undefined {
+  if (!(error instanceof StoreError && error.details?.code === 410)) throw error;
+}
