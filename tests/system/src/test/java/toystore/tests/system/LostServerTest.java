@@ -108,7 +108,7 @@ class LostServerTest {
             .start(log, backup("follow", place));
     try (ToyStore client = ToyStore.connect(store.frontEnd())) {
       BusyEvening evening = new BusyEvening(store, client);
-      long saleMs = 3_000 + random.nextInt(2_000);
+      long saleMs = 3_000L + random.nextInt(2_000);
       evening.act(random);
       long firstMs = System.currentTimeMillis();
       Awaitility.await("the first backup").until(() -> reportedMs(store.data()) > firstMs);
