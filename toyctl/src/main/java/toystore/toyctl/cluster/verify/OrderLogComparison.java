@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Topology.Node;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeStatus;
@@ -25,6 +26,7 @@ final class OrderLogComparison {
   private final NodeClient client;
   private final long orders;
   private final Duration pageTimeout;
+  private final boolean onlyReplica;
 
   private final OrderLogCheck rowCheck = new OrderLogCheck();
   private final List<String> findings = new ArrayList<>();
@@ -32,8 +34,10 @@ final class OrderLogComparison {
   /**
    * @param orders the number of orders before the fence, all of which are compared
    * @param pageTimeout the limit for reading one page
+   * @param onlyReplica whether the store has one order replica, whose damage only the hashes show
    */
-  OrderLogComparison(NodeClient client, long orders, Duration pageTimeout) {
+  OrderLogComparison(NodeClient client, long orders, Duration pageTimeout, boolean onlyReplica) {
+    this.onlyReplica = onlyReplica;
     this.client = client;
     this.orders = orders;
     this.pageTimeout = pageTimeout;
@@ -103,7 +107,7 @@ final class OrderLogComparison {
         for (ReplicaLog follower : followers) {
           compareArchived(follower, archived);
         }
-        compareRows(logs.getFirst(), followers, archived.count());
+        compareRows(logs.getFirst(), followers, archived);
         reportFirstError(logs.getFirst());
       } catch (IOException e) {
         logs.stream()
@@ -165,9 +169,11 @@ final class OrderLogComparison {
         log.result);
   }
 
-  private void compareRows(ReplicaLog leader, List<ReplicaLog> followers, long first)
+  private void compareRows(ReplicaLog leader, List<ReplicaLog> followers, ArchivedOrders archived)
       throws IOException, InterruptedException {
-    for (long number = first; number < orders; number++) {
+    RunningHash hasher = new RunningHash();
+    String before = archived.hash();
+    for (long number = archived.count(); number < orders; number++) {
       LoggedOrder expected = next(leader);
       if (leader.result == VerifyReport.Result.INCOMPLETE) {
         // Without the log of the leader, the other logs cannot be compared further.
@@ -179,6 +185,18 @@ final class OrderLogComparison {
       if (expected != null) {
         rowCheck.check(expected, number, leader.node.name());
         leader.hash = expected.hash();
+        if (onlyReplica
+            && leader.isEqualSoFar()
+            && !expected.hashAfter(hasher, before).equals(expected.hash())) {
+          diverged(
+              leader,
+              "order "
+                  + number
+                  + " does not match its running hash. Rebuild the damaged file: 'toyctl down && toyctl heal "
+                  + leader.node.name()
+                  + "'");
+        }
+        before = expected.hash();
       } else {
         diverged(leader, "order " + number + " is missing on the leader, " + leader.node.name());
       }

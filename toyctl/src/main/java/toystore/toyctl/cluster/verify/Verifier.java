@@ -62,7 +62,9 @@ public final class Verifier {
         fence.awaitApplied(leaderFirst(fence.leader()), client, deadline);
     Map<Node, NodeStatus> comparable = comparable(progress, fence.index());
 
-    OrderLogComparison logs = new OrderLogComparison(client, fence.orders(), timeout);
+    OrderLogComparison logs =
+        new OrderLogComparison(
+            client, fence.orders(), timeout, config.nodes(Role.ORDER).size() == 1);
     Map<String, VerifyReport.Replica> verdicts = new HashMap<>();
     if (!comparable.isEmpty()) {
       logs.compare(comparable).forEach(replica -> verdicts.put(replica.node(), replica));
