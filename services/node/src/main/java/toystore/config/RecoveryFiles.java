@@ -23,8 +23,11 @@ public record RecoveryFiles(Path data) {
   public enum Task {
     /** Reports the {@link End} of its files, and changes nothing. */
     INSPECT,
-    /** Fails if the replica could not go on alone, and moves no file. */
+    /** Fails if the replica could not go on alone, or needs the given backup. Moves no file. */
     CHECK,
+
+    /** Builds a new H2 file from the given backup and its own files, or fails and moves no file. */
+    REBUILD,
     /**
      * Becomes the only member of a new group. The files are a copy, from which a backup is made.
      */

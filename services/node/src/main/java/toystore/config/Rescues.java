@@ -16,6 +16,10 @@ public record Rescues(StoreConfig config, Path data) {
   /** What a replica says if its files are beyond repair. */
   public static final String RESTORE = "Restore a backup";
 
+  /** What a heal says if it cannot use a backup. */
+  public static final String OTHER_BACKUP =
+      "Choose another backup with --dir or --backup, or heal without one with --no-backup";
+
   /** Whether each group has one replica, on the same host, so that both are healed together. */
   public boolean healsBothGroups() {
     List<Node> replicas =
@@ -34,6 +38,18 @@ public record Rescues(StoreConfig config, Path data) {
       return line("toyctl down", "toyctl backup create --stopped", replaceStore());
     }
     return line(startOthers(replica.role(), replica), "toyctl heal " + replica.name());
+  }
+
+  /** A sentence for the only replica of a group, if its own files are not enough. */
+  public String withBackup(Node replica) {
+    Path home = data.resolve(replica.name());
+    return replica.role() == Role.ORDER
+            && healsBothGroups()
+            && Stream.of("raft", "orders.mv.db").map(home::resolve).anyMatch(Files::exists)
+        ? "Take the old rows from a backup, and keep the later ones that are left: '"
+            + heal(replica)
+            + "'"
+        : RESTORE + ": '" + restore(replica) + "'";
   }
 
   /** Replaces the only replica of a group from a backup, and keeps the present files. */

@@ -41,6 +41,13 @@ class RescuesTest {
   }
 
   @Test
+  @DisplayName("A catalog whose files are not enough is sent to a restore, and not to a heal")
+  void catalogIsRestored() {
+    assertThat(new Rescues(config, directory).withBackup(config.node("catalog")))
+        .startsWith("Restore a backup: 'toyctl backup check");
+  }
+
+  @Test
   @EnabledOnOs(OS.LINUX)
   @DisplayName("A mount point cannot be renamed, so its content is moved")
   void movesTheContentOfAMountPoint() {

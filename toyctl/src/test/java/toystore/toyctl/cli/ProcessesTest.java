@@ -283,6 +283,25 @@ class ProcessesTest {
   }
 
   @Test
+  @DisplayName("heal refuses a backup that it would not use or cannot find")
+  void refusesHealWithAWrongBackup() {
+    Map.of(
+            "order-1 --backup=b",
+            "from the other replicas",
+            "catalog --backup=b --no-backup",
+            "contradict",
+            "catalog --dir=" + cli.data.resolveSibling("none"),
+            "contains no backup")
+        .forEach(
+            (words, reason) -> {
+              CliHarness.Result refused = cli.run(("heal " + words).split(" ", -1));
+
+              assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+              assertThat(refused.err()).contains(reason);
+            });
+  }
+
+  @Test
   @DisplayName("heal does not claim that a replica is stopped if the replica does not answer")
   void healNamesReplicasThatDoNotAnswer() throws IOException {
     cli.succeeds("start", "order-3");

@@ -179,6 +179,35 @@ final class DataFile<S extends ReplicatedState> {
     }
   }
 
+  /** Opens the file in spite of damage, which then halts nothing. Returns null if H2 cannot. */
+  @Nullable Database openRemains() {
+    try {
+      return exists() ? Database.open(file, migrations, sizes, _ -> {}) : null;
+    } catch (DamagedFileException e) {
+      LOG.log(Level.WARNING, "no row of " + path() + " can be read", e);
+      return null;
+    }
+  }
+
+  /** A file of the same kind in another directory. */
+  DataFile<S> in(Path directory) {
+    return new DataFile<>(
+        directory.resolve(file.getFileName()), migrations, sizes, flushPolicy, loadState, onFatal);
+  }
+
+  /** Quarantines this file for another one. Both are closed. At any moment, one has this name. */
+  void replaceBy(DataFile<S> other) throws IOException {
+    if (exists()) {
+      DurableFiles.keepAside(path());
+    }
+    DurableFiles.rename(other.path(), path());
+    quarantine("the H2 file was rebuilt", List.of(trace(), damageRecord));
+  }
+
+  private Path trace() {
+    return file.resolveSibling(file.getFileName() + ".trace.db");
+  }
+
   private String recordedDamage() {
     try {
       return Files.readString(damageRecord, UTF_8).strip();
@@ -192,8 +221,11 @@ final class DataFile<S extends ReplicatedState> {
    * opening record.
    */
   void quarantine(String reason) {
-    Path trace = file.resolveSibling(file.getFileName() + ".trace.db");
-    for (Path part : List.of(path(), trace, damageRecord)) {
+    quarantine(reason, List.of(path(), trace(), damageRecord));
+  }
+
+  private void quarantine(String reason, List<Path> parts) {
+    for (Path part : parts) {
       if (Files.exists(part)) {
         Path quarantined = Quarantine.setAside(part);
         LOG.log(

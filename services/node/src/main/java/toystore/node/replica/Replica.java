@@ -162,6 +162,19 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
         startup.moveLog(move, engines, EngineChange.engine(target));
         throw node.end();
       }
+      String backup = node.argument("--backup");
+      if (task != null
+          && backup != null
+          && reconciliation instanceof ReplicaRebuild.FromBackup<S> rows) {
+        ReplicaRebuild<S> rebuild =
+            new ReplicaRebuild<>(startup, raft, data, rows, Path.of(backup));
+        if (RecoveryFiles.Task.valueOf(task) == RecoveryFiles.Task.REBUILD) {
+          rebuild.run(recoveryFiles);
+        } else {
+          rebuild.requireNeedless();
+        }
+        throw node.end();
+      }
       if (task != null) {
         ReplicaRecovery<S> recovery =
             new ReplicaRecovery<>(engines.get(engine), members, raft, data, recoveryFiles);
@@ -192,9 +205,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   /** In a recovery, toyctl chooses what to restore, because it knows the state of both groups. */
   private static ReplicaStartup.Remedies remedies(
       Rescues rescues, Topology.Node self, boolean inRecovery) {
-    String how = ": '" + rescues.restore(self) + "'";
     return new ReplicaStartup.Remedies(
-        rescues.heal(self), Rescues.RESTORE + (inRecovery ? "" : how));
+        rescues.heal(self), inRecovery ? Rescues.RESTORE : rescues.withBackup(self));
   }
 
   /**
@@ -211,7 +223,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
         new RecoveryFiles(dataDirectory(node)).writePlan(NodeChanges.NONE);
         node.halt(
             loss
-                + ". Unless a backup has them, continue without the lost changes: '"
+                + ". Take from the last backup what it has, and continue without the rest: '"
                 + rescues.resume()
                 + "'",
             null);

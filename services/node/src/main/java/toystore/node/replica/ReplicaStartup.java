@@ -427,7 +427,6 @@ final class ReplicaStartup<S extends ReplicatedState> {
     return dataState instanceof DataFileState.Open open ? open.applied() : LogPosition.NONE;
   }
 
-  /** An engine renames the log that it repairs, so it gets a directory of links for this trial. */
   private StartDecision decideHeal(DataFileState dataState) {
     StartDecision normal = policy.decide(engine.open(group, raft), dataState, true);
     if (!(normal instanceof StartDecision.Refuse)) {
@@ -436,15 +435,26 @@ final class ReplicaStartup<S extends ReplicatedState> {
     Path trial = raft.resolveSibling(raft.getFileName() + ".trial");
     try (Closeable _ = () -> DurableFiles.deleteTree(trial)) {
       DurableFiles.deleteTree(trial);
-      Path links = Files.createDirectories(trial.resolve("log"));
-      for (Path entry : StoredFiles.list(raft)) {
-        Files.createSymbolicLink(links.resolve(entry.getFileName()), entry.toAbsolutePath());
-      }
-      return policy.decideWithRemains(
-          engine.replaceDamaged(group, links, applied(dataState)), dataState);
+      return policy.decideWithRemains(salvage(trial, applied(dataState)), dataState);
     } catch (IOException e) {
       throw new StorageException("cannot write " + trial, e);
     }
+  }
+
+  /** The log, or if it is damaged, a copy in this directory of the part that best fits an index. */
+  CheckedLogFiles.Intact intactEntries(Path trial, long index) throws IOException {
+    return engine.open(group, raft) instanceof CheckedLogFiles.Intact log
+        ? log
+        : salvage(trial, new LogPosition(0, index - 1));
+  }
+
+  /** An engine renames the log that it repairs, so it gets a directory of links for this trial. */
+  private CheckedLogFiles.Intact salvage(Path trial, LogPosition applied) throws IOException {
+    Path links = Files.createDirectories(trial.resolve("log"));
+    for (Path entry : StoredFiles.list(raft)) {
+      Files.createSymbolicLink(links.resolve(entry.getFileName()), entry.toAbsolutePath());
+    }
+    return engine.replaceDamaged(group, links, applied);
   }
 
   /**

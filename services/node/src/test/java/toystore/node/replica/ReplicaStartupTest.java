@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,15 +31,20 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.config.RecoveryFiles;
 import toystore.db.log.CheckedLogFiles;
 import toystore.db.log.LogGroup;
+import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 import toystore.db.log.MemberRejoin;
+import toystore.db.log.StoredFiles;
+import toystore.db.log.files.DurableFiles;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.node.start.NewGroupCheck;
+import toystore.protocol.backup.BackupManifest;
 
 /** Has tables of all cases of a start and of a heal (docs/internals/design/node.md). */
 @Execution(ExecutionMode.CONCURRENT)
@@ -462,6 +468,76 @@ class ReplicaStartupTest {
     }
     assertThat(fixture.dataAfter()).isEqualTo(dataAfter);
     assertThat(fixture.marker.exists()).isTrue();
+  }
+
+  /** Gives the new file the position 7, or refuses after that. */
+  private record PlayedBackup(boolean refuses) implements ReplicaRebuild.FromBackup<FetchedState> {
+    @Override
+    public ReplicaRebuild.Outcome rebuild(
+        FetchedState empty, Path backup, @Nullable Database old, ReplicaRebuild.LogRemains log)
+        throws IOException {
+      assertThat(old).as("a file with rows, whenever the last attempt ended").isNotNull();
+      assertThat(empty.recoveredPosition()).isEqualTo(LogPosition.NONE);
+      var _ = log.from(7);
+      empty.setInstalled(7);
+      if (refuses) {
+        throw new IOException("refused");
+      }
+      return new ReplicaRebuild.Outcome(false, List.of("a loss"));
+    }
+
+    @Override
+    public boolean contains(FetchedState state, BackupManifest backup) {
+      return false;
+    }
+
+    @Override
+    public void check(FetchedState state, boolean complete) {}
+
+    @Override
+    public void apply(
+        FetchedState state, long term, RecoveryFiles.Task task, RecoveryFiles files) {}
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"recovery/plan.json.new", "recovery/warnings.json.new", "order-2/orders.opening"})
+  @DisplayName("A refused rebuild moves nothing, and one that failed at a file can begin again")
+  void rebuildBeginsAgain(String blocked) throws IOException {
+    Fixture fixture = new Fixture(1);
+    fixture.createData("applied 4");
+    fixture.data().recordDamage("a flipped bit");
+    Files.writeString(Files.createDirectory(fixture.raft).resolve("log_0"), "entries");
+    RecoveryFiles files = new RecoveryFiles(fixture.home.resolveSibling(""));
+    Function<Boolean, ReplicaRebuild<FetchedState>> rebuild =
+        refuses ->
+            new ReplicaRebuild<>(
+                fixture.startup(log("damaged")),
+                fixture.raft,
+                fixture.data(),
+                new PlayedBackup(refuses),
+                temporary);
+    List<Path> before = StoredFiles.list(fixture.home);
+
+    assertThatThrownBy(() -> rebuild.apply(true).run(files)).hasMessage("refused");
+    assertThat(StoredFiles.list(fixture.home)).hasSameElementsAs(before);
+    assertThat(files.hasPlan()).isFalse();
+
+    Files.createDirectories(files.data().resolve(blocked).resolve("obstacle"));
+    assertThatThrownBy(() -> rebuild.apply(false).run(files)).hasStackTraceContaining(blocked);
+    DurableFiles.deleteTree(files.data().resolve(blocked));
+    Files.writeString(
+        Files.createDirectory(fixture.home.resolve("rebuild")).resolve("orders.mv.db"),
+        "half a file");
+    rebuild.apply(false).run(files);
+
+    assertThat(files.isHeal()).isTrue();
+    assertThat(files.warnings()).containsExactly("a loss");
+    assertThat(fixture.home)
+        .isDirectoryContaining("glob:**/orders.mv.db.quarantine-*")
+        .isDirectoryContaining("glob:**/raft.quarantine-*");
+    DataFile.Opened<FetchedState> opened = fixture.data().open();
+    opened.database().close();
+    assertThat(opened.state().recoveredPosition().index()).isEqualTo(7);
   }
 
   @Test

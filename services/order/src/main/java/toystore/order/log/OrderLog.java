@@ -208,7 +208,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
    * Holds the lock until the page is in H2. Otherwise, the log could give an order number of this
    * page to another entry.
    */
-  private synchronized LogPosition installPage(String member, OrderPage page) throws IOException {
+  public synchronized LogPosition installPage(String member, OrderPage page) throws IOException {
     OrderPageInstall install = state.prepare(page);
     LogPosition written = writer.install(install.position(), install.changes()).join();
     fetched.add(member, state.prefix().orders(), install.prefix().orders());

@@ -17,12 +17,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.CheckedLogFiles;
 import toystore.db.log.GroupContact;
 import toystore.db.log.GroupMembership;
+import toystore.db.log.LogContent;
+import toystore.db.log.LogListener;
 import toystore.db.log.LogPosition;
+import toystore.db.log.LogSettings;
 import toystore.db.log.LogStatus;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.ReplicatedState;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
@@ -151,6 +156,33 @@ public final class InstantLog implements ReplicatedLog {
 
   public OrderProposer proposer() {
     return new OrderProposer(state, this, new SimpleMeterRegistry());
+  }
+
+  /** The entries between two indexes, as the files of a stopped member. */
+  CheckedLogFiles.Intact files(long first, long last) {
+    return new Entries(1, null, first, Math.min(last, entries.lastKey()), entries);
+  }
+
+  private record Entries(
+      long currentTerm,
+      @Nullable String votedFor,
+      long firstIndex,
+      long lastIndex,
+      NavigableMap<Long, byte[]> all)
+      implements CheckedLogFiles.Intact {
+    @Override
+    public void readTo(LogContent.EntryReceiver receiver) throws IOException {
+      long index = Math.max(0, firstIndex);
+      while (index <= lastIndex
+          && receiver.receive(new LogPosition(1, index), all.getOrDefault(index, new byte[0]))) {
+        index++;
+      }
+    }
+
+    @Override
+    public ReplicatedLog start(LogSettings settings, ReplicatedState state, LogListener listener) {
+      throw new UnsupportedOperationException();
+    }
   }
 
   /** All commands so far. */

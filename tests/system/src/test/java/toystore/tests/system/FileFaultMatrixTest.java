@@ -10,6 +10,7 @@ import static toystore.tests.system.FileFaultMatrixTest.Risk.SALES;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -127,7 +128,26 @@ class FileFaultMatrixTest {
             new Case(
                 true, "unseen loss of the log's end", SALES, this::copyOrders, this::putCopyBack));
         cases.add(new Case(true, "interrupted heal", SALES, this::copyOrders, this::interruptHeal));
-        cases.add(new Case(true, "refused heal", SALES, this::refuseHeal));
+        cases.add(new Case(true, "refused and interrupted rebuild", NOTHING, this::refuseHeal));
+        cases.add(
+            new Case(
+                true,
+                "backup ahead of the orders",
+                NOTHING,
+                this::copyOrders,
+                this::loseLogAfterBackup));
+        cases.add(
+            new Case(true, "backup ahead of the catalog", NOTHING, this::loseChangeAfterBackup));
+        cases.add(
+            new Case(
+                true, "Ratis: old order ONE_BIT", NOTHING, this::convertToRatis, this::flipOldBit));
+        cases.add(
+            new Case(
+                true,
+                "Ratis: H2 file MISSING after a backup",
+                NOTHING,
+                () -> store().run("backup create"),
+                () -> lose(ORDERS, "/orders.mv.db")));
       }
     }
     Pattern selected = Pattern.compile(System.getProperty("cases", ""));
@@ -137,7 +157,7 @@ class FileFaultMatrixTest {
   @Test
   @Tag("slow")
   @DisplayName(
-      "If the only order replica loses a refund with its log, the places are not sold again")
+      "With one order replica, a lost refund sells no place again, and an old bit costs nothing")
   void lostRefundIsNotSoldAgain() throws Exception {
     endsWithAllDataOrAnAnnouncedLoss(
         new Case(true, "lost refund", SALES, this::copyOrders, this::loseLogWithRefund));
@@ -145,6 +165,14 @@ class FileFaultMatrixTest {
     assertThat(operator().terminal())
         .contains("$ toyctl heal order-1", "verified:")
         .doesNotContain("missed no orders");
+
+    // The heal has begun a new log, so only the backup can replace an old order.
+
+    endsWithAllDataOrAnAnnouncedLoss(new Case(true, "old bit", NOTHING, this::flipOldBit));
+
+    assertThat(operator().terminal())
+        .contains("the H2 file was rebuilt", "orders.mv.db.quarantine-")
+        .doesNotContain("the catalog has lost");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -267,33 +295,73 @@ class FileFaultMatrixTest {
   /** The order replica gets its new log, and then the catalog fails to write its marker. */
   private void interruptHeal() throws IOException {
     loseLogWithRefund();
-    Path marker = store().file("members/catalog");
+    healWithoutMarker(CATALOG);
+  }
+
+  private void healWithoutMarker(String node) throws IOException {
+    Path marker = store().file("members/" + node);
     Files.delete(marker);
     Files.createDirectory(marker);
     assertThat(operator().type("heal order-1").out())
-        .contains("counts the stock", "run the same command again");
+        .contains(node + " applies its whole log", "run the same command again");
     Files.delete(marker);
+  }
+
+  private void convertToRatis() {
+    store().run("down");
+    store().run("engine convert --to ratis");
+    store().run("up");
+  }
+
+  private void flipOldBit() throws IOException {
+    damage(KINDS.getFirst(), FileDamage.ONE_BIT);
+  }
+
+  private void loseLogAfterBackup() throws IOException {
+    store().run("backup create");
+    loseLogWithRefund();
+  }
+
+  private void loseChangeAfterBackup() throws IOException {
+    Path file = store().file("catalog/catalog.mv.db");
+    store().run("down");
+    Files.copy(file, copy());
+    store().run("up");
+    store().run("product restock Ticket 1");
+    store().run("backup create");
+    store().run("down");
+    lose(CATALOG, "/raft");
+    Files.move(copy(), file, StandardCopyOption.REPLACE_EXISTING);
+
+    String healed = operator().type("heal catalog").out();
+
+    assertThat(healed).contains("changes of products that the catalog has lost");
+    operator().follow(healed);
   }
 
   /** After a heal, the log lacks its beginning, so it cannot replace a damaged order. */
   private void refuseHeal() throws IOException {
     store().crash(ORDERS);
     store().run("heal order-1");
-    damage(KINDS.getFirst(), FileDamage.ONE_BIT);
+    flipOldBit();
     Path home = store().file(ORDERS);
     List<Path> before =
         StoredFiles.list(home).stream()
             .filter(file -> file.toString().matches(".*/(raft|orders.mv.db)[^/]*"))
             .toList();
 
-    String refusal = operator().type("heal order-1").out();
+    String refusal = operator().type("heal order-1 --no-backup").out();
 
     assertThat(refusal).contains("order-1 cannot be healed");
+    assertThat(operator().type("heal order-1 --backup=none").out())
+        .contains("no backup with this name");
     assertThat(StoredFiles.list(home))
         .containsAll(before)
         .filteredOn(file -> file.toString().contains("/raft"))
         .isSubsetOf(before);
-    operator().follow(refusal);
+
+    // The new file is in place when the order replica fails to write its marker.
+    healWithoutMarker(ORDERS);
   }
 
   private DamagedStore store() {

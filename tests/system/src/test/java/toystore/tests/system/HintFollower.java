@@ -72,12 +72,16 @@ final class HintFollower {
       switch (words[0]) {
         case "mv" -> Files.move(Path.of(words[1]), Path.of(words[2]));
         case "rm" -> Files.delete(Path.of(words[1]));
-        case "toyctl" ->
-            assertThat(
-                    run(new ToyctlInTest(List.of("--timeout=30")), command.split(" ", 2)[1])
-                        .exitCode())
-                .as("%s", terminal)
-                .isZero();
+        case "toyctl" -> {
+          ToyctlProcess.Outcome outcome =
+              run(new ToyctlInTest(List.of("--timeout=30")), command.split(" ", 2)[1]);
+          // Only a heal can find out whether the files continue the backup.
+          if (outcome.out().contains("nothing that is known to continue the backup")) {
+            follow(outcome.out());
+          } else {
+            assertThat(outcome.exitCode()).as("%s", terminal).isZero();
+          }
+        }
         default -> throw new AssertionError("a hint that repairs nothing:\n" + terminal);
       }
     }

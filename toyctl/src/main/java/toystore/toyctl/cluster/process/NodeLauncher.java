@@ -107,8 +107,15 @@ public final class NodeLauncher {
     return launchTask(node, "--recover", task.name());
   }
 
-  private NodeProcess launchTask(Node node, String option, String value) throws IOException {
-    return launch(List.of(node), null, List.of(option, value)).getFirst();
+  /** Like {@link #launchRecovery(Node, RecoveryFiles.Task)}, for a task that reads a backup. */
+  public NodeProcess launchRecovery(Node node, RecoveryFiles.Task task, Path backup)
+      throws IOException {
+    return launchTask(
+        node, "--recover", task.name(), "--backup", backup.toAbsolutePath().toString());
+  }
+
+  private NodeProcess launchTask(Node node, String... arguments) throws IOException {
+    return launch(List.of(node), null, List.of(arguments)).getFirst();
   }
 
   private List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, List<String> arguments)

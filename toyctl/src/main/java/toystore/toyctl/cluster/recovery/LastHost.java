@@ -167,17 +167,25 @@ public final class LastHost {
    */
   public Result recover(NodeLauncher launcher, RecoveryFiles.Task task, Consumer<String> progress)
       throws IOException, InterruptedException {
-    return recover(files.hasPlan() ? files.plan() : plan(launcher), launcher, task, progress);
+    return recover(files.hasPlan() ? files.plan() : plan(launcher), launcher, task, null, progress);
   }
 
-  /** Like {@link #recover}, for a store that {@link Rescues#healsBothGroups}. */
-  public Result heal(NodeLauncher launcher, Consumer<String> progress)
+  /**
+   * Like {@link #recover}, for a store that {@link Rescues#healsBothGroups}.
+   *
+   * @param backup provides the orders and records that the order replica has lost, or null
+   */
+  public Result heal(NodeLauncher launcher, @Nullable Path backup, Consumer<String> progress)
       throws IOException, InterruptedException {
-    return recover(NodeChanges.NONE, launcher, RecoveryFiles.Task.STORE, progress);
+    return recover(NodeChanges.NONE, launcher, RecoveryFiles.Task.STORE, backup, progress);
   }
 
   private Result recover(
-      NodeChanges plan, NodeLauncher launcher, RecoveryFiles.Task task, Consumer<String> progress)
+      NodeChanges plan,
+      NodeLauncher launcher,
+      RecoveryFiles.Task task,
+      @Nullable Path backup,
+      Consumer<String> progress)
       throws IOException, InterruptedException {
     if (plan.removed().containsAll(config.nodes(Role.FRONTEND))) {
       throw new ToyctlException(
@@ -191,7 +199,13 @@ public final class LastHost {
     List<Node> kept = GROUPS.stream().map(role -> recovered.nodes(role).getFirst()).toList();
     if (task == RecoveryFiles.Task.STORE) {
       progress.accept("checking the files of both replicas");
-      check(kept, plan, launcher);
+      Node orders = kept.getFirst();
+      check(backup == null ? kept : List.of(kept.getLast()), orders, plan, launcher);
+      if (backup != null
+          && await(launcher.launchRecovery(orders, RecoveryFiles.Task.CHECK, backup)) != null) {
+        progress.accept(orders.name() + " builds a new H2 file from the backup and its own files");
+        rebuild(orders, backup, launcher);
+      }
     }
     files.writePlan(plan);
     for (Node replica : kept) {
@@ -213,9 +227,23 @@ public final class LastHost {
     return result;
   }
 
-  private void check(List<Node> kept, NodeChanges plan, NodeLauncher launcher)
+  private void rebuild(Node orders, Path backup, NodeLauncher launcher)
       throws IOException, InterruptedException {
-    Node orders = kept.getFirst();
+    String failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
+    if (failure != null && failure.contains("out of memory")) {
+      // The next process knows whether a damaged length was the cause.
+      failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
+    }
+    if (failure != null) {
+      throw failure.contains(Rescues.OTHER_BACKUP)
+          ? new ToyctlException(
+              ExitCode.FAILED, "nothing was healed", failure, "toyctl heal --help")
+          : failed(failure, new Rescues(config, data).restore(orders));
+    }
+  }
+
+  private void check(List<Node> kept, Node orders, NodeChanges plan, NodeLauncher launcher)
+      throws IOException, InterruptedException {
     for (Node replica : kept) {
       String failure = run(launcher, replica, RecoveryFiles.Task.CHECK);
       if (failure != null && !failure.contains(Rescues.RESTORE)) {
@@ -284,7 +312,10 @@ public final class LastHost {
   /** Returns why the task failed, or null. */
   private static @Nullable String run(NodeLauncher launcher, Node replica, RecoveryFiles.Task task)
       throws IOException, InterruptedException {
-    NodeProcess process = launcher.launchRecovery(replica, task);
+    return await(launcher.launchRecovery(replica, task));
+  }
+
+  private static @Nullable String await(NodeProcess process) throws InterruptedException {
     try {
       return process.awaitTask(Deadline.in(TASK_TIME));
     } finally {

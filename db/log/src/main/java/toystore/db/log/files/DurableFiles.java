@@ -3,6 +3,7 @@ package toystore.db.log.files;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -150,9 +151,24 @@ public final class DurableFiles {
    * @return the new path
    */
   public static Path setAside(Path path) throws IOException {
-    String time = LocalDateTime.now(ZoneOffset.UTC).format(TIME);
-    Path renamed = path.resolveSibling(path.getFileName() + ".quarantine-" + time);
+    Path renamed = aside(path);
     rename(path, renamed);
     return renamed;
+  }
+
+  /** Like {@link #setAside}, but the file also keeps its name, until another one replaces it. */
+  public static void keepAside(Path file) throws IOException {
+    Path kept = aside(file);
+    try {
+      Files.createLink(kept, file);
+    } catch (FileSystemException | UnsupportedOperationException noLinks) {
+      syncAll(Files.copy(file, kept));
+    }
+    syncDirectory(Objects.requireNonNull(kept.toAbsolutePath().getParent()));
+  }
+
+  private static Path aside(Path path) {
+    String time = LocalDateTime.now(ZoneOffset.UTC).format(TIME);
+    return path.resolveSibling(path.getFileName() + ".quarantine-" + time);
   }
 }

@@ -1,21 +1,26 @@
 package toystore.order.log.recovery;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import toystore.config.RecoveryFiles;
 import toystore.config.RecoveryFiles.Units;
 import toystore.config.Rescues;
 import toystore.db.log.LogPosition;
+import toystore.db.storage.Database;
 import toystore.db.storage.StorageException;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.node.replica.ReplicaRecovery;
+import toystore.node.replica.ReplicaRebuild;
 import toystore.order.log.OrderLog;
 import toystore.order.log.table.LogPrefix;
+import toystore.order.log.table.RemainingRows;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.RunningHash;
@@ -27,13 +32,30 @@ import toystore.protocol.message.LoggedOrder;
 /**
  * The part of an order replica in a recovery from the last host, or in a heal of the only replicas.
  */
-public final class OrderRecovery implements ReplicaRecovery.Reconciliation<OrderLog> {
+public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> {
   @Override
   public void check(OrderLog log, boolean complete) throws IOException {
     if (complete) {
       requireAllOrders(log);
     }
     var _ = sales(log, 0, _ -> {});
+  }
+
+  @Override
+  public boolean contains(OrderLog log, BackupManifest backup) {
+    long count = backup.orders().count();
+    LoggedOrder order = log.lookup().byNumber(count - 1);
+    BackupManifest.Journal journal = backup.journal();
+    JournalRecord record = log.journal().record(backup.records() - 1);
+    return (order == null ? count <= log.archived() : order.hash().equals(backup.orders().hash()))
+        && (journal == null || (record != null && record.hash().equals(journal.hash())));
+  }
+
+  @Override
+  public ReplicaRebuild.Outcome rebuild(
+      OrderLog empty, Path backup, @Nullable Database old, ReplicaRebuild.LogRemains log)
+      throws IOException {
+    return new OrderRebuild(empty, new RemainingRows(old)).run(backup, log);
   }
 
   private static void requireAllOrders(OrderLog log) {

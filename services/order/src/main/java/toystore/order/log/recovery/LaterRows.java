@@ -1,0 +1,142 @@
+package toystore.order.log.recovery;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.order.log.OrderLog;
+import toystore.order.log.OrderLogCommand;
+import toystore.order.log.table.LogPrefix;
+import toystore.order.log.table.RemainingRows;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * Continues the rows of a backup with those of a damaged H2 file, in the sequence in which they
+ * were made, up to the first one that does not continue its running hash.
+ */
+final class LaterRows {
+  private final OrderLog target;
+  private final RemainingRows file;
+  private final RunningHash hasher = new RunningHash();
+  private final List<LoggedOrder> orders = new ArrayList<>();
+  private final List<JournalRecord> records = new ArrayList<>();
+
+  /** The records of one entry are kept all or none; see {@code JournalCatchUp}. */
+  private final List<JournalRecord> ofEntry = new ArrayList<>();
+
+  private LogPrefix head;
+  private long bytes;
+  private @Nullable LoggedOrder lastOrder;
+  private @Nullable JournalRecord lastRecord;
+
+  LaterRows(OrderLog target, RemainingRows file) {
+    this.target = target;
+    this.file = file;
+    this.head = target.head();
+    this.lastOrder = target.lookup().byNumber(head.orders() - 1);
+    this.lastRecord = target.journal().last();
+  }
+
+  void copy() throws IOException {
+    long end = file.records();
+    long restoreIndex = -1;
+    for (long number = target.journal().count(); ; number++) {
+      String before = lastRecord == null ? RunningHash.START : lastRecord.hash();
+      JournalRecord record =
+          file.record(number)
+              .filter(one -> one.after(hasher, before).hash().equals(one.hash()))
+              .orElse(null);
+      if (record == null) {
+        if (end >= 0 && number >= end) {
+          keepEntry();
+          copyPurchases(Long.MAX_VALUE);
+        }
+        break;
+      }
+
+      long index = record.stamp().logIndex();
+      // A restore is no entry, and its records may not fit into memory.
+      if (ofEntry.isEmpty() || index != lastIndex() || index == restoreIndex) {
+        keepEntry();
+        copyPurchases(record.orders());
+        if (head.orders() > record.orders()) {
+          throw OrderRebuild.otherHistory();
+        }
+        if (head.orders() < record.orders()) {
+          break;
+        }
+      }
+      restoreIndex = record.entry() instanceof JournalEntry.Restored ? index : restoreIndex;
+      ofEntry.add(record);
+      lastRecord = record;
+    }
+    write();
+  }
+
+  /** The orders of a record follow from it, so their rows may be damaged. */
+  private void keepEntry() throws IOException {
+    for (JournalRecord record : ofEntry) {
+      records.add(record);
+      bytes += record.bytes();
+      while (head.orders() < record.ordersAfter()) {
+        keep(record.order(hasher, head.orders(), head.hash()));
+      }
+    }
+    ofEntry.clear();
+    if (bytes > ByteBudget.BYTES) {
+      write();
+    }
+  }
+
+  private void copyPurchases(long end) throws IOException {
+    while (head.orders() < end) {
+      LoggedOrder order = file.order(head.orders()).orElse(null);
+      if (order == null || !head.isContinuedBy(hasher, order)) {
+        return;
+      }
+      keep(order);
+    }
+  }
+
+  private void keep(LoggedOrder order) throws IOException {
+    orders.add(order);
+    lastOrder = order;
+    head = LogPrefix.upTo(order);
+    if (orders.size() == MissedStateFetcher.PAGE_ROWS) {
+      write();
+    }
+  }
+
+  private void write() throws IOException {
+    OrderRebuild.install(target, List.of(), orders, records);
+    orders.clear();
+    records.clear();
+    bytes = 0;
+  }
+
+  /** The index of the entry that has made the last intact row, or -1 if there is no row. */
+  long lastIndex() {
+    return Math.max(
+        lastOrder == null ? -1 : lastOrder.logIndex(),
+        lastRecord == null ? -1 : lastRecord.stamp().logIndex());
+  }
+
+  /** Whether the command at {@link #lastIndex} of a log is the one that has made that row. */
+  boolean endWith(OrderLogCommand command) {
+    if (lastRecord != null && lastRecord.stamp().logIndex() == lastIndex()) {
+      return command instanceof OrderLogCommand.ToJournal made
+          && made.wallMs() == lastRecord.stamp().wallMs();
+    }
+    UUID hold = requireNonNull(lastOrder).holdId();
+    return command instanceof OrderLogCommand.Place place
+        && place.entries().stream().anyMatch(entry -> entry.holdId().equals(hold));
+  }
+}

@@ -1,0 +1,272 @@
+package toystore.order.log.recovery;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import toystore.config.Rescues;
+import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.LogPosition;
+import toystore.db.storage.StorageException;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.node.replica.ReplicaRebuild;
+import toystore.order.log.OrderLog;
+import toystore.order.log.OrderLogCommand;
+import toystore.order.log.archive.ArchivedRange;
+import toystore.order.log.catchup.OrderBackup;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.table.OrderRowChange;
+import toystore.order.log.table.RemainingRows;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.ArchivedOrders;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * Fills an empty order log from a backup, then from the later rows of the old H2 file, and then
+ * from the Raft log (docs/internals/design/node.md).
+ *
+ * <p>The index in the backup's manifest is not used, because other histories reach the same index.
+ */
+final class OrderRebuild {
+  private static final String SOURCE = "the backup";
+  private static final OrderRowChange.Time NO_TIME = new OrderRowChange.Time(0, 0);
+  private static final OrderPage.Key START = new OrderPage.Key(0, 0);
+
+  /** More rows than a few damaged pages have. */
+  private static final int MAX_COMPARED = 1_000;
+
+  private final OrderLog target;
+  private final RemainingRows file;
+  private final RunningHash hasher = new RunningHash();
+  private final OrderLog.Counts had;
+  private boolean restoredAfterFile;
+
+  OrderRebuild(OrderLog target, RemainingRows file) {
+    this.target = target;
+    this.file = file;
+    this.had = new OrderLog.Counts(file.orders(), file.records());
+  }
+
+  ReplicaRebuild.Outcome run(Path backup, ReplicaRebuild.LogRemains remains) throws IOException {
+    installBackup(backup);
+    OrderLog.Counts saved = target.counts();
+    // In one history, whatever has more orders does not have fewer records.
+    if (Math.min(had.orders(), had.records()) >= 0
+        && Long.signum(saved.orders() - had.orders()) * Long.signum(saved.records() - had.records())
+            < 0) {
+      throw otherHistory();
+    }
+    LaterRows rows = new LaterRows(target, file);
+    rows.copy();
+    boolean related = sharesRowsWithFile() && !restoredAfterFile;
+
+    Optional<RemainingRows.Progress> progress = file.progress();
+    boolean whole = related && progress.isPresent() && target.counts().equals(had);
+    long next =
+        whole ? progress.orElseThrow().position().index() + 1 : Math.max(0, rows.lastIndex());
+    CheckedLogFiles.Intact log = remains.from(next);
+    boolean continues = log.firstIndex() <= next && (whole || next <= log.lastIndex());
+    if (whole) {
+      install(progress.orElseThrow());
+    } else if (continues) {
+      List<OrderRowChange.Tombstoned> earlier =
+          progress.stream()
+              .flatMap(known -> known.tombstones().stream())
+              .filter(one -> one.logIndex() < next)
+              .toList();
+      install(new RemainingRows.Progress(LogPosition.NONE, NO_TIME, earlier));
+      replay(log, rows);
+      var _ = sharesRowsWithFile();
+    } else if (related) {
+      target.skip(new LogPosition(Math.max(1, log.currentTerm()), next));
+    } else {
+      throw new StorageException(
+          "its files have nothing that is known to continue the backup. " + Rescues.RESTORE);
+    }
+    archiveAgain();
+
+    List<String> warnings = new ArrayList<>();
+    warnings.add("the H2 file was rebuilt; the backup had " + text(saved));
+    OrderLog.Counts kept = target.counts();
+    if (kept.orders() < had.orders() || kept.records() < had.records()) {
+      warnings.add(
+          "damage after the end of the backup has cost changes: the H2 file had "
+              + text(had)
+              + ", of which "
+              + text(kept)
+              + " are kept");
+    }
+    if (!continues && log.lastIndex() >= next) {
+      warnings.add(
+          "the entries "
+              + log.firstIndex()
+              + " to "
+              + log.lastIndex()
+              + " of the Raft log are lost, because earlier changes are missing");
+    }
+    return new ReplicaRebuild.Outcome(continues, warnings);
+  }
+
+  private static String text(OrderLog.Counts counts) {
+    LongFunction<String> number =
+        count -> count < 0 ? "an unknown number of" : Long.toString(count);
+    return number.apply(counts.orders())
+        + " orders and "
+        + number.apply(counts.records())
+        + " journal records";
+  }
+
+  private void installBackup(Path backup) {
+    try {
+      var _ =
+          new MissedStateFetcher<>(new OrderBackup(backup))
+              .installAll(
+                  SOURCE,
+                  START,
+                  page -> {
+                    List<JournalRecord> records =
+                        Objects.requireNonNullElse(page.journal(), List.of());
+                    restoredAfterFile |=
+                        records.stream()
+                            .anyMatch(
+                                one ->
+                                    one.entry() instanceof JournalEntry.Restored
+                                        && one.number() >= had.records());
+                    install(target, List.of(), page.rows(), records);
+                    return LogPosition.NONE;
+                  });
+    } catch (IOException e) {
+      throw unusable("is damaged: " + FailureText.reasonWithPath(e).replace('\n', ' '));
+    }
+  }
+
+  /** Checks and writes rows, and leaves the position as it is. */
+  static void install(
+      OrderLog target,
+      List<ArchivedRange> ranges,
+      List<LoggedOrder> orders,
+      List<JournalRecord> records)
+      throws IOException {
+    var _ =
+        target.installPage(
+            SOURCE,
+            new OrderPage(
+                LogPosition.NONE, NO_TIME, false, ranges, orders, List.of(), START, records));
+  }
+
+  private void install(RemainingRows.Progress known) throws IOException {
+    var _ =
+        target.installPage(
+            SOURCE,
+            new OrderPage(
+                known.position(),
+                known.time(),
+                true,
+                List.of(),
+                List.of(),
+                known.tombstones(),
+                START));
+  }
+
+  /**
+   * Applies the entry of the last intact row again, and all later ones. Earlier entries give only
+   * their time and tombstones, without which a refused purchase would become an order.
+   */
+  private void replay(CheckedLogFiles.Intact log, LaterRows rows) throws IOException {
+    log.readTo(
+        (position, bytes) -> {
+          OrderLogCommand command =
+              bytes.length == 0 ? new OrderLogCommand.Fence(0) : OrderLogCommand.decode(bytes);
+          if (position.index() == rows.lastIndex() && !rows.endWith(command)) {
+            throw otherHistory();
+          }
+          boolean applies =
+              position.index() >= rows.lastIndex()
+                  || command instanceof OrderLogCommand.Resolve
+                  || command instanceof OrderLogCommand.Prune;
+          var _ =
+              target.apply(
+                  position,
+                  applies && bytes.length > 0
+                      ? bytes
+                      : new OrderLogCommand.Fence(command.timeMs()).encode());
+          return true;
+        });
+  }
+
+  /** A backup has the archived orders in full. */
+  private void archiveAgain() throws IOException {
+    long end = file.archived();
+    if (end > target.head().orders()) {
+      throw unusable("lacks archived orders, which the archive has");
+    }
+    while (target.archived() < end) {
+      int count = (int) Math.min(ArchivedOrders.MAX_DROPPED, end - target.archived());
+      install(
+          target,
+          List.of(target.lookup().rangeForLog(target.archivedPrefix(), count)),
+          List.of(),
+          List.of());
+    }
+  }
+
+  /** Whether a running hash of the file is one of the new log. Fails if an intact row differs. */
+  private boolean sharesRowsWithFile() {
+    boolean orders =
+        sharesRow(
+            Math.min(had.orders(), target.head().orders()),
+            target.lookup()::byNumber,
+            file::order,
+            LoggedOrder::hash,
+            (row, before) -> row.hashAfter(hasher, before));
+    boolean records =
+        sharesRow(
+            Math.min(had.records(), target.journal().count()),
+            target.journal()::record,
+            file::record,
+            JournalRecord::hash,
+            (row, before) -> row.after(hasher, before).hash());
+    return orders || records;
+  }
+
+  private static <R> boolean sharesRow(
+      long end,
+      LongFunction<@Nullable R> rebuilt,
+      LongFunction<Optional<R>> old,
+      Function<R, String> hash,
+      BiFunction<R, String, String> hashAfter) {
+    for (long number = end - 1; number >= Math.max(0, end - MAX_COMPARED); number--) {
+      R own = rebuilt.apply(number);
+      R row = old.apply(number).orElse(null);
+      if (own != null && row != null) {
+        if (hash.apply(row).equals(hash.apply(own))) {
+          return true;
+        }
+        String before =
+            number == 0 ? RunningHash.START : old.apply(number - 1).map(hash).orElse("");
+        if (before.matches("\\p{XDigit}{32}")
+            && hashAfter.apply(row, before).equals(hash.apply(row))) {
+          throw otherHistory();
+        }
+      }
+    }
+    return false;
+  }
+
+  static StorageException otherHistory() {
+    return unusable("is from another store, or from the other side of a restore");
+  }
+
+  private static StorageException unusable(String why) {
+    return new StorageException("the backup " + why + ". " + Rescues.OTHER_BACKUP);
+  }
+}
