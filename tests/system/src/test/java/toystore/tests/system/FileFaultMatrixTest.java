@@ -317,8 +317,17 @@ class FileFaultMatrixTest {
     damage(KINDS.getFirst(), FileDamage.ONE_BIT);
   }
 
+  /** The last changes are only in a piece. */
   private void loseLogAfterBackup() throws IOException {
-    store().run("backup create");
+    Path data = store().file("cluster.json").resolveSibling("");
+    Process follower =
+        new ToyctlProcess("--data=" + data)
+            .start(data.resolveSibling("follower.log"), "backup", "follow");
+    try {
+      Awaitility.await("a piece").until(() -> LostServerTest.reportedMs(data) > 0);
+    } finally {
+      follower.destroyForcibly().onExit().join();
+    }
     loseLogWithRefund();
   }
 

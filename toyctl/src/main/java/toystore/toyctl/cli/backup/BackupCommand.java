@@ -14,11 +14,11 @@ import picocli.CommandLine.Option;
 import toystore.config.StoreConfig;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.run.UpCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupCheck;
 import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.backup.BackupHistory;
@@ -257,29 +257,15 @@ public final class BackupCommand {
       // A mistyped directory, or a look at an old backup, must neither raise nor end an alert.
       if (which.isNewest() && notes(context).uses(place.target().address())) {
         BackupNotes notes = BackupNotes.ofCheck(context.dataDirectory(), context.output()::warn);
-        notes.succeeded(place, notes.attempt(() -> check(place, newest(place))));
+        notes.succeeded(
+            place,
+            notes.attempt(
+                () ->
+                    check(place, new MomentChoice(place).newestOrOwn(notes(context), "checking"))));
       } else {
         var _ = check(place, which.choose(place, all -> all).files());
       }
       return ExitCode.OK;
-    }
-
-    /** Backups of another store, or from before a restore, must not end the weekly check. */
-    private BackupFiles newest(BackupDirectory place) throws InterruptedException {
-      try {
-        return place.find(null);
-      } catch (ToyctlException e) {
-        String own = notes(context).lastIn(place.target().address());
-        if (own == null
-            || e.exitCode() != ExitCode.USAGE
-            || !BackupFiles.exist(place.path().resolve(own))) {
-          throw e;
-        }
-        place
-            .warnings()
-            .accept("checking this store's last backup; a restore would stop, because " + e.why());
-        return new MomentChoice(place).choose(own, Long.MAX_VALUE, all -> all).files();
-      }
     }
 
     private BackupFiles check(BackupDirectory place, BackupFiles files)

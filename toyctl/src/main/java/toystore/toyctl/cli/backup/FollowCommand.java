@@ -15,6 +15,7 @@ import toystore.config.FollowerNote;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
+import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cluster.ExitCode;

@@ -17,6 +17,7 @@ import toystore.config.StoreConfig;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cli.backup.BackupCommand.Backup;
+import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.Plural;

@@ -208,7 +208,7 @@ public final class CommandContext {
   }
 
   /** Prints a warning unless this command has printed it. */
-  public void warnOnce(String warning) {
+  void warnOnce(String warning) {
     if (printedWarnings.add(warning)) {
       output.warn(warning);
     }

@@ -16,18 +16,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.Deadline;
-import toystore.config.BackupState;
 import toystore.config.RecoveryFiles;
 import toystore.config.Rescues;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
-import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.FinalVerification;
 import toystore.toyctl.cli.context.NodeNameCandidates;
@@ -35,14 +30,12 @@ import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodePorts;
 import toystore.toyctl.cluster.process.ReadyNode;
 import toystore.toyctl.cluster.recovery.LastHost;
-import toystore.toyctl.cluster.verify.StockReader;
 
 /** {@code toyctl heal NODE} */
 @Command(
@@ -54,7 +47,7 @@ import toystore.toyctl.cluster.verify.StockReader;
           + " acknowledged.",
       "A node that is the only member of its group continues with the data that are left. It may"
           + " lose the last changes. The command then corrects the stock, starts all nodes of this host, and verifies the store.",
-      "In a store with one order replica and one catalog, a heal counts as a restore: it closes reserved checkouts and empties the queues. It takes damaged or lost orders from a backup, and keeps the later ones that continue it. If the command is interrupted, run it again."
+      "In a store with one order replica and one catalog, a heal counts as a restore: it closes reserved checkouts and empties the queues. It takes damaged or lost orders from the place of the last backup, and keeps the later ones that continue it. If the command is interrupted, run it again."
     })
 public final class HealCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -65,24 +58,7 @@ public final class HealCommand implements Callable<Integer> {
       description = "Name of a replica, such as order-3.")
   private String node = "";
 
-  @Option(
-      names = "--dir",
-      paramLabel = "DIR",
-      description =
-          "The directory that contains the backups (default: where the last backup went, or else the name of the data directory with '-backups', beside it).")
-  private @Nullable Path backups;
-
-  @Option(
-      names = "--backup",
-      paramLabel = "NAME",
-      description =
-          "The name or path of the backup (default: the newest one, if it contains all others).")
-  private @Nullable String backupName;
-
-  @Option(
-      names = "--no-backup",
-      description = "Use only the store's own files, even if a backup has more.")
-  private boolean noBackup;
+  @Mixin private final HealBackup backups = new HealBackup();
 
   @Mixin private final WaitOption wait = new WaitOption("the node is ready", 120);
 
@@ -111,19 +87,16 @@ public final class HealCommand implements Callable<Integer> {
           "it is the only order replica, and the stock of several catalogs, or of one on another host, would stay wrong. Save what is left, with the files of a catalog in this data directory, and restore that on all hosts",
           rescues.heal(wanted));
     }
-    Cluster cluster = context.cluster(config);
     context.interruption().interruptThisThread();
+    return backups.use(context, config, wanted, backup -> heal(config, wanted, resumes, backup));
+  }
+
+  private int heal(StoreConfig config, Node wanted, boolean resumes, @Nullable BackupFiles backup)
+      throws IOException, InterruptedException {
+    Rescues rescues = new Rescues(config, context.dataDirectory());
+    Cluster cluster = context.cluster(config);
     List<String> before = quarantined(wanted);
     boolean canLose = config.nodes(wanted.role()).size() == 1;
-    if (namesBackup() && (noBackup || !canLose)) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "--dir and --backup",
-          noBackup
-              ? "they contradict --no-backup"
-              : node + " gets its data from the other replicas",
-          "toyctl heal " + node);
-    }
     try {
       if (!resumes) {
         cluster.stopForHeal(wanted, wait.deadline());
@@ -133,7 +106,7 @@ public final class HealCommand implements Callable<Integer> {
             .output()
             .warn("no other replica has the data of " + node + ", so its last changes may be lost");
       }
-      BackupFiles backup = canLose && !noBackup ? reachableBackup() : null;
+
       ReadyNode healed =
           rescues.healsBothGroups()
               ? healBothGroups(config, cluster, wanted, backup)
@@ -147,7 +120,7 @@ public final class HealCommand implements Callable<Integer> {
       if (canLose) {
         var _ = cluster.start(beside(wanted, config), wait.deadline());
         if (backup != null) {
-          compareCatalog(config, backup);
+          HealBackup.compareCatalog(context, config, backup);
         }
         return FinalVerification.run(context, config);
       }
@@ -165,67 +138,6 @@ public final class HealCommand implements Callable<Integer> {
           "the heal may be incomplete; run the same command again",
           "toyctl heal " + node,
           e);
-    }
-  }
-
-  private boolean namesBackup() {
-    return backups != null || backupName != null;
-  }
-
-  private BackupFiles findBackup() throws InterruptedException {
-    Path data = context.dataDirectory().toAbsolutePath().normalize();
-    String last = BackupState.read(data).create().backup();
-    Path usual =
-        last == null
-            ? data.resolveSibling(data.getFileName() + "-backups")
-            : Path.of(last).resolveSibling("");
-    return new BackupDirectory(backups == null ? usual : backups, context.output()::warn)
-        .find(backupName);
-  }
-
-  /**
-   * Null if the usual place has no backup or cannot be read. A doubtful choice ends the command.
-   */
-  private @Nullable BackupFiles reachableBackup() throws InterruptedException {
-    try {
-      BackupFiles backup = findBackup();
-      context.output().progress("comparing with the backup of " + backup.manifest().created());
-      return backup;
-    } catch (ToyctlException e) {
-      if (namesBackup() || (e.exitCode() == ExitCode.USAGE && !e.what().equals("no backup"))) {
-        throw new ToyctlException(
-            e.exitCode(), e.what(), e.why() + ". " + Rescues.OTHER_BACKUP, "toyctl heal --help", e);
-      }
-      context.output().warn("healing without a backup, which --dir can name: " + e.why());
-      return null;
-    }
-  }
-
-  /** Products have no running hash, so only a restore takes them from a backup. */
-  private void compareCatalog(StoreConfig config, BackupFiles backup) throws InterruptedException {
-    long saved = backup.manifest().changes().count();
-    if (saved == 0) {
-      return;
-    }
-    // Changes are numbered from 0, so this asks for the backup's last one.
-    Boolean lacks =
-        new StockReader(config, context.nodeClient(config))
-            .get(
-                ApiPaths.PRODUCT_CHANGES + "?view=full&limit=1&after=" + (saved - 2),
-                json -> Json.tree(json).path("data").isEmpty(),
-                Deadline.in(context.timeout()));
-    if (lacks == null) {
-      context.output().warn("the catalog does not answer, so it was not compared with the backup");
-    } else if (lacks) {
-      context
-          .output()
-          .warn(
-              "the backup has changes of products that the catalog has lost. Restore the catalog alone, which keeps all orders");
-      context
-          .output()
-          .hint(
-              new Rescues(config, context.dataDirectory())
-                  .restore(config.nodes(Role.CATALOG).getFirst()));
     }
   }
 

@@ -75,6 +75,30 @@ public record MomentChoice(BackupDirectory directory) {
     }
   }
 
+  /**
+   * The newest moment. If the directory has several histories, that of this host's last backup.
+   *
+   * @param doing begins the warning about that
+   */
+  public BackupFiles newestOrOwn(BackupNotes notes, String doing) throws InterruptedException {
+    try {
+      return directory.find(null);
+    } catch (ToyctlException e) {
+      String own = notes.lastIn(directory.target().address());
+      if (own == null
+          || e.exitCode() != ExitCode.USAGE
+          || !BackupFiles.exist(locate(WITH_PIECE.matcher(own).replaceFirst("$1")))) {
+        throw e;
+      }
+      directory
+          .warnings()
+          .accept(doing + " this store's last backup; a restore would stop, because " + e.why());
+      // A restore notes its moment, whose later pieces are not this store's.
+      return choose(own, WITH_PIECE.matcher(own).matches() ? null : Long.MAX_VALUE, all -> all)
+          .files();
+    }
+  }
+
   private Chosen open(Moment moment) throws IOException {
     return new Chosen(moment, PieceJoin.open(directory, moment));
   }

@@ -1,4 +1,4 @@
-package toystore.toyctl.cli.backup;
+package toystore.toyctl.cli.context;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import toystore.protocol.api.FailureText;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupDirectory;
@@ -45,11 +44,22 @@ public final class BackupPlace {
     T run(BackupDirectory directory) throws IOException, InterruptedException;
   }
 
-  Path temporary() {
+  public boolean isNamed() {
+    return place != null;
+  }
+
+  /** Uses this place unless the user has named one. */
+  public void defaultTo(@Nullable String usual) {
+    place = place == null ? usual : place;
+  }
+
+  public Path temporary() {
     return temporary;
   }
 
-  BackupDirectory open(CommandContext context, Consumer<String> warnings) throws IOException {
+  /** Opens the place, which the caller closes. */
+  public BackupDirectory open(CommandContext context, Consumer<String> warnings)
+      throws IOException {
     Path data = context.dataDirectory().toAbsolutePath().normalize();
     return BackupDirectory.at(
         requireNonNullElse(place, data + "-backups"), credentials, temporary, warnings);
