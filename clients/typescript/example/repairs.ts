@@ -114,7 +114,7 @@ export class Repairs {
       const made = await this.cancel(checkout, one.name, String(one.number), {
         ...{ quantity, restock, amount, pay_back, once, reason: reason ?? undefined },
         // The ticket has been valid since the restore, so it may have got somebody in.
-        ...(quantity > 0 && { units, if_unused: one.if_unused || !history.isUsed }),
+        ...(quantity > 0 && { units, if_unused: true }),
       });
       if (made.number !== one.number) throw new Unclear('somebody else has cancelled meanwhile');
     }

@@ -250,6 +250,17 @@ for (const [why, { isKept, before, after }] of Object.entries(UNCLEAR)) {
   });
 }
 
+test('a refunded ticket that got in goes to a person, also beside a used one', async () => {
+  const { world, store } = await start();
+  const buyer = await world.buy({ Seat: 2 });
+  store.admit(0, 1);
+  const restore = store.backup();
+  store.refund(0, { units: [2] });
+  await pass(world, restore, () => store.admit(0, 2));
+
+  await assertAtRest(world, buyer.id);
+});
+
 test('the sales of release 1.2.0 are copied at the first start', async () => {
   const { world, store, restore } = await start();
   const [buyer, guest] = [await world.buy({ Seat: 3 }), await world.buy({ Seat: 1 })];
