@@ -40,7 +40,7 @@ CATCH_UP_LIMIT_S = 600
 class FollowedStore(OneServerStore):
     @property
     def backups(self) -> pathlib.Path:
-        return self.data.with_name("backups")
+        return pathlib.Path(self.data.with_name("backups"))
 
     def saved_at(self) -> float:
         notes = [json.loads(file.read_bytes()) for file in self.data.glob("following-*.json")]

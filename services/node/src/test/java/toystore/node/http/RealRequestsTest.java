@@ -27,6 +27,8 @@ class RealRequestsTest {
     "ORDER, GET, /journal, true",
     "ORDER, POST, /fence, true",
     "ORDER, GET, /status, false",
+    "ORDER, GET, /head, false",
+    "CATALOG, GET, /edits, false",
     "CATALOG, GET, /next-opening, false"
   })
   @DisplayName("Requests of buyers and operators count for a moment, and those of watchers never")

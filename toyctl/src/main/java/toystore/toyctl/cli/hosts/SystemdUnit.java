@@ -247,12 +247,13 @@ record SystemdUnit(
     return words(Stream.concat(Stream.of(home.resolve("bin/toyctl")), options.stream()));
   }
 
+  /** The follower's notes are left out, because chown fails if one is renamed meanwhile. */
   private String ownership() {
     return "/usr/bin/find "
         + words(owned.stream())
         + (" -ignore_readdir_race ! -user "
             + user
-            + " ! -name ca-key.pem -execdir chown -h "
+            + " ! -name ca-key.pem ! -name following-* -execdir chown -h "
             + user
             + ": {} +");
   }

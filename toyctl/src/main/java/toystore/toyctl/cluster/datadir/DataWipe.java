@@ -83,7 +83,6 @@ public final class DataWipe {
     new RecoveryFiles(data).delete();
     Files.deleteIfExists(BackupState.createFile(data));
     Files.deleteIfExists(BackupState.checkFile(data));
-    deleteEntries(data, MADE_BY_BACKUPS);
     Files.deleteIfExists(NodeChanges.file(data));
     Files.deleteIfExists(RememberedSettings.pointer(data));
     Files.deleteIfExists(RememberedSettings.sparePointer(data));
@@ -92,6 +91,8 @@ public final class DataWipe {
     // The cluster file is deleted after the data. If the deletion is interrupted, this file still
     // shows to which cluster the remaining files belong.
     Files.deleteIfExists(RecordedSettings.file(data));
+    // A running follower writes its note again as long as the cluster file exists.
+    deleteEntries(data, MADE_BY_BACKUPS);
     // Delete the lock file last: as soon as it is gone, another process can take the lock.
     Files.deleteIfExists(runs.lockPath());
     deleteIfEmpty(runs.directory());
