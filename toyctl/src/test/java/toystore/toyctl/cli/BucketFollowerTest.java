@@ -143,4 +143,23 @@ class BucketFollowerTest extends BackupFollowerTest {
           .doesNotContain("the-secret");
     }
   }
+
+  @Test
+  @DisplayName(
+      "The credentials can be in the form of a shell's file, or in a profile of a shared file")
+  void formsOfCredentials() throws IOException {
+    Path shared =
+        Files.writeString(
+            directory.resolve("shared"),
+            "[shop]\naws_access_key_id = store\naws_secret_access_key = the-secret\n[other]\naws_access_key_id = none\n");
+    Path file =
+        Files.writeString(
+            directory.resolve("variables"),
+            "\ufeffexport AWS_PROFILE='shop' # ours\r\nAWS_SHARED_CREDENTIALS_FILE="
+                + shared
+                + "\r\n"
+                + Files.readAllLines(credentials()).getLast());
+
+    assertThat(backupIn(address(), file, "list").err()).contains("has no backups");
+  }
 }

@@ -34,7 +34,7 @@ import toystore.toyctl.cluster.ToyctlException;
  */
 public final class BucketAccess {
   private static final Pattern LINE =
-      Pattern.compile("(?:export\\s+)?(\\w+)\\s*=\\s*(['\"]?)(.*)\\2");
+      Pattern.compile("(?:export\\s+)?(\\w+)\\s*=\\s*(['\"]?)(.*?)\\2(?:\\s+[#;].*)?");
   private static final Duration CONNECT_TIME = Duration.ofSeconds(3);
   private static final Duration SILENCE = Duration.ofSeconds(20);
 
