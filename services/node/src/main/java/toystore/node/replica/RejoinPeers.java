@@ -2,6 +2,7 @@ package toystore.node.replica;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -23,7 +24,9 @@ import toystore.protocol.message.NodeStatus;
 
 /** Sends requests to the other members of the group while this member's log is stopped. */
 final class RejoinPeers implements MemberRejoin.Peers {
-  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+  /** One missed answer ends a heal, and the first TLS handshake of a process can take seconds. */
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
+
   private static final Duration FENCE_TIMEOUT = Duration.ofSeconds(10);
 
   private final StoreConfig config;
@@ -116,7 +119,9 @@ final class RejoinPeers implements MemberRejoin.Peers {
       String url = config.url(config.node(member)) + path;
       Duration timeout = caller.patience().stretch(STATUS_TIMEOUT);
       return caller.call(url, null, timeout).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (TimeoutException _) {
+      throw new SocketTimeoutException(member + " does not answer");
+    } catch (ExecutionException e) {
       throw new IOException(member + " does not answer", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
