@@ -79,6 +79,11 @@ public final class HeapGrowthLimit implements AutoCloseable {
     return start(collections(), () -> false);
   }
 
+  /** For a process that a full collection may stop at any time. */
+  public static HeapGrowthLimit startForClient() {
+    return start(() -> 0, () -> false);
+  }
+
   private static LongSupplier collections() {
     List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
     return () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum();

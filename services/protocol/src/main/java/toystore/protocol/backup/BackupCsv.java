@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.SequenceWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
@@ -90,7 +91,11 @@ final class BackupCsv<T> {
 
   /** Closing the writer closes the stream. */
   SequenceWriter write(OutputStream out) throws IOException {
-    return MAPPER.writerFor(type).with(schema).writeValues(out);
+    return MAPPER
+        .writerFor(type)
+        .with(schema)
+        .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+        .writeValues(out);
   }
 
   /** Closing the iterator closes the stream. */

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import toystore.client.Deadline;
 import toystore.config.FollowerNote;
 import toystore.config.StoreConfig;
+import toystore.node.heap.HeapGrowthLimit;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cli.context.BackupPlace;
@@ -73,8 +74,9 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
     String place = directory.use(context, this::usable);
     context.output().endProgress();
     context.interruption().interruptThisThread();
-    try (BackupFollower follower =
-        new BackupFollower(this, context.timeout(), BackupFollower.Limits.USUAL)) {
+    try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
+        BackupFollower follower =
+            new BackupFollower(this, context.timeout(), BackupFollower.Limits.USUAL)) {
       follow(follower, notes().follower(place));
     }
     return ExitCode.OK;
