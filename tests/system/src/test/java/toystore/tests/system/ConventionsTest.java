@@ -383,6 +383,9 @@ class ConventionsTest {
                             "toystore.call..",
                             "toystore.cluster..",
                             "toystore.productfile..",
+                            // The follower runs as long as a node, and limits its heap in the same
+                            // way.
+                            "toystore.node.heap..",
                             "toystore.rehearsal..",
                             "toystore.client..",
                             "toystore.config..",
