@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The SQL scripts that create and migrate the schema of a node's H2 file. The file records the
@@ -28,6 +29,8 @@ import java.util.Set;
  *     tables
  */
 public record Migrations(Class<?> owner, List<String> scripts, Set<String> deferred) {
+  private static final Pattern CREATED_TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS (\\w+)");
+
   public Migrations {
     scripts = List.copyOf(scripts);
     deferred = Set.copyOf(deferred);
@@ -58,6 +61,36 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
   /** Whether a script has run on the file. */
   public boolean isApplied(Connection connection, String script) throws SQLException {
     return applied(connection).contains(version(script));
+  }
+
+  /**
+   * Requires the tables of all scripts that have run. H2 opens a file in which damage has removed a
+   * table, and a statement then fails as if the program had misspelled its name.
+   *
+   * @throws DamagedFileException if one is missing
+   */
+  public void requireTables(Database database) {
+    List<String> missing = database.readForLog(this::missingTables);
+    if (!missing.isEmpty()) {
+      throw new DamagedFileException(
+          database.file()
+              + Database.FILE_SUFFIX
+              + " has lost tables: "
+              + String.join(", ", missing));
+    }
+  }
+
+  private List<String> missingTables(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      List<String> present = TableCopies.names(statement, "SHOW TABLES");
+      Set<Integer> applied = applied(connection);
+      return scripts.stream()
+          .filter(script -> applied.contains(version(script)))
+          .flatMap(script -> CREATED_TABLE.matcher(read(script)).results())
+          .map(table -> table.group(1))
+          .filter(table -> present.stream().noneMatch(table::equalsIgnoreCase))
+          .toList();
+    }
   }
 
   private int version(String script) {

@@ -78,7 +78,10 @@ final class ReadConnectionPool implements Database.ReaderCounts {
   private StorageException readFailure(SQLException e) {
     // A query that fails while the database is being closed does not show that the file is damaged.
     StorageException exception =
-        file.exception("cannot read", e, !closed && DamageClassifier.isDamage(e));
+        file.exception(
+            "cannot read",
+            e,
+            !closed && (DamageClassifier.isDamage(e) || DamageClassifier.isOversizedAllocation(e)));
     // Damage is fatal, even if only one query has read the damaged part of the file so far.
     if (exception instanceof DamagedFileException) {
       failure.report(exception);

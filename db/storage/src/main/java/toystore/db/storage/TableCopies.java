@@ -58,7 +58,7 @@ final class TableCopies {
     statement.execute("ALTER TABLE " + copy + " RENAME TO " + original);
   }
 
-  private static List<String> names(Statement statement, String query) throws SQLException {
+  static List<String> names(Statement statement, String query) throws SQLException {
     List<String> names = new ArrayList<>();
     try (ResultSet rows = statement.executeQuery(query)) {
       while (rows.next()) {

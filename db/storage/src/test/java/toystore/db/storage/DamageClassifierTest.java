@@ -74,10 +74,28 @@ class DamageClassifierTest {
     List<Throwable> fatal = new ArrayList<>();
     try (Database database =
         Database.open(file, TestSchemas.ENTRIES, new Database.Sizes(1024, 1), fatal::add)) {
+      TestSchemas.ENTRIES.requireTables(database);
       database.read(c -> Database.queryNumber(c, "SELECT SUM(index) FROM entries"));
       return false;
     } catch (DamagedFileException e) {
       return true;
+    }
+  }
+
+  @Test
+  @DisplayName("A lost table is damage, although the other tables stay readable for a heal")
+  void lostTableIsDamage() {
+    try (Database database = open(directory.resolve("whole"))) {
+      TestSchemas.ENTRIES.requireTables(database);
+      database.write(c -> c.createStatement().execute("DROP TABLE log_position")).join();
+    }
+
+    try (Database database = open(directory.resolve("whole"))) {
+      assertThatThrownBy(() -> TestSchemas.ENTRIES.requireTables(database))
+          .isInstanceOf(DamagedFileException.class)
+          .hasMessageEndingWith("whole.mv.db has lost tables: log_position");
+      assertThat(database.<Long>read(c -> Database.queryNumber(c, "SELECT COUNT(*) FROM entries")))
+          .isZero();
     }
   }
 

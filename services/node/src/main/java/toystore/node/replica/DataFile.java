@@ -169,6 +169,7 @@ final class DataFile<S extends ReplicatedState> {
   private Opened<S> openAndLoad() {
     Database database = Database.open(file, migrations, sizes, this::fail);
     try {
+      migrations.requireTables(database);
       return new Opened<>(database, loadState.apply(database, flushPolicy));
     } catch (RuntimeException e) {
       database.close();
