@@ -20,6 +20,7 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
+import toystore.node.SharedProcess;
 import toystore.node.engine.LogEngines;
 import toystore.node.heap.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
@@ -105,6 +106,8 @@ public final class CatalogMain {
     bindMetrics(node.metrics(), replica, sessions);
     replica.onceCaughtUp(() -> {});
     ProductViews views = new ProductViews(replica.state(), publisher);
+    // A start must not report success for a process that halts a moment later.
+    boolean haltsAtLoss = SharedProcess.isActive() && replica.haltsAtLoss();
     node.serve(
         replica.withMemberRoutes(
             pools.addTo(
@@ -112,8 +115,8 @@ public final class CatalogMain {
                         replica, service, opening, comparison, views, clock, sessions, config)
                     .routes())),
         () -> {
-          NodeStatus status =
-              replica.status(opening.isReady(), "catalog", "catalog", null, null, null);
+          boolean ready = opening.isReady() && (!haltsAtLoss || comparison.hasRuledOutLoss());
+          NodeStatus status = replica.status(ready, "catalog", "catalog", null, null, null);
           return status.withDetails(status.details().withRestock(service.lastRestock()));
         });
   }

@@ -58,6 +58,8 @@ final class OrderComparison implements LeadershipListener {
   /** The value of {@link AccountedOrders#below} at the last check for gaps. */
   private long lastBelow = -1;
 
+  private volatile boolean lossRuledOut;
+
   OrderComparison(
       CatalogService service,
       CatalogOpening opening,
@@ -113,6 +115,7 @@ final class OrderComparison implements LeadershipListener {
           throw e;
         } catch (OrdersArchivedException e) {
           LOG.log(Level.ERROR, e.getMessage());
+          lossRuledOut = true;
           Thread.sleep(PAUSE_IF_ARCHIVED);
         } catch (Exception e) {
           CatalogProposer.logUnlessDeposed("comparing the stock with the order log", e);
@@ -148,6 +151,11 @@ final class OrderComparison implements LeadershipListener {
     accounted.awaitCompared(Duration.ZERO);
     remember();
     return state.ordersBelow();
+  }
+
+  /** Whether the order log has once been found to have all that the stock reflects. */
+  boolean hasRuledOutLoss() {
+    return lossRuledOut;
   }
 
   /** Fetches and applies the moves that the stock lacks. */
@@ -209,6 +217,7 @@ final class OrderComparison implements LeadershipListener {
         accounted.forgetFrom(page.count());
         return;
       }
+      lossRuledOut = true;
       if (from == 0 && page.count() > ENOUGH && skipKnown(page.count())) {
         continue;
       }

@@ -228,7 +228,9 @@ class OrderComparisonTest {
             losses::add);
     opening.leadershipStarted(1);
     opening.awaitOpen(SOON);
+    assertThat(comparison.hasRuledOutLoss()).isFalse();
     compare();
+    assertThat(comparison.hasRuledOutLoss()).isTrue();
   }
 
   @AfterEach

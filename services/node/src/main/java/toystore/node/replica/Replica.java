@@ -234,6 +234,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     }
   }
 
+  /** Whether {@link #requireHeal} has an effect in this store. */
+  public boolean haltsAtLoss() {
+    return new Rescues(node.config(), dataDirectory(node)).healsBothGroups();
+  }
+
   /** The status of a node that waits for other members before it creates its files. */
   private static NodeStatus waiting(Node node) {
     return NodeStatus.withoutLog(
