@@ -8,15 +8,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
-import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -54,7 +49,7 @@ public final class BackupFollower implements Closeable {
    * When the follower looks after the directory.
    *
    * @param pieces after so many pieces it joins them, which limits the time of a restore
-   * @param age it also joins those of a backup of this age. A nightly backup comes first
+   * @param age it also joins those of a backup of this age, which a nightly backup never reaches
    * @param inspection how often it looks for a newer backup, and whether its own is still there.
    *     Each fifth time, it reads the new pieces back
    */
@@ -70,20 +65,13 @@ public final class BackupFollower implements Closeable {
   private final Surroundings surroundings;
   private final Duration timeout;
   private final Limits limits;
-  private final ExecutorService background =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().daemon().name("backup-upkeep").factory());
+  private final BackupUpkeep upkeep;
 
-  /** The backups that this process must not continue. Each older one would be a step back. */
+  /** The backups that this process must not continue. It makes a new one in their place. */
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
 
   private volatile Deadline nextInspection = Deadline.in(Duration.ZERO);
 
-  /** Up to this moment, a backup has been read back. */
-  private volatile @Nullable Moment proved;
-
-  private Future<?> upkeep = CompletableFuture.completedFuture(null);
-  private Deadline nextUpkeep = Deadline.in(Duration.ZERO);
   private Deadline nextBase = Deadline.in(Duration.ZERO);
   private List<String> seen = List.of();
   private String followed = "";
@@ -98,6 +86,9 @@ public final class BackupFollower implements Closeable {
     this.surroundings = surroundings;
     this.timeout = timeout;
     this.limits = limits;
+    this.upkeep =
+        new BackupUpkeep(
+            surroundings, limits, this::end, () -> nextInspection = Deadline.in(Duration.ZERO));
   }
 
   /** Copies all that the store has acknowledged before this call. Call it again after a failure. */
@@ -110,7 +101,7 @@ public final class BackupFollower implements Closeable {
             new PieceWriter(config, client, timeout, new MomentReader(config, client, timeout));
       }
       Moment reached = catchUp(writer);
-      beginUpkeep(reached);
+      upkeep.beginIfDue(reached);
       return reached;
     } catch (IOException | RuntimeException e) {
       writer = null;
@@ -175,7 +166,7 @@ public final class BackupFollower implements Closeable {
       nextBase.pause(nextBase.length());
       long begun = System.nanoTime();
       try (BackupDirectory place = surroundings.open()) {
-        proved = Moment.of(surroundings.create(place, store.config()));
+        upkeep.trust(surroundings.create(place, store.config()));
         found = search(store);
       } finally {
         // A backup that fails late must not keep the store busy.
@@ -191,7 +182,7 @@ public final class BackupFollower implements Closeable {
     if (!followed.equals(BackupDirectory.name(found.backup()))) {
       surroundings.following(requireNonNull(directory), found);
       followed = BackupDirectory.name(found.backup());
-      nextUpkeep = Deadline.in(Duration.ZERO);
+      upkeep.makeDue();
     }
     return found;
   }
@@ -232,61 +223,6 @@ public final class BackupFollower implements Closeable {
     ended.add(backup);
   }
 
-  /** Checks or joins beside the rounds, because both take far longer than a second. */
-  private void beginUpkeep(Moment moment) {
-    long ageMs = Math.abs(moment.state().timeMs() - Moment.of(moment.backup()).state().timeMs());
-    boolean joins =
-        moment.piece() >= limits.pieces()
-            || (moment.piece() > 1 && ageMs >= limits.age().toMillis());
-    if (upkeep.isDone() && nextUpkeep.passed()) {
-      nextUpkeep = Deadline.in(joins ? LONG_PAUSE : limits.inspection().multipliedBy(5));
-      upkeep =
-          background.submit(
-              () -> keepUp(BackupDirectory.name(moment.backup()), moment.piece(), joins));
-    }
-  }
-
-  private void keepUp(String name, long piece, boolean joins) {
-    try (BackupDirectory place = surroundings.open()) {
-      Moment moment;
-      try {
-        place.target().fetch(place.path().resolve(name).resolve(BackupFiles.MANIFEST));
-        BackupFiles backup = BackupFiles.open(place.path().resolve(name));
-        Moment checked = proved;
-        if (joins || checked == null || !checked.backup().manifest().equals(backup.manifest())) {
-          BackupProof.requireUnchanged(place.fetch(backup));
-          checked = Moment.of(backup);
-        }
-        moment = new Pieces(place, backup).checkAfter(checked, piece);
-      } catch (IOException | Pieces.GapException e) {
-        if (!background.isShutdown()) {
-          end(
-              name,
-              place.shown(
-                  "the backup "
-                      + name
-                      + " is damaged: "
-                      + FailureText.reasonWithPath(
-                          e instanceof IOException ? e : requireNonNull(e.getCause()))));
-        }
-        return;
-      }
-      proved = moment;
-      if (joins) {
-        surroundings.join(place, () -> PieceJoin.intoBase(place, moment, limits.rowsPerFile()));
-        nextInspection = Deadline.in(Duration.ZERO);
-      }
-    } catch (IOException | RuntimeException e) {
-      surroundings.warn(
-          "the pieces of "
-              + name
-              + " were not checked and joined: "
-              + FailureText.reasonWithPath(e));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private void closeDirectory() throws IOException {
     if (directory != null) {
       directory.close();
@@ -296,8 +232,7 @@ public final class BackupFollower implements Closeable {
 
   @Override
   public void close() throws IOException {
-    background.shutdownNow();
-    background.close();
+    upkeep.close();
     closeDirectory();
   }
 }
