@@ -27,6 +27,7 @@ import toystore.tls.TokenRole;
  * may use every route.
  */
 public final class AccessControl {
+  private static final System.Logger LOG = System.getLogger(AccessControl.class.getName());
   private static final String BEARER = "bearer ";
   private static final String BASIC = "basic ";
 
@@ -41,6 +42,8 @@ public final class AccessControl {
   private final @Nullable TokenRegistry tokens;
 
   private final Set<Access> withoutToken;
+  private final RefusedTokenLog refusals =
+      new RefusedTokenLog(line -> LOG.log(System.Logger.Level.WARNING, line), System::nanoTime);
 
   public AccessControl(SecuritySettings settings, @Nullable TokenRegistry tokens) {
     this.encrypted = settings.encrypted();
@@ -111,15 +114,25 @@ public final class AccessControl {
     requireCurrent(registry);
     AccessToken token = registry.find(secret);
     if (token == null) {
+      logRefusal(request, "its token is not valid");
       throw new ApiException(401, "the access token is not valid; " + HELP);
     }
     if (!Access.of(token.role()).contains(access) && !withoutToken.contains(access)) {
+      logRefusal(
+          request, "the token " + token.name() + " has only the role " + token.role().word());
       throw forbidden(token.role().word(), access);
     }
     return new IdentifiedClient(
         token.name(),
         Access.of(token.role()),
         () -> registry.isCurrent() && token.equals(registry.find(secret)));
+  }
+
+  private void logRefusal(ServerRequest request, String why) {
+    refusals.refused(
+        why,
+        request.remotePeer().host(),
+        request.headers().value(HeaderNames.X_FORWARDED_FOR).orElse(""));
   }
 
   private static ApiException forbidden(String role, Access access) {
