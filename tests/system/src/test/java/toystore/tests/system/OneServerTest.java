@@ -205,37 +205,30 @@ class OneServerTest {
   @DisplayName("nginx can take the place of Caddy")
   void nginxTakesThePlaceOfCaddy() throws IOException {
     assumeTrue(Files.exists(Path.of("/usr/sbin/nginx")), "nginx");
-    String manual = Files.readString(SourceTree.HOME.resolve("docs/operating/reverse-proxy.md"));
-    String configuration =
-        manual
-            .split("```nginx\n", 2)[1]
-            .split("```", 2)[0]
-            .replaceAll(".*10\\.0\\.0\\.2.*\n", "")
-            .replace("10.0.0.1", "127.0.0.1")
-            .replace("listen 443", "listen 127.0.0.1:443");
+    String step =
+        RentedServers.blocks("docs/operating/reverse-proxy.md", "nginx on one")
+            .getFirst()
+            .replace("listen 443", "listen 127.0.0.1:443")
+            .replace("systemctl restart nginx", "nginx")
+            // The front end's certificate also stands in for the public one.
+            .replace("nginx -t", "cp certificates/frontend.pem /etc/nginx/store.pem; nginx -t");
     try (RentedServers servers = new RentedServers(temp)) {
-      follow(servers, "one", "1.");
-      // The front end's certificate also stands in for the public one.
+      follow(servers, "one", "1.", "2.");
+      var _ = servers.follow("one", RentedServers.blocks(PAGE, "3.").getFirst());
       var _ =
-          servers.follow(
+          servers.run(
               "one",
-              """
-              bin/toyctl --config store.yaml certs issue frontend --host shop.example
-              bin/toyctl --config store.yaml up --skip-cache
-              bin/toyctl token create web-shop --role sell -q > secret
-              cp certificates/frontend.pem /etc/nginx/shop.example.pem
-              cp certificates/ca.pem /etc/nginx/toystore-ca.pem
-              rm -f /etc/nginx/sites-enabled/*
-              cat > /etc/nginx/conf.d/toystore.conf <<'END'
-              %sEND
-              mkdir /var/log/nginx
-              mount -t tmpfs tmpfs /var/lib/nginx
-              nginx
-              """
-                  .formatted(configuration));
-      String request = "--cacert certificates/ca.pem https://127.0.0.1/store/products/Tux";
-      awaitAnswer(servers, "one", SHOP + request, "\"quantity\":100");
-      assertThat(curl(servers, "one", request)).endsWith(" 401");
+              "rm -f /etc/nginx/sites-enabled/*; mkdir /var/log/nginx; mount -t tmpfs tmpfs /var/lib/nginx");
+      var _ = servers.follow("one", step);
+
+      assertThat(
+              servers.follow(
+                  "one",
+                  "export CURL_CA_BUNDLE=certificates/ca.pem\n"
+                      + RentedServers.blocks(PAGE, "5.").getFirst()))
+          .contains("\"quantity\":300");
+      assertThat(curl(servers, "one", "--cacert certificates/ca.pem " + SITE + "/products"))
+          .endsWith(" 401");
     }
   }
 }

@@ -28,14 +28,14 @@ final class RentedServers implements AutoCloseable {
       export CURL_CA_BUNDLE=/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt
       """;
 
-  private static final String SITE = "store.example.com {\n";
+  private static final String CADDY_OPTIONS = "Caddyfile <<'END'\n{\n";
 
   /**
    * Caddy listens on loopback, asks no ACME server, and leaves the authorities of the system alone.
    * The address is a name, because the steps for growing replace each 127.0.0.1 in the file.
    */
   private static final String LOCAL_CADDY =
-      "{\n\tdefault_bind localhost\n\tlocal_certs\n\tskip_install_trust\n\tauto_https disable_redirects\n}\n";
+      "\tdefault_bind localhost\n\tlocal_certs\n\tskip_install_trust\n\tauto_https disable_redirects\n";
 
   private final Path temp;
   private final TestHosts hosts;
@@ -90,9 +90,7 @@ final class RentedServers implements AutoCloseable {
           + follow(host, copy.group(4));
     }
     if (commands.contains("> /etc/caddy/Caddyfile")) {
-      assertThat(commands)
-          .as("the place for the options of a local Caddy")
-          .contains("'END'\n" + SITE);
+      assertThat(commands).as("the place for the options of a local Caddy").contains(CADDY_OPTIONS);
     }
     Path caches = SourceTree.HOME.resolve("toyctl/target/dist/aot");
     return run(
@@ -102,7 +100,7 @@ final class RentedServers implements AutoCloseable {
             .replace(
                 "bin/toyctl --config store.yaml train",
                 Files.exists(caches) ? "cp -a '" + caches + "' aot" : "")
-            .replace(SITE, LOCAL_CADDY + SITE)
+            .replace(CADDY_OPTIONS, CADDY_OPTIONS + LOCAL_CADDY)
             .replace(" up ", " up --wait-timeout 300 ")
             .replace("bin/toyctl ", "bin/toyctl --timeout 60 "));
   }

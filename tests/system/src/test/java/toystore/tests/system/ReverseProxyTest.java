@@ -2,7 +2,6 @@ package toystore.tests.system;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.microsoft.playwright.Page;
 import java.io.IOException;
@@ -13,9 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -28,30 +24,16 @@ import toystore.client.ToyStore;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
 import toystore.tests.http.EventReader;
-import toystore.tests.ports.TestPorts;
 import toystore.tests.suites.LongSuite;
-import toystore.toyctl.cluster.process.DetachedProcess;
 
 /** Runs the manual's configuration of nginx before two front ends with certificates. */
 @LongSuite.Browsers
 @ResourceLock(ToyctlInTest.CERTIFICATE)
 class ReverseProxyTest {
-  private static final Pattern CONFIGURATION = Pattern.compile("(?s)```nginx\n(.*?)```");
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
-  /** Lets nginx run as any user, with all its files in one directory. */
-  private static final String MAIN_FILE =
-      """
-      daemon off; master_process off; pid nginx.pid; events {}
-      http {
-        access_log off; client_body_temp_path body; proxy_temp_path proxy;
-        fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;
-        MANUAL
-      }
-      """;
-
   private static TestStore store;
-  private static Process nginx;
+  private static ManualProxy nginx;
   private static StoreAccess access;
   private static String token;
   private static String encrypted;
@@ -61,61 +43,22 @@ class ReverseProxyTest {
 
   @BeforeAll
   static void start() throws IOException {
-    Optional<Path> program = DetachedProcess.find("nginx", System.getenv("PATH") + ":/usr/sbin");
-    assumeThat(program).as("nginx").isPresent();
     store = TestStore.prepare();
     Path certificates = store.directory().resolve("certificates");
     Files.writeString(
         store.directory().resolve("store.yaml"),
         "frontends: 2\nsecurity: {anonymous: buy, certificates: '" + certificates + "'}");
     toyctl("certs init");
-    toyctl("certs issue frontend frontend-2 --host shop.example");
+    toyctl("certs issue frontend frontend-2 --host " + ManualProxy.SITE);
     token = toyctl("token create shop --role sell").strip();
     access = new StoreAccess(certificates.resolve("ca.pem"), token);
     toyctl("up --skip-cache");
 
-    String encryptedAddress = "127.0.0.1:" + TestPorts.next();
-    String plainAddress = "127.0.0.1:" + TestPorts.next();
-    encrypted = "https://" + encryptedAddress + "/store/";
-    plain = "http://" + plainAddress + "/store/";
-    Matcher manual =
-        CONFIGURATION.matcher(
-            Files.readString(SourceTree.HOME.resolve("docs/operating/reverse-proxy.md")));
-    assertThat(manual.find()).isTrue();
-    String configuration =
-        manual
-            .group(1)
-            .replace(
-                "listen 443 ssl", "listen " + encryptedAddress + " ssl; listen " + plainAddress)
-            .replace("10.0.0.1:12503", URI.create(store.frontEnd(1)).getAuthority())
-            .replace("10.0.0.2:12503", URI.create(store.frontEnd(2)).getAuthority())
-            .replace("/etc/nginx/shop.example.pem", certificates + "/frontend.pem")
-            .replace("/etc/nginx/toystore-ca.pem", certificates + "/ca.pem");
-    assertThat(configuration).doesNotContain("10.0.0.", "/etc/", "listen 443");
-    Path file =
-        Files.writeString(
-            store.directory().resolve("nginx.conf"), MAIN_FILE.replace("MANUAL", configuration));
-    nginx =
-        new ProcessBuilder(
-                program.orElseThrow().toString(),
-                "-e",
-                "stderr",
-                "-p",
-                store.directory().toString(),
-                "-c",
-                file.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(store.directory().resolve("nginx.log").toFile())
-            .start();
-    Awaitility.await()
-        .atMost(LIMIT)
-        .failFast(() -> assertThat(nginx.isAlive()).as(nginxLog()).isTrue())
-        .ignoreExceptions()
-        .until(() -> store.get(plain + "products").status() == 200);
-  }
-
-  private static String nginxLog() throws IOException {
-    return Files.readString(store.directory().resolve("nginx.log"));
+    nginx = new ManualProxy(certificates);
+    nginx.startNginx(store.frontEnd(1), store.frontEnd(2));
+    encrypted = "https://127.0.0.1:" + nginx.encryptedPort + "/store/";
+    plain = "http://127.0.0.1:" + nginx.plainPort + "/store/";
+    Awaitility.await().atMost(LIMIT).until(() -> store.get(plain + "products").status() == 200);
   }
 
   private static String toyctl(String command) {
@@ -129,10 +72,10 @@ class ReverseProxyTest {
   }
 
   @AfterAll
-  static void stop() throws InterruptedException {
-    // Both are null if the tests were skipped.
+  static void stop() {
+    // They are null if the start has failed.
     if (nginx != null) {
-      nginx.destroyForcibly().waitFor();
+      nginx.close();
     }
     if (store != null) {
       store.close();
@@ -206,7 +149,7 @@ class ReverseProxyTest {
   void deadFrontEnds() throws Exception {
     store.kill("frontend");
     for (int i = 0; i < 4; i++) {
-      assertThat(store.get(plain + "products/Tux").status()).as(nginxLog()).isEqualTo(200);
+      assertThat(store.get(plain + "products/Tux").status()).as(nginx.logs()).isEqualTo(200);
     }
     store.kill("frontend-2");
     assertThat(store.get(plain + "products/Tux").status()).isEqualTo(502);
