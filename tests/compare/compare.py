@@ -14,14 +14,16 @@ The script measures in phases, and ends with a table of all figures that have a 
           10 s with 500 and with 5,000 connections, without and with an `opens_at`, the same in a warm
           store, refused checkouts, and 500 TLS connections with one request each to a deployed Ratis
           store and to nginx
+  proxy   reservations on one server, directly and through Caddy and nginx as the manual configures
+          them, with 500 and with 3,000 connections, while a door scans and a shop confirms
 
 docs/internals/performance.md describes the workloads and the method. Compare ratios within one run
 rather than numbers of different runs. The column "steal %" shows how much CPU time the host of a
 virtual machine withheld; on a quiet machine, it is near 0.
 
 The script starts the stores of this checkout in a temporary directory. It needs wrk, and the Debian
-packages etcd-server, etcd-client, postgresql and nginx. It prefers a PostgreSQL on the path, and
-adds Valkey 9.1 or later if that is on the path. PostgreSQL refuses to run as root. If root runs the
+packages etcd-server, etcd-client, postgresql, nginx and caddy. It prefers a PostgreSQL on the path,
+and adds Valkey 9.1 or later if that is on the path. PostgreSQL refuses to run as root. If root runs the
 script, it starts PostgreSQL as user postgres.
 
 Exit codes: 0: all phases succeeded, even if a figure missed its target. 1: a system failed. 2: an
@@ -46,13 +48,14 @@ from opening import allow_connections, measure_openings
 from peers import Etcd, Nginx
 from postgres import Postgres
 from processes import CompareError, interrupt_once, started
+from proxied import PROXIES, measure_proxies
 from report import Results
 from store import DeployedBuiltinStore, DeployedRatisStore, StandardProfileStore, Store
 from valkey import Valkey
 
 PEERS = {"etcd": Etcd, "deployed-builtin": DeployedBuiltinStore, "deployed-ratis": DeployedRatisStore,
          "postgres": Postgres, "valkey": Valkey, "nginx": Nginx, "standard": StandardProfileStore}
-PHASES = ("cold", "warm", "open", "cores", "status", "growth", "kills", "opening")
+PHASES = ("cold", "warm", "open", "cores", "status", "growth", "kills", "opening", "proxy")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -119,7 +122,8 @@ def parse_arguments():
     parser.add_argument("--kills", type=positive, help="kills of the order leader; default 10; the targets are for 300")
     parser.add_argument("--orders", type=positive, help="orders before the warm measurements; default 1000000")
     parser.add_argument("--openings", type=positive,
-                        help="rounds of the opening, of about eight minutes each; default 1; the targets are for 5")
+                        help="rounds of the phases opening (about eight minutes each) and proxy (three); default 1; "
+                             "the targets are for 5")
     parser.add_argument("--idle", type=positive, metavar="SECONDS",
                         help="least time between the start of a store and its opening; default 60")
     parser.add_argument("--opening-warm-up", type=positive, metavar="SECONDS",
@@ -148,7 +152,7 @@ def measure(plan, kinds, work, results):
             return False
         return phase in plan.only
 
-    if "opening" in plan.only:
+    if {"opening", "proxy"} & set(plan.only):
         allow_connections()  # first, so that a low limit does not fail the run after an hour
     if is_due("cold"):
         phases.measure_cold(plan, work, [Store, *(kind for kind in kinds if kind is Etcd)], results)
@@ -169,19 +173,22 @@ def measure(plan, kinds, work, results):
         phases.measure_kills(plan, results)
     if is_due("opening"):
         measure_openings(plan, work, results)
+    if is_due("proxy"):
+        measure_proxies(plan, work, results)
 
 
 def main():
     plan, short, file = parse_arguments()
     kinds = [PEERS[name] for name in plan.peers] if {"cold", "warm"} & set(plan.only) else []
     needed = [Store, Nginx] if "opening" in plan.only else [Store]
+    needed += PROXIES if "proxy" in plan.only else ()
     missing = missing_programs(dict.fromkeys([*needed, *kinds]))
     if "cores" in plan.only and not shutil.which("taskset"):
         phases.progress("cores: skipped, because the program taskset is not installed")
         plan = dataclasses.replace(plan, only=tuple(phase for phase in plan.only if phase != "cores"))
     if missing:
         print(f"compare: not found: {', '.join(missing)}\n  try: apt-get install wrk etcd-server etcd-client "
-              "postgresql nginx, put Valkey on the path, or name fewer --peers", file=sys.stderr)
+              "postgresql nginx caddy, put Valkey on the path, or name fewer --peers", file=sys.stderr)
         if not short:
             return 2
         if missing_programs(needed):

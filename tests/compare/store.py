@@ -161,6 +161,9 @@ class DeployedStore(Store):
         """Returns the file with a key and its certificate."""
         return self.settings.with_name("certificates") / f"{owner}.pem"
 
+    def header_values(self) -> dict[str, str]:
+        return dict(header.split(": ", 1) for header in self.headers)
+
     def create_settings(self) -> None:
         self.settings.parent.mkdir()
         self.toyctl("config", "init", self.settings, self.layout, "--restock=never", f"--engine={self.engine}")
