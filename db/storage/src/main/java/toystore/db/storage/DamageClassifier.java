@@ -72,13 +72,13 @@ final class DamageClassifier {
   }
 
   /**
-   * Whether a single allocation did not fit into the heap while a file was read. H2 allocates as
+   * Whether a single allocation did not fit into the heap while a file was opened. H2 allocates as
    * many bytes as a length field in the file says, so a damaged length field can have this effect.
    * H2 reads an undamaged file page by page, which takes little memory. If the heap was almost full
    * already, it is too small for the data, which does not show damage. The JVM throws the same
    * error if the operating system allows no further thread.
    */
-  static boolean isOversizedAllocation(Throwable failure) {
+  private static boolean isOversizedAllocation(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof OutOfMemoryError) {
         String message = String.valueOf(cause.getMessage());

@@ -78,10 +78,7 @@ final class ReadConnectionPool implements Database.ReaderCounts {
   private StorageException readFailure(SQLException e) {
     // A query that fails while the database is being closed does not show that the file is damaged.
     StorageException exception =
-        file.exception(
-            "cannot read",
-            e,
-            !closed && (DamageClassifier.isDamage(e) || DamageClassifier.isOversizedAllocation(e)));
+        file.exception("cannot read", e, !closed && DamageClassifier.isDamage(e));
     // Damage is fatal, even if only one query has read the damaged part of the file so far.
     if (exception instanceof DamagedFileException) {
       failure.report(exception);

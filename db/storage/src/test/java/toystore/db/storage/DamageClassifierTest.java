@@ -79,6 +79,10 @@ class DamageClassifierTest {
       return false;
     } catch (DamagedFileException e) {
       return true;
+    } catch (StorageException e) {
+      // A damaged length ends the JVM of a node, which OpeningRecordTest covers.
+      assertThat(e).hasRootCauseInstanceOf(OutOfMemoryError.class);
+      return true;
     }
   }
 
