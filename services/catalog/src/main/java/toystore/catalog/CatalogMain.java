@@ -106,8 +106,6 @@ public final class CatalogMain {
     bindMetrics(node.metrics(), replica, sessions);
     replica.onceCaughtUp(() -> {});
     ProductViews views = new ProductViews(replica.state(), publisher);
-    // A start must not report success for a process that halts a moment later.
-    boolean haltsAtLoss = SharedProcess.isActive() && replica.haltsAtLoss();
     node.serve(
         replica.withMemberRoutes(
             pools.addTo(
@@ -115,7 +113,10 @@ public final class CatalogMain {
                         replica, service, opening, comparison, views, clock, sessions, config)
                     .routes())),
         () -> {
-          boolean ready = opening.isReady() && (!haltsAtLoss || comparison.hasRuledOutLoss());
+          // A start must not report success for a process that halts a moment later.
+          boolean mayHalt =
+              !comparison.hasRuledOutLoss() && SharedProcess.isActive() && replica.haltsAtLoss();
+          boolean ready = opening.isReady() && !mayHalt;
           NodeStatus status = replica.status(ready, "catalog", "catalog", null, null, null);
           return status.withDetails(status.details().withRestock(service.lastRestock()));
         });

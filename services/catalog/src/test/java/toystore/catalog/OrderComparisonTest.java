@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -147,6 +148,7 @@ class OrderComparisonTest {
   private @Nullable ChangePublisher publisher;
   private @Nullable CatalogService service;
   private @Nullable OrderComparison comparison;
+  private @Nullable Supplier<OrderComparison> newComparison;
 
   private CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     if (!orderLeaderResponds) {
@@ -218,19 +220,20 @@ class OrderComparisonTest {
             metrics);
     service = operations;
     StoreConfig config = StoreConfig.load(null);
-    comparison =
-        new OrderComparison(
-            operations,
-            opening,
-            stock,
-            accounted,
-            new LeaderClient(this::call, config, config.nodes(Role.ORDER), LeaderObserver.NONE),
-            losses::add);
+    newComparison =
+        () ->
+            new OrderComparison(
+                operations,
+                opening,
+                stock,
+                accounted,
+                new LeaderClient(this::call, config, config.nodes(Role.ORDER), LeaderObserver.NONE),
+                losses::add);
+    comparison = newComparison.get();
     opening.leadershipStarted(1);
     opening.awaitOpen(SOON);
-    assertThat(comparison.hasRuledOutLoss()).isFalse();
+
     compare();
-    assertThat(comparison.hasRuledOutLoss()).isTrue();
   }
 
   @AfterEach
@@ -354,6 +357,21 @@ class OrderComparisonTest {
     long before = loggedBytes();
     service().prune(later);
     assertThat(loggedBytes()).isGreaterThan(before);
+  }
+
+  @Test
+  @DisplayName("A starting catalog rules out a loss only if the order log has all that it reflects")
+  void rulesOutLossOnlyAfterLooking() throws Exception {
+    sell(10, 1, true);
+    compare();
+    assertThat(Objects.requireNonNull(comparison).hasRuledOutLoss()).isTrue();
+    orders.subList(4, 10).clear();
+
+    comparison = Objects.requireNonNull(newComparison).get();
+    compare();
+
+    assertThat(losses).hasSize(1);
+    assertThat(comparison.hasRuledOutLoss()).isFalse();
   }
 
   @Test
