@@ -12,7 +12,7 @@ import tempfile
 from typing import Any
 
 import usage
-from bystanders import concluding, open_pages
+from bystanders import LIMIT_S, concluding, open_pages
 from load import Burst, percentile_of, wrk_burst
 from one_server import OneServerStore
 from opening import FEW, SECONDS, idle, reserve
@@ -31,6 +31,8 @@ class ProxiedStore(OneServerStore):
         self.toyctl("--config", self.settings, "certs", "issue", "frontend", "--host", SITE)
         # nginx needs a larger heap, and all rushes must meet the same store.
         old, new = from_manual(NginxProxy.page, r"sed -i 's/([^']*)/' store.yaml").split("/")
+        if old not in self.settings.read_text():
+            raise CompareError(f"the settings lack '{old}', which the manual replaces")
         self.settings.write_text(self.settings.read_text().replace(old, new))
 
 
@@ -49,6 +51,7 @@ class Case:
 class Rush:
     burst: Burst
     p99: dict[str, float]
+    failed_bystanders: int
 
     def __str__(self) -> str:
         return str(self.burst) + "".join(f"; p99 of a {kind} {seconds:.2f} s"
@@ -67,25 +70,26 @@ def rush(store: ProxiedStore, case: Case) -> Rush:
         usage.rest()
         with concluding(store, entry.front_end, SECONDS) as times:
             burst = reserve_at(store, entry.front_end, case.connections)
-    return Rush(burst, {kind: percentile_of(each, 99) or each[0] for kind, each in times.items()})
+    return Rush(burst, {kind: percentile_of(each, 99) or each[0] for kind, each in times.items()},
+                sum(each.count(LIMIT_S) for each in times.values()))
 
 
-def reserve_at(store: ProxiedStore, url: str, connections: int) -> Burst:
+def reserve_at(store: OneServerStore, url: str, connections: int) -> Burst:
     return wrk_burst(url, connections, SECONDS, ("reserve", PRODUCTS[0]), store.headers)
 
 
 def figures(rushes: dict[Case, Rush]) -> dict[str, float]:
     direct = rushes[DIRECT]
-    if not direct.burst.done:
-        raise CompareError("the store sells nothing")
+    if not direct.burst.done or direct.failed_bystanders:
+        raise CompareError(f"the store fails without a proxy: {direct}")
     found = {}
     for proxy in PROXIES:
         for name, connections in (("few", FEW), ("crowd", CROWD)):
             done = rushes[Case(proxy, connections)].burst.done
             found[f"{proxy.name}, {name}"] = done / direct.burst.done
-        found[f"{proxy.name}, failures"] = sum(each.burst.refused + each.burst.failed
-                                               for case, each in rushes.items()
-                                               if case.proxy is proxy)
+        found[f"{proxy.name}, failures"] = sum(
+            each.burst.refused + each.burst.failed + each.failed_bystanders
+            for case, each in rushes.items() if case.proxy is proxy)
         for kind, seconds in rushes[Case(proxy, CROWD, PAGES)].p99.items():
             found[f"{proxy.name}, {kind}"] = seconds / direct.p99[kind]
     return found
@@ -93,7 +97,7 @@ def figures(rushes: dict[Case, Rush]) -> dict[str, float]:
 
 def first_rush(plan: Any, work: pathlib.Path) -> Burst:
     with (tempfile.TemporaryDirectory(dir=work) as directory,
-          started(ProxiedStore(pathlib.Path(directory))) as store,
+          started(OneServerStore(pathlib.Path(directory))) as store,
           started(CaddyProxy(store)) as caddy):
         idle(store, plan.idle)
         return reserve_at(store, caddy.front_end, FEW)

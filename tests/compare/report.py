@@ -51,15 +51,12 @@ def through(proxy: str) -> tuple[Target, ...]:
     return (
         Target(f"reservations through {proxy} / directly, 500 connections", f"{proxy}, few", 0.6, 0.8),
         Target(f"3,000 connections through {proxy} / 500 directly", f"{proxy}, crowd", 0.5, 0.8),
-        never(f"failed reservations through {proxy} in a round", f"{proxy}, failures"),
+        never(f"failed requests through {proxy} in a round", f"{proxy}, failures"),
         *(at_most(f"p99 of a {kind} in a crowd at {proxy} / beside 500 direct buyers", f"{proxy}, {kind}", 3, 1)
           for kind in ("scan", "confirm")))
 
 
 TARGETS = (
-    *through("Caddy"),
-    *through("nginx"),
-    Target("a new store's first 10 s through Caddy / warm directly", "Caddy, new", 0.2, 0.6),
     Target("purchases / etcd", Ratio((STORE, "purchase"), ETCD), 1.5, 2.5),
     Target("purchases / purchases without a key", Ratio((STORE, "purchase"), (STORE, "keyless")), 0.85, 1),
     at_most("bytes for each order in one H2 file, under load", f"bytes, {STORE}", 300, 150),
@@ -95,6 +92,9 @@ TARGETS = (
     never("lost leases in the bursts of a round", "lost leases"),
     Target("refused checkouts / reservations", "refusals / reservations", 1.5, 3),
     at_most("idle deployed store", "idle cores", 0.15, 0.05, unit="cores"),
+    *through("Caddy"),
+    *through("nginx"),
+    Target("a new store's first 10 s through Caddy / warm directly", "Caddy, new", 0.2, 0.6),
 )
 
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -220,6 +221,18 @@ class ProxyRulesTest {
 
     Awaitility.await().until(() -> loggedRefusals() == before + 1);
     assertThat(toyctl("logs frontend")).doesNotContain(token);
+  }
+
+  @Test
+  @DisplayName("The newer Caddy logs an interrupted answer without the request's path and headers")
+  void interruptedAnswerLeavesNoSecret() throws IOException {
+    start(PROXIES.get(1), store.frontEnd(1));
+    try (Socket page = begin("GET /streams/products", 0)) {
+      assertThat(status(page)).endsWith("200");
+    }
+
+    Awaitility.await().untilAsserted(() -> assertThat(proxy.logs()).contains("\"method\":\"GET\""));
+    assertThat(proxy.logs()).doesNotContain("/streams/products", "Content-Type");
   }
 
   private static long loggedRefusals() {
