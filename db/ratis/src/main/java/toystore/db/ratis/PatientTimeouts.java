@@ -1,6 +1,7 @@
 package toystore.db.ratis;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JvmPauseMonitor;
@@ -22,6 +23,17 @@ record PatientTimeouts(DivisionProperties usual, Patience patience) implements D
     // It would make a leader step down after a pause of a fixed length. A leader that was paused
     // for too long steps down anyway, because it has not heard from a majority.
     ((JvmPauseMonitor) RatisInternals.field(division.getRaftServer(), "pauseMonitor")).stop();
+  }
+
+  /**
+   * Notes how long a vote took. Until a member has seen a leader, Ratis uses the first election
+   * timeout, which has no extra time. A slow vote on a slow machine ends that period.
+   */
+  static void afterVote(RaftServer.Division candidate, long tookMs) {
+    if (tookMs > candidate.properties().minRpcTimeoutMs()
+        && RatisTransport.of(candidate).patience().extraNanos() > 0) {
+      ((AtomicBoolean) RatisInternals.field(candidate, "firstElectionSinceStartup")).set(false);
+    }
   }
 
   @Override

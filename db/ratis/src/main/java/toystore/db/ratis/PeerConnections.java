@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.grpc.client.GrpcClientRpc;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
@@ -16,6 +17,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.util.PeerProxyMap;
+import org.apache.ratis.util.TimeDuration;
 import toystore.db.log.patience.Patience;
 
 /**
@@ -75,6 +77,18 @@ final class PeerConnections implements AutoCloseable {
     if (patience.isOverdue(now - since, MAX_SILENCE.toNanos())) {
       reconnect(member);
     }
+  }
+
+  /**
+   * Adds the extra time of {@link Patience} to the time limit of the next request for a vote. Ratis
+   * fixes that limit when it connects, so no vote of a slow member would ever count.
+   */
+  void stretchTimeout(RaftPeerId member) throws IOException {
+    long limitMs = patience.stretch(RatisProperties.REQUEST_TIMEOUT).toMillis();
+    RatisInternals.set(
+        proxies.getProxy(member),
+        "requestTimeoutDuration",
+        TimeDuration.valueOf(limitMs, TimeUnit.MILLISECONDS));
   }
 
   /** Whether the last attempt to connect has failed, as it does when the process has ended. */

@@ -27,6 +27,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogSettings;
 import toystore.db.log.patience.MessageGaps;
@@ -127,8 +128,12 @@ final class RatisTransport extends GrpcFactory {
         voter,
         () -> {
           try {
+            connections().stretchTimeout(voter);
+            Timestamp begun = Timestamp.currentTime();
+            RequestVoteReplyProto reply = services().requestVote(request);
+            PatientTimeouts.afterVote(candidate, begun.elapsedTimeMs());
             // A leader also tells a member to shut down that it is about to add.
-            return services().requestVote(request).toBuilder().setShouldShutdown(false).build();
+            return reply.toBuilder().setShouldShutdown(false).build();
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
               connections().requestFailed(voter);

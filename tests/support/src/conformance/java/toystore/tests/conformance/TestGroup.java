@@ -184,7 +184,12 @@ public final class TestGroup implements AutoCloseable {
 
   /** Makes members that are started from now on adapt their timeouts to {@link #setCrowded}. */
   public TestGroup adaptingTimeouts() {
-    longestExtraTime = TIMEOUT.multipliedBy(10);
+    return adaptingTimeouts(TIMEOUT.multipliedBy(10));
+  }
+
+  /** Like {@link #adaptingTimeouts()}, but a timeout still passes after this extra time. */
+  public TestGroup adaptingTimeouts(Duration extra) {
+    longestExtraTime = extra;
     return this;
   }
 

@@ -1,0 +1,48 @@
+package toystore.db.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import toystore.db.log.patience.Patience;
+import toystore.tests.conformance.TestGroup;
+import toystore.tests.suites.LongSuite;
+
+@LongSuite.Faults
+@Isolated("it delays the votes of all groups in this JVM")
+@Timeout(180)
+class SlowVotersTest {
+  /** A place at which Ratis runs the code of a test. */
+  private static final String VOTE = "RaftServerImpl.requestVote";
+
+  private static final Duration DELAY = RatisProperties.REQUEST_TIMEOUT.plusMillis(300);
+
+  @Test
+  @DisplayName("A new group on a crowded machine elects a leader although each vote takes long")
+  void slowVotesCount(@TempDir Path directory) {
+    try (TestGroup group =
+        TestGroup.of(new RatisLogEngine(), directory, 3).adaptingTimeouts(Patience.LONGEST)) {
+      CodeInjectionForTesting.put(
+          VOTE,
+          (_, _, _) -> {
+            Awaitility.await().pollDelay(DELAY).until(() -> true);
+            return true;
+          });
+      group.setCrowded(true);
+
+      var leader = group.startAll().awaitLeader();
+      group.submit(1);
+
+      Awaitility.await().untilAsserted(() -> assertThat(leader.ledger().ids()).containsExactly(1L));
+    } finally {
+      CodeInjectionForTesting.remove(VOTE);
+    }
+  }
+}
