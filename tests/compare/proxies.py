@@ -12,12 +12,12 @@ from load import answers
 from processes import CompareError, System, end, free_ports, wait_until
 from store import PRODUCTS, DeployedStore
 
-MANUAL = pathlib.Path(__file__).resolve().parents[2] / "docs" / "operating"
+PROJECT = pathlib.Path(__file__).resolve().parents[2]
 SITE = "store.example.com"
 
 
 def from_manual(page: str, pattern: str) -> str:
-    found = re.search(pattern, (MANUAL / page).read_text(encoding="utf-8"), re.S)
+    found = re.search(pattern, (PROJECT / page).read_text(encoding="utf-8"), re.S)
     if found is None:
         raise CompareError(f"{page} no longer contains {pattern}")
     return found[1]
@@ -82,7 +82,7 @@ class CaddyProxy(Proxy):
     programs = ("caddy",)
 
     def configuration(self) -> str:
-        return written_file("one-server.md", "/etc/caddy/Caddyfile", {
+        return written_file("docs/operating/one-server.md", "/etc/caddy/Caddyfile", {
             **self.own_store(), SITE: self.front_end,
             r"\A\{": "{\nadmin off\ndefault_bind 127.0.0.1\ngrace_period 1s"})
 
@@ -93,7 +93,7 @@ class CaddyProxy(Proxy):
 class NginxProxy(Proxy):
     name = "nginx"
     programs = ("nginx",)
-    page = "reverse-proxy.md"
+    page = "docs/operating/reverse-proxy.md"
 
     def configuration(self) -> str:
         site = written_file(self.page, "/etc/nginx/conf.d/toystore.conf", {

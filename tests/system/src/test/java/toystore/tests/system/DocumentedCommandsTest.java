@@ -52,7 +52,10 @@ class DocumentedCommandsTest {
 
   /** Their blocks marked {@code bash} change the system, so {@link OneServerTest} runs them. */
   private static final List<Path> FOR_ROOT =
-      Stream.of("docs/operating/one-server.md", "docs/operating/growing.md")
+      Stream.of(
+              "docs/operating/one-server.md",
+              "docs/operating/growing.md",
+              "docs/operating/reverse-proxy.md")
           .map(HOME::resolve)
           .toList();
 
@@ -82,7 +85,8 @@ class DocumentedCommandsTest {
 
   /** A command in a sentence, or in a block up to the first syntax of the shell. */
   private static final Pattern NAMED =
-      Pattern.compile("(?:`(?:bin/)?|bin/)toyctl ((?<=`toyctl |`bin/toyctl )[^`]+|[^`|>;&\\n]+)");
+      Pattern.compile(
+          "(?:`(?:bin/)?|bin/|\\n)toyctl ((?<=`toyctl |`bin/toyctl )[^`]+|[^`|>;&\\n]+)");
 
   /**
    * The parts of commands that the test replaces, so that a command takes seconds instead of

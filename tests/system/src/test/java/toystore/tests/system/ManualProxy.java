@@ -21,7 +21,7 @@ import toystore.tests.ports.TestPorts;
 final class ManualProxy implements AutoCloseable {
   static final String SITE = "store.example.com";
 
-  private static final String NGINX_PAGE = "reverse-proxy.md";
+  private static final String NGINX_PAGE = "docs/operating/reverse-proxy.md";
   private static final Pattern CHANGED_LINE = Pattern.compile("(?m)^-(.*\n)((?:\\+.*\n)+)");
 
   /** Lets nginx run as any user, with all its files in one directory. */
@@ -51,7 +51,7 @@ final class ManualProxy implements AutoCloseable {
   }
 
   private static String page(String name) throws IOException {
-    return Files.readString(SourceTree.HOME.resolve("docs/operating").resolve(name));
+    return Files.readString(SourceTree.HOME.resolve(name));
   }
 
   private String writtenFile(String page, String path) throws IOException {
@@ -63,7 +63,7 @@ final class ManualProxy implements AutoCloseable {
 
   void startCaddy(String program, String frontEnd) throws IOException {
     String configuration =
-        writtenFile("one-server.md", "/etc/caddy/Caddyfile")
+        writtenFile("docs/operating/one-server.md", "/etc/caddy/Caddyfile")
             .replaceFirst("\\{", "{\nadmin off\ndefault_bind 127.0.0.1")
             .replace(SITE, "http://127.0.0.1:" + plainPort)
             .replace("127.0.0.1:12503", URI.create(frontEnd).getAuthority());
