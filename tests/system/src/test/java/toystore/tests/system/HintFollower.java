@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 final class HintFollower {
   private static final Pattern IN_TEXT = Pattern.compile("'((?:toyctl|mv|rm) [^']+)'");
   private static final Pattern BELOW_TEXT = Pattern.compile("try: (.+)");
+  private static final Pattern HALTED_MEANWHILE =
+      Pattern.compile("try: toyctl status|this node has ended.*\\s+try: toyctl up ");
   private static final int ROUNDS = 5;
 
   private final TestStore store;
@@ -38,8 +40,8 @@ final class HintFollower {
       if (last.exitCode() == 0) {
         return;
       }
-      // If a node has halted meanwhile, the next start says more than the status.
-      if (!last.out().contains("try: toyctl status") || IN_TEXT.matcher(last.out()).find()) {
+      // If a node has halted meanwhile, the next start says more. It may meet a second fault.
+      if (!HALTED_MEANWHILE.matcher(last.out()).find() || IN_TEXT.matcher(last.out()).find()) {
         follow(last.out());
       }
     }
