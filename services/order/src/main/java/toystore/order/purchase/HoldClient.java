@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import toystore.client.Deadline;
 import toystore.config.BatchSettings;
 import toystore.node.replica.LogClock;
@@ -23,7 +24,7 @@ import toystore.protocol.message.NodeReply;
 /**
  * Asks the catalog for holds, and reports their outcomes: a hold is settled if an order refers to
  * it, and released if no order can ever refer to it. An outcome is sent with the next batch of
- * holds, or alone if no batch is sent within 100 ms.
+ * holds, or alone if no batch is sent within 100 to 200 ms.
  *
  * <p>An outcome that cannot be delivered by the deadline is dropped. Its hold becomes doubtful, and
  * the catalog asks the order log to resolve it (step 7 of a purchase).
@@ -46,6 +47,9 @@ public final class HoldClient implements HoldIds, AutoCloseable {
   private final Duration outcomeTimeout;
   private final Batcher<DeadlineItem<Hold>, Hold.Answer> holds;
   private final RestingTimer timer;
+
+  /** Whether a batch of holds has taken outcomes since the last run of the timer. */
+  private final AtomicBoolean carried = new AtomicBoolean();
 
   private final Object lock = new Object();
   private List<Hold.Settled> settled = new ArrayList<>();
@@ -146,6 +150,9 @@ public final class HoldClient implements HoldIds, AutoCloseable {
 
   private List<Hold.Answer> send(List<DeadlineItem<Hold>> batch) throws IOException {
     Hold.Report outcomes = takeOutcomes();
+    if (!outcomes.isEmpty()) {
+      carried.set(true);
+    }
     try {
       return post(new Hold.Batch(DeadlineItem.items(batch), outcomes), DeadlineItem.latest(batch));
     } catch (IOException | RuntimeException e) {
@@ -157,7 +164,12 @@ public final class HoldClient implements HoldIds, AutoCloseable {
     }
   }
 
-  private boolean sendOutcomes() {
+  /** One run of the timer. */
+  boolean sendOutcomes() {
+    if (carried.getAndSet(false)) {
+      // The next batch will probably take these too, which saves an entry in the catalog's log.
+      return true;
+    }
     Hold.Report outcomes = takeOutcomes();
     if (outcomes.isEmpty()) {
       return false;

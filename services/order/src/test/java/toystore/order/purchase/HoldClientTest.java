@@ -261,6 +261,26 @@ class HoldClientTest {
         .isEqualTo(new Hold.Outcomes(List.of(), List.of(released)));
   }
 
+  @Test
+  @DisplayName("While holds are requested, outcomes cost no call and no log entry of their own")
+  void sendsNoOutcomesBetweenBatches() throws InterruptedException {
+    FakeCatalog catalog =
+        new FakeCatalog(batch -> unanswered.isEmpty() ? answerLater(batch) : done(grantAll(batch)));
+    HoldClient client = client(catalog, LONG);
+    keepTimerBusy(client, catalog);
+    client.reportSettled(settled(Uuids.fresh()));
+    var _ = requestHolds(client, List.of(hold(1)));
+    assertThat(catalog.next().report().settled()).hasSize(1);
+    UUID last = Uuids.fresh();
+    client.reportSettled(settled(last));
+
+    assertThat(client.sendOutcomes()).as("the timer must look again").isTrue();
+    assertThat(catalog.hasNoMoreCalls()).isTrue();
+
+    assertThat(client.sendOutcomes()).isTrue();
+    assertThat(catalog.next().report().outcomes().settled()).containsExactly(last);
+  }
+
   private static Hold.Settled settled(UUID holdId) {
     return new Hold.Settled(holdId, 7);
   }
