@@ -48,7 +48,6 @@ import toystore.frontend.ticket.TicketRoutes;
 import toystore.frontend.ticket.TicketSender;
 import toystore.frontend.token.TokenPoller;
 import toystore.node.Node;
-import toystore.node.SharedProcess;
 import toystore.node.Understudy;
 import toystore.node.access.TokenRegistry;
 import toystore.node.admission.ConnectionLimit;
@@ -84,7 +83,7 @@ public final class FrontendMain {
   private static void assemble(Node node) throws GeneralSecurityException {
     StoreConfig config = node.config();
     Entrance entrance = entrance(config);
-    node.limitHeap(() -> HeapGrowthLimit.startWith(entrance, SharedProcess.isActive()));
+    node.limitHeap(() -> HeapGrowthLimit.startWith(entrance));
     SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, leaderMetrics);

@@ -59,22 +59,19 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * Checks the heap of this process every second until the result is closed. With another garbage
    * collector than the serial one, the check does nothing.
    *
-   * <p>During a rush at this entrance, the heap is large instead ({@link RushHeap}).
-   *
-   * @param withReplicas whether replicas share the process; see {@link #startForReplica}
+   * <p>The heap may grow twice as large while the process is busy. A full collection stops all
+   * requests, and on saturated cores for as long as an election timeout. During a rush at this
+   * entrance, the heap is large instead ({@link RushHeap}).
    */
-  public static HeapGrowthLimit startWith(Entrance entrance, boolean withReplicas) {
+  public static HeapGrowthLimit startWith(Entrance entrance) {
     boolean serial = OLD_GENERATION.isPresent();
     RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
-    HeapGrowthLimit limit = start(withReplicas ? collections() : () -> 0, rush::check);
+    HeapGrowthLimit limit = start(collections(), rush::check);
     entrance.whenRushBegins(() -> limit.timer.execute(rush::check));
     return limit;
   }
 
-  /**
-   * Like {@link #startWith}, but the heap may grow twice as large while the process is busy. On
-   * saturated cores, a full collection can stop a replica for as long as an election timeout.
-   */
+  /** Like {@link #startWith}, for a process without an entrance. */
   public static HeapGrowthLimit startForReplica() {
     return start(collections(), () -> false);
   }

@@ -16,6 +16,7 @@ import toystore.node.access.AccessControl;
 import toystore.node.admission.EndableWait;
 import toystore.node.admission.MemoryBudget;
 import toystore.node.admission.SlowClientTimeout;
+import toystore.node.heap.ConsumedBuffers;
 import toystore.protocol.message.MessageFrames;
 import toystore.tls.PeerIdentity;
 import toystore.tls.PeerRole;
@@ -30,6 +31,7 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
   private final ConnectionContext context;
   private final ServerConnection http;
   private final MessageDispatcher messages;
+  private final ConsumedBuffers consumed = new ConsumedBuffers();
   private final PlatformThreads threads;
   private final SlowClientTimeout sending;
 
@@ -110,7 +112,7 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
       while (beginWaiting()) {
         int length = MessageFrames.length(in.readBytes(MessageFrames.LENGTH));
         if (length <= MemoryBudget.SHORT_BYTES) {
-          answer(in.readBytes(length));
+          answer(read(in, length));
         } else {
           answerLong(in, length);
         }
@@ -145,10 +147,16 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
       throw new CloseConnectionException("no memory for a message of " + length + " bytes");
     }
     try {
-      answer(in.readBytes(length));
+      answer(read(in, length));
     } finally {
       MemoryBudget.MESSAGES.release(length);
     }
+  }
+
+  private byte[] read(DataReader in, int length) {
+    byte[] frame = in.readBytes(length);
+    consumed.unlink(in);
+    return frame;
   }
 
   private void answer(byte[] frame) throws IOException {

@@ -10,6 +10,7 @@ import io.helidon.webserver.ProxyProtocolData;
 import io.helidon.webserver.Router;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import toystore.node.heap.ConsumedBuffers;
 
 /** The context of a connection whose requests Helidon reads from a {@link RequestSource}. */
 final class CheckedConnectionContext implements ConnectionContext {
@@ -23,7 +24,13 @@ final class CheckedConnectionContext implements ConnectionContext {
     this.connection = connection;
     this.writer = writer;
     this.client = new RememberedPeer(connection.remotePeer());
-    this.reader = DataReader.create(requests);
+    ConsumedBuffers consumed = new ConsumedBuffers();
+    this.reader =
+        DataReader.create(
+            () -> {
+              consumed.unlink(dataReader());
+              return requests.get();
+            });
   }
 
   @Override

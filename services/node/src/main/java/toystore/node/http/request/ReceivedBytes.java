@@ -3,12 +3,14 @@ package toystore.node.http.request;
 import io.helidon.common.buffers.DataReader;
 import java.util.Arrays;
 import toystore.node.admission.SlowClientTimeout;
+import toystore.node.heap.ConsumedBuffers;
 
 /** The bytes that a client has sent and that have not been passed on to Helidon. */
 final class ReceivedBytes {
   private static final byte[] NONE = {};
 
   private final DataReader in;
+  private final ConsumedBuffers consumed = new ConsumedBuffers();
   private final SlowClientTimeout wait;
   private byte[] bytes = NONE;
   private int from;
@@ -67,6 +69,7 @@ final class ReceivedBytes {
       begunNanos = System.nanoTime();
     }
     byte[] next = in.readBytes(in.available());
+    consumed.unlink(in);
     int before = length();
     if (before == 0) {
       bytes = next;
