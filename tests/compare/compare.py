@@ -5,7 +5,8 @@ The script measures in phases, and ends with a table of all figures that have a 
   cold    starts the store and etcd in turn: the time to the first answer, and the throughput in the
           first 5 s after this answer (cold 1) and in the next 5 s (cold 2)
   warm    starts all systems, fills them, and measures their workloads in turn
-  open    the latency of purchases that are due at fixed times, at half of the store's capacity
+  open    the latency of purchases that are due at fixed times, at half of the store's capacity, and
+          at 500 a second in turn with etcd; and what the slowest ones waited for
   cores   the throughput of the store and its load generator on one core, and on all cores
   status  the time of `toyctl status`, on an idle machine and while all cores are busy
   growth  a store with ten times as many orders: its rate, size, memory, `verify` and start
@@ -51,6 +52,7 @@ from processes import CompareError, interrupt_once, started
 from proxied import PROXIES, measure_proxies
 from report import Results
 from store import DeployedBuiltinStore, DeployedRatisStore, StandardProfileStore, Store
+from tail import measure_tails
 from valkey import Valkey
 
 PEERS = {"etcd": Etcd, "deployed-builtin": DeployedBuiltinStore, "deployed-ratis": DeployedRatisStore,
@@ -75,6 +77,7 @@ class Plan:
     connections: tuple = (64,)
     cold_seconds: int = 5
     open_seconds: int = 30
+    open_rounds: int = 5
     repeats: int = 10
     openings: int = 1
     idle: int = 60
@@ -85,7 +88,7 @@ class Plan:
 
 SHORT = Plan(only=("cold", "warm", "open", "cores", "status", "kills"), peers=("etcd", "nginx"), starts=1, rounds=1,
              seconds=1, warm_up=1, kills=1, orders=0, cold_seconds=1, open_seconds=2, repeats=2, time_limit=35,
-             skip=("store:checkout-one",), idle=2, opening_warm_up=1)
+             skip=("store:checkout-one",), idle=2, opening_warm_up=1, open_rounds=1)
 
 
 def parse_arguments():
@@ -162,7 +165,7 @@ def measure(plan, kinds, work, results):
             if is_due("warm"):
                 phases.measure_warm(plan, work, store, kinds, results)
             if is_due("open"):
-                phases.measure_open_loop(plan, store, results)
+                measure_tails(plan, work, store, results)
             if is_due("cores"):
                 phases.measure_cores(plan, store, results)
             if is_due("status"):
@@ -181,6 +184,7 @@ def main():
     plan, short, file = parse_arguments()
     kinds = [PEERS[name] for name in plan.peers] if {"cold", "warm"} & set(plan.only) else []
     needed = [Store, Nginx] if "opening" in plan.only else [Store]
+    needed += [Etcd] if "open" in plan.only and Etcd.name in plan.peers and not short else []
     needed += PROXIES if "proxy" in plan.only else ()
     missing = missing_programs(dict.fromkeys([*needed, *kinds]))
     if "cores" in plan.only and not shutil.which("taskset"):
@@ -195,6 +199,7 @@ def main():
             print("compare: nothing was measured", file=sys.stderr)
             return 0
         kinds = [kind for kind in kinds if not missing_programs([kind])]
+    plan = dataclasses.replace(plan, peers=tuple(name for name in plan.peers if not missing_programs([PEERS[name]])))
     interrupt_once()
     results = Results()
     results.details["machine"] = f"{os.cpu_count()} cores, {platform.system()} {platform.release()}"

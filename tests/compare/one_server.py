@@ -37,7 +37,7 @@ class OneServerStore(DeployedStore):
 def measure(store: Store, plan: argparse.Namespace) -> Figures:
     with started(store):
         idle(store, plan.idle)
-        pids = set(store.pids())
+        pids = store.pids()
         at_rest = usage.memory_mb(pids)
         first = reserve(store, FEW, SECONDS).done
         reserve(store, FEW, plan.warm_up)

@@ -114,19 +114,6 @@ def measure_warm(plan, work, store, kinds, results):
                                    None if plan.orders >= PUBLISHED_ORDERS else "too few orders")
 
 
-def measure_open_loop(plan, store, results):
-    """Measures the latency when requests are due at fixed times, at half of the capacity."""
-    progress("open: measuring the capacity, and then the latency at half of it")
-    capacity = store.measure("purchase", 64, plan.seconds).per_second
-    rate = max(1, round(capacity / 2))
-    report = store.open_loop(rate, plan.open_seconds)
-    latency = report["latency_ms"]
-    results.details[f"purchases at {rate:,} per second, half of the capacity"] = (
-        f"p50 {latency['p50']:.1f} ms, p99 {latency['p99']:.1f} ms, p99.9 {latency['p999']:.1f} ms, "
-        f"{report['failed']} failed, {report['behind']} not sent in time")
-    results.set_figure("open-loop p99.9", latency["p999"])
-
-
 def move_to_cores(store, cores):
     """Lets all threads of the store, and the programs that this script starts, run only on these cores."""
     for node in store.nodes():

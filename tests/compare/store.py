@@ -103,16 +103,6 @@ class Store(System):
         size = max(file.stat().st_size for file in self.data.glob("order-*/*.mv.db"))
         return size / self.orders()
 
-    def open_loop(self, rate, seconds):
-        """Buys at a fixed rate, and returns the report of `toyctl bench`."""
-        self.toyctl("product", "retire", SOLD_OUT)  # the command would buy it too
-        # The command fails if a purchase fails, but it prints the report before.
-        text = self.toyctl("-o", "json", "bench", "--running", "--clients", "64", "--rate", str(rate),
-                           "--warm-up", f"{max(1, seconds // 3)}s", "--duration", f"{seconds}s", accepted=(0, 1))
-        if not text:
-            raise CompareError("toyctl bench printed no report")
-        return json.loads(text)
-
     def seconds_of_status(self):
         """Returns how long the command `toyctl status` takes."""
         began = time.monotonic()
@@ -141,7 +131,7 @@ class Store(System):
         return max(node["orders"] or 0 for node in self.nodes())
 
     def pids(self) -> list[int]:
-        self.processes = self.processes or [node["pid"] for node in self.nodes()]
+        self.processes = self.processes or sorted({node["pid"] for node in self.nodes()})
         return self.processes
 
 
