@@ -142,7 +142,9 @@ def tail_of(system: Store | Etcd, rate: int, seconds: int) -> tuple[float, str]:
     url = system.url if isinstance(system, Etcd) else f"{system.front_end}/orders"
     suspects = Suspects()
     with sampler(system.pids(), suspects) as sample:
-        spans = post_at_rate(url, values, rate, rate * seconds, sample)
+        # The first sixth, in which the connections are new, comes before the measured time.
+        spans = sorted(post_at_rate(url, values, rate, rate * seconds * 6 // 5, sample))
+    del spans[:-rate * seconds]
     spans.sort(key=lambda span: span[0] - span[1])
     ms = statistics.quantiles([1000 * (end - due) for due, end in spans], n=1000,
                               method="inclusive")
