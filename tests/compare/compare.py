@@ -23,9 +23,9 @@ rather than numbers of different runs. The column "steal %" shows how much CPU t
 virtual machine withheld; on a quiet machine, it is near 0.
 
 The script starts the stores of this checkout in a temporary directory. It needs wrk, and the Debian
-packages etcd-server, etcd-client, postgresql, nginx and caddy. It prefers a PostgreSQL on the path,
-and adds Valkey 9.1 or later if that is on the path. PostgreSQL refuses to run as root. If root runs the
-script, it starts PostgreSQL as user postgres.
+packages etcd-server, etcd-client, postgresql, nginx, libnginx-mod-http-lua and caddy. It prefers a
+PostgreSQL on the path, and adds Valkey 9.1 or later if that is on the path. PostgreSQL refuses to
+run as root. If root runs the script, it starts PostgreSQL as user postgres.
 
 Exit codes: 0: all phases succeeded, even if a figure missed its target. 1: a system failed. 2: an
 argument is wrong, or a program is missing. 130: interrupted. After a failure or an interruption,
@@ -192,7 +192,8 @@ def main():
         plan = dataclasses.replace(plan, only=tuple(phase for phase in plan.only if phase != "cores"))
     if missing:
         print(f"compare: not found: {', '.join(missing)}\n  try: apt-get install wrk etcd-server etcd-client "
-              "postgresql nginx caddy, put Valkey on the path, or name fewer --peers", file=sys.stderr)
+              "postgresql nginx libnginx-mod-http-lua caddy, put Valkey on the path, or name fewer --peers",
+              file=sys.stderr)
         if not short:
             return 2
         if missing_programs(needed):

@@ -17,7 +17,7 @@ from load import Burst, percentile_of, wrk_burst
 from one_server import OneServerStore
 from opening import FEW, SECONDS, idle, reserve
 from processes import CompareError, progress, started
-from proxies import SITE, CaddyProxy, NginxProxy, Proxy, from_manual
+from proxies import SITE, CaddyProxy, NginxProxy, Proxy
 from report import Results
 from store import PRODUCTS
 
@@ -29,11 +29,6 @@ class ProxiedStore(OneServerStore):
     def create_settings(self) -> None:
         super().create_settings()
         self.toyctl("--config", self.settings, "certs", "issue", "frontend", "--host", SITE)
-        # nginx needs a larger heap, and all rushes must meet the same store.
-        old, new = from_manual(NginxProxy.page, r"sed -i 's/([^']*)/' store.yaml").split("/")
-        if old not in self.settings.read_text():
-            raise CompareError(f"the settings lack '{old}', which the manual replaces")
-        self.settings.write_text(self.settings.read_text().replace(old, new))
 
 
 @dataclasses.dataclass(frozen=True)

@@ -103,7 +103,9 @@ class NginxProxy(Proxy):
         connections = from_manual(self.page, r"(worker_connections \d+;)")
         temporary = "".join(f"{kind}_temp_path {kind};\n"
                             for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-        return (f"daemon off;\npid nginx.pid;\nworker_processes auto;\n{files}\n"
+        modules = "".join(f"load_module /usr/lib/nginx/modules/{name}_module.so;\n"
+                          for name in ("ndk_http", "ngx_http_lua"))
+        return (f"{modules}daemon off;\npid nginx.pid;\nworker_processes auto;\n{files}\n"
                 f"events {{ {connections} }}\nhttp {{\naccess_log off;\n{temporary}{site}}}\n")
 
     def command(self, file: pathlib.Path) -> list[str]:

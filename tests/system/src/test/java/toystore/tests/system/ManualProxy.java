@@ -27,6 +27,8 @@ final class ManualProxy implements AutoCloseable {
   /** Lets nginx run as any user, with all its files in one directory. */
   private static final String MAIN_FILE =
       """
+      load_module /usr/lib/nginx/modules/ndk_http_module.so;
+      load_module /usr/lib/nginx/modules/ngx_http_lua_module.so;
       daemon off; master_process off; pid nginx.pid; worker_rlimit_nofile 4000;
       events { worker_connections 4000; }
       http {
@@ -48,6 +50,11 @@ final class ManualProxy implements AutoCloseable {
   ManualProxy(Path certificates) throws IOException {
     this.certificates = certificates;
     this.directory = Files.createTempDirectory(certificates.resolve(".."), "proxy");
+  }
+
+  static void assumeNginx() {
+    assumeTrue(
+        Files.exists(Path.of("/usr/lib/nginx/modules/ngx_http_lua_module.so")), "nginx with Lua");
   }
 
   private static String page(String name) throws IOException {
@@ -72,6 +79,7 @@ final class ManualProxy implements AutoCloseable {
 
   /** With two front ends, all changes of the page apply, so the store is below its prefix. */
   void startNginx(String... frontEnds) throws IOException {
+    assumeNginx();
     String site = writtenFile(NGINX_PAGE, "/etc/nginx/conf.d/toystore.conf");
     Matcher changes = CHANGED_LINE.matcher(frontEnds.length > 1 ? page(NGINX_PAGE) : "");
     while (changes.find()) {

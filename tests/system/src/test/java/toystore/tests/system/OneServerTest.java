@@ -1,10 +1,8 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -204,7 +202,7 @@ class OneServerTest {
   @Test
   @DisplayName("nginx can take the place of Caddy")
   void nginxTakesThePlaceOfCaddy() throws IOException {
-    assumeTrue(Files.exists(Path.of("/usr/sbin/nginx")), "nginx");
+    ManualProxy.assumeNginx();
     String step =
         RentedServers.blocks("docs/operating/reverse-proxy.md", "nginx on one")
             .getFirst()

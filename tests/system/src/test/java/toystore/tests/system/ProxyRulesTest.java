@@ -4,7 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -13,6 +17,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +35,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 import toystore.protocol.codec.Json;
 import toystore.tests.ports.TestPorts;
 import toystore.tests.suites.LongSuite;
+import toystore.tls.CertificateFiles;
+import toystore.tls.ProcessCertificate;
 
 /** Checks the manual's list of what any proxy must do, with each proxy that it configures. */
 @LongSuite.Browsers
@@ -34,7 +45,10 @@ class ProxyRulesTest {
   /** Debian's Caddy, and the newer one that {@code .ci/run long} installs. */
   static final List<String> PROXIES = List.of("/usr/bin/caddy", "/opt/caddy/bin/caddy", "nginx");
 
-  /** More than Caddy opens for one kind of request. */
+  /** How many new buyers reach the store at a time. */
+  private static final int PLACES = 256;
+
+  /** More than a proxy opens for one kind of request. */
   private static final int MANY = 300;
 
   private static final String PURCHASE = "{\"name\":\"Tux\",\"quantity\":1}";
@@ -150,6 +164,66 @@ class ProxyRulesTest {
 
     slowBuyers.getFirst().getOutputStream().write(PURCHASE.getBytes(UTF_8));
     assertThat(status(slowBuyers.getFirst())).as("no time limit has made room").endsWith("200");
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROXIES")
+  @DisplayName(
+      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
+  void crowdWaitsInTheProxy(String program) throws Exception {
+    Semaphore arrivals = new Semaphore(0);
+    CountDownLatch failure = new CountDownLatch(1);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      HttpsServer slow =
+          HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 2 * MANY);
+      slow.setHttpsConfigurator(
+          new HttpsConfigurator(
+              ProcessCertificate.open(new CertificateFiles(certificates), "frontend")
+                  .context(_ -> true)));
+      slow.setExecutor(threads);
+      slow.createContext("/admissions", scan -> scan.sendResponseHeaders(200, -1));
+      slow.createContext(
+          "/orders",
+          purchase -> {
+            try (purchase) {
+              arrivals.release();
+              failure.await();
+            } catch (InterruptedException _) {
+              Thread.currentThread().interrupt();
+            }
+          });
+      slow.start();
+      try {
+        start(program, "https://127.0.0.1:" + slow.getAddress().getPort());
+        List<Socket> leaving = crowd(MANY);
+        assertThat(arrivals.tryAcquire(PLACES, 1, TimeUnit.MINUTES)).isTrue();
+        assertThat(store.send(post("/admissions", "{}")).status()).isEqualTo(200);
+        assertThat(arrivals.availablePermits()).isZero();
+
+        for (Socket buyer : leaving.reversed()) {
+          buyer.close();
+        }
+        List<Socket> failing = crowd(PLACES);
+        assertThat(arrivals.tryAcquire(PLACES, 1, TimeUnit.MINUTES)).isTrue();
+        failure.countDown();
+        failing.addAll(crowd(1));
+        for (Socket buyer : failing) {
+          assertThat(status(buyer)).endsWith("502");
+        }
+      } finally {
+        failure.countDown();
+        slow.stop(0);
+      }
+    }
+  }
+
+  private List<Socket> crowd(int size) throws IOException {
+    List<Socket> buyers = new ArrayList<>();
+    for (int i = 0; i < size; i++) {
+      buyers.add(begin("POST /orders", PURCHASE.length()));
+      buyers.getLast().getOutputStream().write(PURCHASE.getBytes(UTF_8));
+    }
+    return buyers;
   }
 
   /** Sends only the head of a request. */
