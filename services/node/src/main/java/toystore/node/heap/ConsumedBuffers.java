@@ -26,7 +26,8 @@ public final class ConsumedBuffers {
   }
 
   /**
-   * Always pass the same reader. What it reads from now on stays in the heap until the next call.
+   * Always pass the same reader, whose source must give no empty buffer. What it reads from now on
+   * stays in the heap until the next call.
    */
   public void unlink(DataReader reader) {
     Object head = HEAD.get(reader);
