@@ -90,7 +90,13 @@ public final class ProductCsv {
    * @param nameWithHandle the name for use beside a namesake; the plain one if there is no handle
    * @param invented the columns whose values only stand for "without limit"
    */
-  public record ShopRow(String plainName, String nameWithHandle, Set<String> invented) {}
+  public record ShopRow(String plainName, String nameWithHandle, Set<String> invented) {
+    /**
+     * The stock of what a shop sells without limit. A refill alone would not do: it takes seconds,
+     * and a real store often has it turned off.
+     */
+    public static final long PLENTY = 1_000_000;
+  }
 
   /**
    * The products of a file.

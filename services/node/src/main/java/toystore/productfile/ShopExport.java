@@ -24,12 +24,6 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
 
   private static final Pattern ZERO = Pattern.compile("0([.,]0+)?");
 
-  /**
-   * The stock of what a shop sells without limit. A refill alone would not do: it takes seconds,
-   * and a real store often has it turned off.
-   */
-  private static final String PLENTY = "1000000";
-
   private static final int KEPT_AT_EACH_END = 26;
 
   final CsvTable table;
@@ -206,9 +200,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
 
   private void sellWithoutLimit(Offer offer, Map<String, String> cells, String why) {
     warnings.add(
-        "read with %s units if they are new, because %s %s".formatted(PLENTY, system(), why),
+        "read with %s units if they are new, because %s %s"
+            .formatted(ShopRow.PLENTY, system(), why),
         offer.name());
-    cells.put("quantity", PLENTY);
+    cells.put("quantity", Long.toString(ShopRow.PLENTY));
     // A product that uses a pool cannot refill itself.
     if (cells.getOrDefault("uses", "").isEmpty()) {
       cells.put("restock", "auto");

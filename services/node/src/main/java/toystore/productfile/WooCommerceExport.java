@@ -17,6 +17,7 @@ final class WooCommerceExport extends ShopExport {
   private static final String NAME = "Name";
   private static final String PRICE = "Regular price";
   private static final String BACK_ORDERS = "Backorders allowed?";
+  private static final String SINGLY = "Sold individually?";
 
   static final List<String> HEADER = List.of(TYPE, NAME, PRICE);
 
@@ -25,7 +26,7 @@ final class WooCommerceExport extends ShopExport {
   private final Map<String, Parent> parents = new HashMap<>();
 
   /** If a parent limits the stock, its variations without a figure take their units from it. */
-  private record Parent(String name, boolean isPublished, boolean limitsStock) {}
+  private record Parent(String name, boolean isPublished, boolean limitsStock, boolean isSingle) {}
 
   WooCommerceExport(CsvTable table) {
     super(table);
@@ -54,7 +55,8 @@ final class WooCommerceExport extends ShopExport {
   void learn(List<String> row) {
     if (isParent(row)) {
       boolean limitsStock = !stock(row).isEmpty() && !isYes(cell(row, BACK_ORDERS));
-      Parent parent = new Parent(text(row, NAME), isPublished(row), limitsStock);
+      Parent parent =
+          new Parent(text(row, NAME), isPublished(row), limitsStock, isYes(cell(row, SINGLY)));
       parents.put("id:" + cell(row, "ID"), parent);
       if (!cell(row, "SKU").isEmpty()) {
         parents.put(cell(row, "SKU"), parent);
@@ -115,10 +117,16 @@ final class WooCommerceExport extends ShopExport {
         hasType(row, "variation")
             ? variationName(row, parent == null ? "" : parent.name())
             : text(row, NAME);
-    return new Offer(
-        name,
-        ownPrice ? "" : price(row, name),
-        isPublished(row) && (parent == null || parent.isPublished()));
+    boolean isPublished = isPublished(row) && (parent == null || parent.isPublished());
+    boolean isSingle = isYes(cell(row, SINGLY)) || (parent != null && parent.isSingle());
+    // The store limits a customer and not an order, so it has no rule with the same meaning.
+    if (isPublished && isSingle && cell(row, "limit").isEmpty()) {
+      warnings.add(
+          "WooCommerce's limit of one for each order is not read;"
+              + " for one for each customer, use 'toyctl product set NAME --limit 1'",
+          name);
+    }
+    return new Offer(name, ownPrice ? "" : price(row, name), isPublished);
   }
 
   /** WooCommerce puts the options into the name of some variations, but not of all. */

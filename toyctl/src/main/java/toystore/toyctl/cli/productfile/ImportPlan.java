@@ -137,7 +137,7 @@ final class ImportPlan {
             .collect(Collectors.toSet());
     List<Item> rows =
         resolved.items().stream()
-            .map(row -> quantities.withoutInvented(row, resolved, stored.get(row.name())))
+            .map(row -> quantities.withoutInvented(row, resolved, store.get(row.name())))
             .toList();
     ItemTerms.check(file, rows, resolved.lines(), stored, retired);
     findLateQueues(rows, stored, retired);
@@ -302,14 +302,11 @@ final class ImportPlan {
       differ(item, Kind.RULES, rules(now, old), rules(item, terms));
       needed.add(withRules(item, terms, Map.of("action", "set", "name", item.name())));
     }
-    long wanted =
-        mode.quantities() == Quantities.KEPT
-            ? now.quantity()
-            : quantities.wantedOnHand(item, known);
+    long wanted = quantities.keeps(item) ? now.quantity() : quantities.wantedOnHand(item, known);
     if (wanted != now.quantity()) {
       differ(item, Kind.QUANTITY, now.quantity(), wanted);
       changeStock(item, ImportedQuantities.missing(known, wanted), needed);
-    } else if (mode.quantities() == Quantities.KEPT && quantities.ignores(item, known)) {
+    } else if (quantities.keeps(item) && quantities.ignores(item, known)) {
       differ(item, Kind.IGNORED, now.quantity() + known.reserved(), item.quantity());
     }
     after.put(item.name(), known.changed(item, terms, wanted));

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.productfile.ItemTerms;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
+import toystore.productfile.ProductCsv.ShopRow;
 import toystore.productfile.ProductWarnings;
 import toystore.protocol.api.RestockPolicy;
 import toystore.toyctl.cli.productfile.ImportPlan.Mode;
@@ -15,6 +16,9 @@ import toystore.toyctl.cli.productfile.ImportPlan.Quantities;
 
 /** Decides which stock the quantity of a row means. */
 final class ImportedQuantities {
+  /** The store does not mark a made-up stock. A total that is this close to it counts as one. */
+  private static final long NEAR_PLENTY = ShopRow.PLENTY / 100;
+
   private final Mode mode;
   private final boolean isEventFile;
   private final ProductWarnings warnings;
@@ -24,6 +28,9 @@ final class ImportedQuantities {
 
   /** The products of the store for which the file has no real quantity. */
   private final Set<String> uncounted = new HashSet<>();
+
+  /** The products with a made-up stock for which the file has a real quantity. */
+  private final Set<String> newlyCounted = new HashSet<>();
 
   private boolean couldOversell;
 
@@ -40,12 +47,25 @@ final class ImportedQuantities {
 
   /**
    * What another shop sells without limit may have been counted here, so the store's stock stays.
+   * If that shop begins to limit a product, the stock that stood for no limit must not stay.
    */
-  Item withoutInvented(Item row, ProductCsv.Content file, @Nullable Item now) {
-    ProductCsv.ShopRow shopRow = file.shopRows().get(file.lines().get(row.name()));
-    if (now == null || shopRow == null || shopRow.invented().isEmpty()) {
+  Item withoutInvented(Item row, ProductCsv.Content file, @Nullable StoredProduct known) {
+    ShopRow shopRow = file.shopRows().get(file.lines().get(row.name()));
+    if (known == null || shopRow == null) {
       return row;
     }
+    if (shopRow.invented().isEmpty()) {
+      if (row.restock() != RestockPolicy.AUTO
+          && row.quantity() < ShopRow.PLENTY - NEAR_PLENTY
+          && Math.abs(known.total() - ShopRow.PLENTY) <= NEAR_PLENTY) {
+        newlyCounted.add(row.name());
+        warnings.add(
+            "the export now limits these, so its figure replaces the stock that stood for no limit",
+            row.name());
+      }
+      return row;
+    }
+    Item now = known.product();
     uncounted.add(row.name());
     boolean keepsRule = shopRow.invented().contains("restock");
     warnings.add(
@@ -57,6 +77,11 @@ final class ImportedQuantities {
     RestockPolicy restock = keepsRule ? now.restock() : row.restock();
     return new Item(
         row.name(), row.price(), now.quantity(), restock, row.limit(), row.pool(), row.terms());
+  }
+
+  /** Whether a product on sale keeps its stock, whatever its row says. */
+  boolean keeps(Item row) {
+    return mode.quantities() == Quantities.KEPT && !newlyCounted.contains(row.name());
   }
 
   /** The sold units of a product whose total counts, or else 0. */

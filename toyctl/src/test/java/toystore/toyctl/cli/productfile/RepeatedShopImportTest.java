@@ -72,6 +72,51 @@ class RepeatedShopImportTest {
   }
 
   @Test
+  @DisplayName("When the shop begins to limit a product, its figure replaces the made-up stock")
+  void limitReplacesPlenty() throws IOException {
+    has("name,price,quantity,restock\nMug,1,999990,auto\nPin,1,1000000,never\nCap,1,1000000,auto");
+    store.computeIfPresent("Mug", (_, p) -> new StoredProduct(p.product(), false, 1, 0, 9, 0));
+    has("name,price,quantity,restock\nNail,1,700000,never\nNut,1,1000000,never");
+    String rows =
+        """
+        m,Mug,1,shopify,3,deny
+        p,Pin,1,shopify,-2,deny
+        c,Cap,1,shopify,3,continue
+        n,Nail,1,shopify,3,deny
+        u,Nut,1,shopify,999999,deny
+        """;
+
+    ImportPlan plan = plan(STOCK + rows, Quantities.KEPT);
+
+    assertThat(sent(plan))
+        .containsExactly(
+            "{action=set, name=Mug, restock=never}",
+            "{action=adjust, name=Mug, quantity=-999988, reason=import}",
+            "{action=adjust, name=Pin, quantity=-1000000, reason=import}");
+    assertThat(plan.warnings())
+        .anyMatch(line -> line.contains("now limits") && line.endsWith(": 'Mug'; 'Pin'"));
+    assertThat(sent(plan("name,price,quantity\nPin,1,3", Quantities.KEPT))).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A product that WooCommerce sells only singly is named, unless it has a limit")
+  void soldIndividually() throws IOException {
+    String text =
+        """
+        ID,Type,Name,Published,Stock,Regular price,Sold individually?,Parent,limit
+        1,simple,Print,1,5,1,1,,
+        2,simple,Mug,1,5,1,0,,
+        3,simple,Book,1,5,1,1,,2
+        4,simple,Draft,-1,5,1,1,,
+        5,variable,Shoe,1,,,1,,
+        6,variation,Shoe - 42,1,5,1,,id:5,
+        """;
+
+    assertThat(content(text).warnings())
+        .anyMatch(line -> line.contains("--limit") && line.endsWith(": 'Print'; 'Shoe - 42'"));
+  }
+
+  @Test
   @DisplayName("The seller's own columns change a product that the shop does not track")
   void ownColumnsCount() throws IOException {
     has("name,price,quantity,restock\nMug,1,3,never\nPin,1,0,never");
