@@ -1,10 +1,18 @@
 // The buyers' mail addresses. They stay in the shop's records, because the store never forgets.
 
 import type { Resolver } from 'node:dns/promises';
+import { domainToASCII } from 'node:url';
 import type { Records } from './records.js';
 import type { History } from './sales.js';
 
 export type Dns = Pick<Resolver, 'resolveMx' | 'resolve4' | 'resolve6'>;
+
+/** Some browsers send a domain such as müller.example as it was typed, and others encode it. */
+export function withAsciiDomain(text: string): string {
+  return text.replace(/(?<=@)[\p{L}\p{M}\d.-]+$/u, (domain) =>
+    /^[\w.-]+$/.test(domain) ? domain : domainToASCII(domain) || domain,
+  );
+}
 
 /** What a browser accepts in a field for an address. It cannot hide a second one, or a header. */
 export function isAddress(text: string): boolean {
@@ -31,12 +39,28 @@ export async function hasDeadDomain(address: string, dns: Dns): Promise<boolean>
   return (await Promise.all(lookups)).every((hosts) => hosts?.length === 0);
 }
 
-/** Only the buyer and the seller may do this, because the address also gets replaced codes. */
-export async function sendTo(records: Records, basket: string, address: string, key: string) {
-  const history = JSON.parse((await records.histories.get(basket)) ?? '{}') as Partial<History>;
+/** How many replacements of a basket's codes the shop has heard of. */
+export async function replacedIn({ histories }: Records, basket: string): Promise<number> {
+  const history = JSON.parse((await histories.get(basket)) ?? '{}') as Partial<History>;
+  return history.replacements?.length ?? 0;
+}
+
+/**
+ * Only the buyer and the seller may do this, because the address also gets replaced codes.
+ *
+ * @param replaced how many replacements the person who gave the address could know of
+ */
+export async function sendTo(
+  records: Records,
+  basket: string,
+  address: string,
+  key: string,
+  replaced?: number,
+): Promise<void> {
+  replaced ??= await replacedIn(records, basket);
   // The address comes first, so that no crash leaves the old one trusted.
   await records.addresses.set(basket, address);
-  await records.trusted.set(basket, String(history.replacements?.length ?? 0));
+  await records.trusted.set(basket, String(replaced));
   await records.outbox.insert(key, basket);
 }
 

@@ -3,11 +3,11 @@
 //   SHOP_DATA=DIRECTORY node build/example/erase.js ada@example.org
 
 import { existsSync } from 'node:fs';
-import { basketsOf, erase, isAddress } from './buyers.js';
+import { basketsOf, erase, isAddress, withAsciiDomain } from './buyers.js';
 import { recordsIn } from './records.js';
 
 const { SHOP_DATA = '' } = process.env;
-const [address = '', ...others] = process.argv.slice(2);
+const [address = '', ...others] = process.argv.slice(2).map(withAsciiDomain);
 if (!existsSync(SHOP_DATA) || !isAddress(address) || others.length > 0) {
   console.error("erase needs one mail address, and the shop's data directory in SHOP_DATA");
   process.exit(2);

@@ -66,14 +66,14 @@ export class Mailer {
   }
 
   /** The buyer may correct the address. A form that is sent twice causes one mail. */
-  async sendCopy(basket: string, address: string, formKey: string): Promise<void> {
+  async sendCopy(basket: string, address: string, formKey: string, replaced?: number) {
     const { outbox, sent } = this.records;
     const key = `${basket}-copy-${formKey}`;
     const copies = new Set([key, ...(await outbox.keys()), ...(await sent.keys())]);
     if ([...copies].filter((one) => one.startsWith(`${basket}-copy-`)).length > MOST_COPIES) {
       throw new HttpError(429, 'We have sent these tickets often. Print them, or ask the seller.');
     }
-    await sendTo(this.records, basket, address, key);
+    await sendTo(this.records, basket, address, key, replaced);
   }
 
   /** Anybody can ask for this, so each basket gets at most one such mail in an hour. */
@@ -159,11 +159,18 @@ export class Mailer {
     if (this.server) {
       await this.server.sendMail(mail);
       this.accepted++;
-      return void (await problems.delete('mail-server'));
+      await problems.delete('mail-server');
+    } else {
+      const writer = createTransport({ streamTransport: true, buffer: true });
+      const { message } = await writer.sendMail(mail);
+      await this.records.mails.set(key, (message as Buffer).toString());
     }
-    const writer = createTransport({ streamTransport: true, buffer: true });
-    const { message } = await writer.sendMail(mail);
-    await this.records.mails.set(key, (message as Buffer).toString());
+    if (item) return;
+    // This mail stands for the earlier ones of the basket, except those with news.
+    for (const one of await problems.keys()) {
+      const isCopy = /^(-(copy|lost|resent)-.*)?-mail$/.test(one.slice(basket.length));
+      if (one.startsWith(basket) && isCopy) await problems.delete(one);
+    }
   }
 
   private async content(key: string, basket: string, item: Item | undefined) {
@@ -205,7 +212,8 @@ export class Mailer {
   }
 }
 
-const resend = (basket: string) => `run: node build/example/resend.js ${basket} ADDRESS`;
+const resend = (basket: string) =>
+  `run in clients/typescript: SHOP_DATA=DIRECTORY node build/example/resend.js ${basket} ADDRESS`;
 
 /** The code of RFC 3463 in a server's answer, such as 5.1.1. */
 const statusOf = (response = '') => /^\d{3}[ -]#?([45]\.\d+\.\d+)(?!\S)/.exec(response)?.[1] ?? '';

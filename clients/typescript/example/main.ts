@@ -65,6 +65,15 @@ function address(name: string, otherwise: string): URL {
   return new URL(text.replace(/\/?$/, '/'));
 }
 
+/** The message must not repeat the address, which has a password. */
+function checkedServer(text: string): string {
+  if (URL.canParse(text) && /^smtps?:\/\/[^/?#]+\/?(\?[^#@]*)?$/i.test(text)) return text;
+  throw new Error(
+    'SHOP_SMTP_URL must be like smtps://user:password@mail.example; ' +
+      'in the user and the password, write # as %23, / as %2F, ? as %3F and % as %25',
+  );
+}
+
 function checkedZone(timeZone: string): string {
   try {
     return new Intl.DateTimeFormat('en-GB', { timeZone }).resolvedOptions().timeZone;
@@ -97,7 +106,8 @@ const from = setting('SHOP_MAIL_FROM', SHOP_SMTP_URL ? undefined : 'tickets@shop
 if (!isAddress(from)) throw new Error('SHOP_MAIL_FROM must be like tickets@shop.example');
 const dns = SHOP_SMTP_URL ? new Resolver({ timeout: 2_000, tries: 1 }) : undefined;
 const codes = new Codes(store, records, sales);
-const mailSettings = { server: SHOP_SMTP_URL, dns, from, url, venue: programme.venue };
+const server = SHOP_SMTP_URL ? checkedServer(SHOP_SMTP_URL) : undefined;
+const mailSettings = { server, dns, from, url, venue: programme.venue };
 const mailer = new Mailer(sales, refunds, tickets, codes, catalog, records, mailSettings);
 const repairs = new Repairs(store, records, sales, refunds, tickets);
 const news = new News(catalog, records, sales);

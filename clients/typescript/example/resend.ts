@@ -3,11 +3,11 @@
 //   SHOP_DATA=DIRECTORY node build/example/resend.js BASKET ada@example.org
 
 import { randomUUID } from 'node:crypto';
-import { isWellFormed, sendTo } from './buyers.js';
+import { isWellFormed, sendTo, withAsciiDomain } from './buyers.js';
 import { recordsIn } from './records.js';
 
 const { SHOP_DATA = '' } = process.env;
-const [id = '', address = '', ...others] = process.argv.slice(2);
+const [id = '', address = '', ...others] = process.argv.slice(2).map(withAsciiDomain);
 const records = recordsIn(SHOP_DATA);
 if (!SHOP_DATA || !isWellFormed(address) || others.length > 0) {
   console.error("resend needs a basket's id, one mail address, and the shop's data in SHOP_DATA");

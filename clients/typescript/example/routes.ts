@@ -5,7 +5,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import Stripe from 'stripe';
 import { PlaceLostError, RefusedError, StoreError } from 'toystore-client';
 import type { Checkout, ToyStore } from 'toystore-client';
-import { erase, isAddress } from './buyers.js';
+import { erase, isAddress, replacedIn, withAsciiDomain } from './buyers.js';
 import type { Codes } from './codes.js';
 import type { Follower } from './follower.js';
 import type { Mailer } from './mail.js';
@@ -44,6 +44,7 @@ export interface Shop {
 
 const UUID = /^[0-9a-f-]{36}$/;
 const OTHER_BROWSER = 'Use the browser in which you chose these tickets, or ask the seller.';
+const REPLACED = 'A code has been replaced, so we have sent nothing. Enter your address again.';
 const RECOVERING = 'The shop is recovering from a fault. Reload this page in a minute.';
 
 export function routes(shop: Shop): RequestListener {
@@ -96,7 +97,12 @@ export function routes(shop: Shop): RequestListener {
         return redirect(response, basket);
       case 'POST /baskets/{id}/mail': {
         const [form] = await Promise.all([readForm(request), sold(id, customer)]);
-        await mailer.sendCopy(id, await reachable(form), keyOf(form));
+        // An older page has filled in the address that may have caused the replacement.
+        const replaced = await replacedIn(records, id);
+        if (Number(query.get('replaced')) !== replaced) {
+          throw new HttpError(409, REPLACED, await show(id, customer, null));
+        }
+        await mailer.sendCopy(id, await reachable(form), keyOf(form), replaced);
         return send(response, pages.notice('Check your mail', 'Your tickets are on their way.'));
       }
       case 'POST /lost': {
@@ -194,8 +200,9 @@ export function routes(shop: Shop): RequestListener {
       return pages.afterRestore(payment);
     }
     const checkout = await sales.checkout(id);
+    const replaced = await replacedIn(records, id);
     const address = (await codes.trustsAddress(id)) ? await records.addresses.get(id) : undefined;
-    const buyer = isBuyer(checkout, customer) ? { address } : undefined;
+    const buyer = isBuyer(checkout, customer) ? { address, replaced } : undefined;
     const season = await catalog.recent();
     if (checkout.state !== 'confirmed') return pages.basket(checkout, payment, season, buyer);
     const all = await tickets.of(checkout);
@@ -274,7 +281,7 @@ function keyOf(form: URLSearchParams): string {
 }
 
 function addressOf(form: URLSearchParams): string {
-  const address = form.get('address')?.trim() ?? '';
+  const address = withAsciiDomain(form.get('address')?.trim() ?? '');
   if (!isAddress(address)) throw new HttpError(400, pages.ONE_ADDRESS, pages.askAgain(address));
   return address;
 }

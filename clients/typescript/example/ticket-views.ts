@@ -56,7 +56,7 @@ export function ticketsPage(
   tickets: SoldTicket[],
   season: Season,
   venue: string,
-  buyer?: { address: string | undefined },
+  buyer?: { address: string | undefined; replaced: number },
 ): Page {
   const card = (ticket: SoldTicket) => {
     if (ticket.state === 'cancelled') {
@@ -87,7 +87,8 @@ export function ticketsPage(
       <figure>${qr}<figcaption translate="no">${grouped(ticket)}</figcaption></figure>
     </article>`;
   };
-  const mail = html`<form class="card" method="post" action="baskets/${id}/mail">
+  const action = `baskets/${id}/mail?replaced=${buyer?.replaced}`;
+  const mail = html`<form class="card" method="post" action="${action}">
     ${addressField('Send these tickets again, to', buyer?.address)}${key()}<button>Send</button>
   </form>`;
   const valid = tickets.filter(({ state }) => state === 'valid').map(card);

@@ -18,8 +18,11 @@ async function start(t: TestContext, world = new World()) {
     ada.valid().map(({ code }) => text.replaceAll('-', '').includes(code));
   const asStranger = (path: string, form?: string) =>
     visit(t, world, { ...ada, customer: randomUUID() }, path, form);
+  /** Where the form on Ada's page sends an address. */
+  const mailForm = async () =>
+    `/${/baskets\/[^"]+\/mail[^"]*/.exec(await visit(t, world, ada, PLAIN_LINK))?.[0]}`;
   return {
-    ...{ world, store: world.store, ada, has, lastMail, asStranger },
+    ...{ world, store: world.store, ada, has, lastMail, asStranger, mailForm },
     first: await lastMail(),
     /** Which codes the link in a mail shows to another browser than Ada's. */
     async behind(mail: string) {
@@ -29,7 +32,7 @@ async function start(t: TestContext, world = new World()) {
       return has(page);
     },
     async sendTo(address: string, key = randomUUID()) {
-      await visit(t, world, ada, '/baskets/ID/mail', `key=${key}&address=${address}`);
+      await visit(t, world, ada, await mailForm(), `key=${key}&address=${address}`);
       await world.work();
       return lastMail();
     },
@@ -125,6 +128,35 @@ test('after a replacement, the form offers no address until one is given again',
   assert.doesNotMatch(await page(), /value="ada@/);
   await shop.sendTo('bo@example.org');
   assert.match(await page(), /value="bo@/);
+});
+
+test('a form from before a replacement sends no new code to its old address', async (t) => {
+  const { world, ada, ...shop } = await start(t);
+  const form = `key=${randomUUID()}&address=ada@example.org`;
+  const before = await shop.mailForm();
+  await visit(t, world, ada, before, form);
+  world.store.replace(0, 1);
+  const unheard = await shop.mailForm();
+  await world.work();
+
+  for (const path of [before, unheard, '/baskets/ID/mail']) {
+    const page = await visit(t, world, ada, path, form);
+    assert.match(page, /^409[^]*Enter your address again/);
+    assert.doesNotMatch(page, /value="ada@/);
+    assert.deepEqual(shop.has(page), [true, true]);
+  }
+  await shop.asStranger('/lost', 'address=ada@example.org');
+  await world.work();
+  assert.deepEqual(shop.has(String(await ada.mails(''))), [false, true]);
+});
+
+test('a domain with an umlaut gets its mail, however the browser sends it', async (t) => {
+  const { world, ada, ...shop } = await start(t);
+  await shop.sendTo('bo@Müller.example');
+  assert.equal(await world.records.addresses.get(ada.id), 'bo@xn--mller-kva.example');
+  await shop.asStranger('/lost', 'address=bo@müller.example');
+  await world.work();
+  assert.equal((await ada.mails('-lost')).length, 1);
 });
 
 test('a replacement that a restore has lost is a problem, until it is repeated', async (t) => {

@@ -240,6 +240,19 @@ test('an unknown recipient is left to a person, and reaches no log', async (t) =
   assert.doesNotMatch(await shop.everything(), /ada@/);
 });
 
+test('tickets that reach a corrected address end their problem, but not that of other news', async (t) => {
+  const server = await mailServer(t, { RCPT: ['550 5.1.1 no', '550 5.1.1 no'] });
+  const { records, mailer, ...shop } = await start(t, server.url);
+  await mailer.sendCopy('b', 'ob@example.org', 'k');
+  await shop.sendAll();
+  assert.match((await records.problems.get('b-mail')) ?? '', /SHOP_DATA=.* node build/);
+  await records.problems.set('b-news-1-mail', 'a call-off');
+
+  await mailer.sendCopy('b', 'bo@example.org', 'l');
+  await shop.sendAll();
+  assert.deepEqual([server.mails.length, await records.problems.keys()], [1, ['b-news-1-mail']]);
+});
+
 for (const answer of [
   '550 5.1.1 <sender@privaterelay.example>: not found',
   '550 5.1.1 Recipient address rejected: User unknown in relay recipient table',

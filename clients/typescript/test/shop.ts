@@ -224,6 +224,12 @@ export function shopTests(example: ExampleStore): void {
         assert.match((await fetch(origin)).headers.get('Set-Cookie') ?? '', /Path=\/tickets$/);
         const wrong = new ShopProcess({ ...env, SHOP_URL: `${origin}/?shop=2` });
         await assert.rejects(wrong.start(), /SHOP_URL must be like/);
+        for (const password of ['top#secret', '1/secret', '1?secret']) {
+          const SHOP_SMTP_URL = `smtp://127.0.0.1:${password}@127.0.0.1:1`;
+          const mailing = new ShopProcess({ ...env, SHOP_SMTP_URL });
+          await assert.rejects(mailing.start(), /Error: SHOP_SMTP_URL must be like/);
+          assert.doesNotMatch(mailing.errors, /secret/);
+        }
       });
 
       test('lets only the buyer return tickets or give up a basket', async () => {
@@ -294,7 +300,7 @@ export function shopTests(example: ExampleStore): void {
           return readable((await records.mails.get(key)) ?? '');
         };
         assert.ok(!hasCode(await mailed('news')));
-        await visit(`${basket}/mail`, { ...form, key: randomUUID() });
+        await visit(`${basket}/mail?replaced=1`, { ...form, key: randomUUID() });
         assert.ok(hasCode(await mailed('copy')));
 
         assert.equal((await visit('/erase', {})).status, 200);
