@@ -67,7 +67,7 @@ function address(name: string, otherwise: string): URL {
 
 /** The message must not repeat the address, which has a password. */
 function checkedServer(text: string): string {
-  if (URL.canParse(text) && /^smtps?:\/\/[^/?#]+\/?(\?[^#@]*)?$/i.test(text)) return text;
+  if (URL.canParse(text) && /^ *smtps?:\/\/[^/?#]*([/?][^#@]*)?$/i.test(text)) return text;
   throw new Error(
     'SHOP_SMTP_URL must be like smtps://user:password@mail.example; ' +
       'in the user and the password, write # as %23, / as %2F, ? as %3F and % as %25',

@@ -226,7 +226,7 @@ export function shopTests(example: ExampleStore): void {
         await assert.rejects(wrong.start(), /SHOP_URL must be like/);
         for (const password of ['top#secret', '1/secret', '1?secret']) {
           const SHOP_SMTP_URL = `smtp://127.0.0.1:${password}@127.0.0.1:1`;
-          const mailing = new ShopProcess({ ...env, SHOP_SMTP_URL });
+          const mailing = new ShopProcess({ ...env, SHOP_SMTP_URL, SHOP_MAIL_FROM: 'a@b.test' });
           await assert.rejects(mailing.start(), /Error: SHOP_SMTP_URL must be like/);
           assert.doesNotMatch(mailing.errors, /secret/);
         }

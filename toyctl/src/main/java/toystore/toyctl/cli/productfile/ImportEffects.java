@@ -110,7 +110,10 @@ final class ImportEffects {
                 will.sold(),
                 reserved == 0 ? "" : reserved + " reserved, ",
                 free));
+    // Without an option, the stock of a product on sale can only fall from a made-up one.
+    boolean wasMadeUp = mode.quantities() == Quantities.KEPT && !was.retired();
     if ((was.hasPlaces() || will.hasPlaces())
+        && !wasMadeUp
         && mode.quantities() != Quantities.TOTAL
         && will.sold() > 0
         && free > 0) {

@@ -59,9 +59,11 @@ final class ImportedQuantities {
           && row.quantity() < ShopRow.PLENTY - NEAR_PLENTY
           && Math.abs(known.total() - ShopRow.PLENTY) <= NEAR_PLENTY) {
         newlyCounted.add(row.name());
+        boolean refills = !known.changed(row, known.terms(), 0).isFinite(mode.storeRefills());
         warnings.add(
             "the export now limits these, so its figure replaces the stock that stood for no limit",
-            row.name());
+            row.name(),
+            refills ? "still refills itself" : "");
       }
       return row;
     }

@@ -99,6 +99,20 @@ class RepeatedShopImportTest {
   }
 
   @Test
+  @DisplayName("Replacing a made-up stock needs no consent, and names a refill that stays")
+  void replacementIsNoOversale() throws IOException {
+    has("name,price,quantity,restock\nMug,1,1000000,auto");
+    has("name,price,quantity,is_pool,uses\nHall,,5,yes,\nSeat,1,999999,,Hall");
+    store.computeIfPresent("Seat", (_, p) -> new StoredProduct(p.product(), false, 0, 0, 1, 0));
+
+    ImportPlan plan = plan(NAMES + "m,Mug,1,3,active\ns,Seat,1,3,active", Quantities.KEPT);
+
+    assertThat(plan.effects().objections()).isEmpty();
+    assertThat(plan.warnings())
+        .anyMatch(line -> line.endsWith(": 'Mug' still refills itself; 'Seat'"));
+  }
+
+  @Test
   @DisplayName("A product that WooCommerce sells only singly is named, unless it has a limit")
   void soldIndividually() throws IOException {
     String text =
