@@ -45,6 +45,12 @@ final class TestStore implements AutoCloseable {
   private final ToyctlInTest toyctl;
   private final ApiHttpClient http = new ApiHttpClient();
 
+  /**
+   * A test that runs no command in this JVM need not hold {@link ToyctlInTest#CERTIFICATE}. So its
+   * store must not be closed by such a command either.
+   */
+  private volatile boolean usesThisJvm;
+
   private TestStore(Path directory, int portBase, String... options) {
     this(Map.of(), directory, portBase, options);
   }
@@ -165,9 +171,12 @@ final class TestStore implements AutoCloseable {
   /** Runs a command that starts nodes. The nodes inherit the environment of the command. */
   private ToyctlProcess.Outcome startNodes(String... command) {
     return environment.isEmpty()
-        ? toyctl.run(command)
-        : new ToyctlProcess(environment, toyctl.globalOptions().toArray(String[]::new))
-            .run(ToyctlInTest.withTimeToStart(command));
+        ? toyctl().run(command)
+        : process().run(ToyctlInTest.withTimeToStart(command));
+  }
+
+  private ToyctlProcess process() {
+    return new ToyctlProcess(environment, toyctl.globalOptions().toArray(String[]::new));
   }
 
   /** The directory that contains the data directory, the backups and the archive. */
@@ -186,6 +195,7 @@ final class TestStore implements AutoCloseable {
 
   /** Runs commands on this store. */
   ToyctlInTest toyctl() {
+    usesThisJvm = true;
     return toyctl;
   }
 
@@ -413,7 +423,7 @@ final class TestStore implements AutoCloseable {
 
   @Override
   public void close() {
-    toyctl.run("down");
+    var _ = usesThisJvm ? toyctl.run("down") : process().run("down");
     http.close();
     try (Stream<Path> paths = Files.walk(directory)) {
       paths.sorted(Comparator.reverseOrder()).forEach(TestStore::delete);
