@@ -29,15 +29,14 @@ export class Codes {
   /** After a replacement, mails have no new codes until the address has been given again. */
   async forMail(basket: string, tickets: SoldTicket[]) {
     const all = await this.replacements(basket, tickets);
-    return (await this.trustsAddress(basket, all))
+    return (await this.trustsAddress(basket, all.length))
       ? { tickets, query: `?proof=${proofOf(tickets)}` }
       : { tickets: withoutNewCodes(tickets, all), query: '' };
   }
 
   /** Whether the address was given after the last replacement. */
-  async trustsAddress(basket: string, replacements?: Replacement[]): Promise<boolean> {
-    replacements ??= (await this.sales.history(basket)).replacements ?? [];
-    return replacements.length <= Number((await this.records.trusted.get(basket)) ?? 0);
+  async trustsAddress(basket: string, replaced: number): Promise<boolean> {
+    return replaced <= Number((await this.records.trusted.get(basket)) ?? 0);
   }
 
   /** Also those that the follower has not read yet, or a link would show their codes until then. */

@@ -166,7 +166,7 @@ export class Mailer {
       await this.records.mails.set(key, (message as Buffer).toString());
     }
     if (item) return;
-    // This mail stands for the earlier ones of the basket, except those with news.
+    // The buyer now has the tickets, so earlier failures are solved. Undelivered news is not.
     for (const one of await problems.keys()) {
       const isCopy = /^(-(copy|lost|resent)-.*)?-mail$/.test(one.slice(basket.length));
       if (one.startsWith(basket) && isCopy) await problems.delete(one);

@@ -97,7 +97,7 @@ export function routes(shop: Shop): RequestListener {
         return redirect(response, basket);
       case 'POST /baskets/{id}/mail': {
         const [form] = await Promise.all([readForm(request), sold(id, customer)]);
-        // An older page has filled in the address that may have caused the replacement.
+        // A form from before a replacement has the old address, which may be a stranger's.
         const replaced = await replacedIn(records, id);
         if (Number(query.get('replaced')) !== replaced) {
           throw new HttpError(409, REPLACED, await show(id, customer, null));
@@ -201,7 +201,8 @@ export function routes(shop: Shop): RequestListener {
     }
     const checkout = await sales.checkout(id);
     const replaced = await replacedIn(records, id);
-    const address = (await codes.trustsAddress(id)) ? await records.addresses.get(id) : undefined;
+    const isTrusted = await codes.trustsAddress(id, replaced);
+    const address = isTrusted ? await records.addresses.get(id) : undefined;
     const buyer = isBuyer(checkout, customer) ? { address, replaced } : undefined;
     const season = await catalog.recent();
     if (checkout.state !== 'confirmed') return pages.basket(checkout, payment, season, buyer);
