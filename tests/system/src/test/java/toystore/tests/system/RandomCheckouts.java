@@ -41,6 +41,7 @@ final class RandomCheckouts {
 
   void run(int steps) {
     opening();
+    endsBesideTurns();
     for (int step = 1; step <= steps; step++) {
       step();
       if (step % 60 == 40) {
@@ -88,10 +89,41 @@ final class RandomCheckouts {
     shop.cancel(late, "C", true);
   }
 
+  /** A checkout ends at its turn, while another one takes its units: in one queue, and in two. */
+  private void endsBesideTurns() {
+    shop.count("Hall", 0);
+    enterBeforeRise("A");
+    enter("A", 1);
+    shop.count("Hall", 1);
+
+    shop.count("Hall", 4);
+    shop.count("Bar", 0);
+    shop.change("set", "Club", "'queue':true");
+    Cart first = enterBeforeRise("B");
+    Cart second = enter("C", 1);
+    shop.count("Bar", 1);
+    List.of(first, second).forEach(shop::release);
+    shop.change("set", "Club", "'queue':false");
+    shop.count("Bar", 20);
+  }
+
+  private Cart enterBeforeRise(String name) {
+    long price = model.item(name).price;
+    Cart cart = waitingStranger();
+    cart.expectedTotal = price;
+    shop.create(cart, List.of(new Basket.Line(name, 1)));
+    shop.change("price", name, "'price':" + (price + 1));
+    return cart;
+  }
+
   private Cart enter(String name, int units) {
+    return shop.create(waitingStranger(), List.of(new Basket.Line(name, units)));
+  }
+
+  private Cart waitingStranger() {
     Cart cart = new Cart("stranger-" + strangers++);
     cart.waits = true;
-    return shop.create(cart, List.of(new Basket.Line(name, units)));
+    return cart;
   }
 
   private static String uses(Map<String, Integer> pools) {

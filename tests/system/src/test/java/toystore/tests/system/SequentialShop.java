@@ -90,6 +90,7 @@ final class SequentialShop {
     boolean hadTurn;
     boolean extended;
     boolean closed;
+    boolean passedOver;
     long firstOrder;
     final Map<String, Long> prices = new HashMap<>();
     final Map<String, Map<String, Integer>> usesWhenTaken = new HashMap<>();
@@ -124,6 +125,10 @@ final class SequentialShop {
   final Map<String, Item> items = new TreeMap<>();
   final List<Event> events = new ArrayList<>();
   final List<Cart> carts = new ArrayList<>();
+
+  /** Those whose end the store may have planned before the latest turns, in whichever queue. */
+  final Set<Cart> mayEnd = new HashSet<>();
+
   private final Fault fault;
   private long orders;
 
@@ -455,39 +460,61 @@ final class SequentialShop {
       if (pool.drawIsDue) {
         due.add(new Due("pool.drawn", Expected.of("name", pool.name), data -> draw(pool, data)));
       } else {
-        pool.waiting.stream()
-            .limit(fault == Fault.FIRST_BLOCKS_THE_QUEUE ? 1 : Long.MAX_VALUE)
-            .filter(cart -> !mustLeave(cart, pool) && fits(cart))
-            .findFirst()
-            .ifPresent(cart -> due.add(turn(cart)));
+        List<Cart> ending = endingFirst(pool);
+        ending.stream().limit(1).forEach(cart -> due.add(expiry(cart)));
+        fitting(pool).skip(ending.size()).limit(1).forEach(cart -> due.add(turn(cart, ending)));
       }
     }
     return due;
   }
 
+  /** What is {@link #due}, and the ends that the store may add to it. */
+  List<Due> allowed() {
+    return Stream.concat(
+            due().stream(),
+            mayEnd.stream().filter(cart -> cart.state.equals("waiting")).map(this::expiry))
+        .toList();
+  }
+
+  private Stream<Cart> fitting(Item pool) {
+    return pool.waiting.stream()
+        .limit(fault == Fault.FIRST_BLOCKS_THE_QUEUE ? 1 : Long.MAX_VALUE)
+        .filter(cart -> !mustLeave(cart, pool) && fits(cart));
+  }
+
+  /** Those who fit before anybody can have a turn, but would pass a limit or their total. */
+  private List<Cart> endingFirst(Item pool) {
+    return fitting(pool)
+        .takeWhile(
+            cart ->
+                !lacking(cart, item -> allowance(cart, item)).isEmpty()
+                    || (cart.expectedTotal != null && presentTotal(cart) > cart.expectedTotal))
+        .toList();
+  }
+
   private boolean mustLeave(Cart cart, Item pool) {
-    return products(cart).stream()
-        .anyMatch(
-            product ->
-                product.retired
-                    || queueOf(product) != pool
-                    || (state(product).equals("closed")
-                        && fault != Fault.QUEUE_OUTLIVES_THE_CLOSE));
+    return cart.passedOver
+        || products(cart).stream()
+            .anyMatch(
+                product ->
+                    product.retired
+                        || queueOf(product) != pool
+                        || (state(product).equals("closed")
+                            && fault != Fault.QUEUE_OUTLIVES_THE_CLOSE));
   }
 
   private Due expiry(Cart cart) {
     return new Due("checkout.expired", Expected.of("id", cart), _ -> become(cart, "expired"));
   }
 
-  private Due turn(Cart cart) {
-    if (!lacking(cart, item -> allowance(cart, item)).isEmpty()
-        || (cart.expectedTotal != null && presentTotal(cart) > cart.expectedTotal)) {
-      return expiry(cart);
-    }
+  /** The feed may show a turn before the ends of those ahead, which then need not fit any more. */
+  private Due turn(Cart cart, List<Cart> endingAhead) {
     return new Due(
         "checkout.reserved",
         Expected.of("id", cart),
         _ -> {
+          items.values().forEach(pool -> mayEnd.addAll(endingFirst(pool)));
+          endingAhead.forEach(ahead -> ahead.passedOver = true);
           if (fault != Fault.TURN_KEEPS_OLD_PRICES) {
             fixPrices(cart);
           }

@@ -187,17 +187,20 @@ final class ShopComparison {
           });
       page.forEach(this::accept);
     }
+    model.mayEnd.clear();
   }
 
   private List<Expected> dueEvents() {
-    return model.due().stream().map(d -> Expected.of("type", d.type(), "data", d.data())).toList();
+    return model.allowed().stream()
+        .map(d -> Expected.of("type", d.type(), "data", d.data()))
+        .toList();
   }
 
   private void accept(JsonNode event) {
     String type = event.path("type").asText();
     if (feed.size() == model.events.size()) {
       assertAny(event, dueEvents());
-      model.due().stream()
+      model.allowed().stream()
           .filter(due -> due.type().equals(type) && due.data().matches(event.get("data")))
           .findFirst()
           .orElseThrow()
