@@ -42,6 +42,7 @@ final class RandomCheckouts {
   void run(int steps) {
     opening();
     endsBesideTurns();
+    limitOfNewPool();
     for (int step = 1; step <= steps; step++) {
       step();
       if (step % 60 == 40) {
@@ -97,14 +98,29 @@ final class RandomCheckouts {
     shop.count("Hall", 1);
 
     shop.count("Hall", 4);
-    shop.count("Bar", 0);
     shop.change("set", "Club", "'queue':true");
-    Cart first = enterBeforeRise("B");
-    Cart second = enter("C", 1);
-    shop.count("Bar", 1);
-    List.of(first, second).forEach(shop::release);
+    // The store serves its queues in changing order, and the end needs Hall before Club.
+    boolean ended = false;
+    for (int attempt = 0; attempt < 8 && !ended; attempt++) {
+      shop.count("Bar", 0);
+      Cart dearer = enterBeforeRise("B");
+      Cart other = enter("C", 1);
+      shop.count("Bar", 1);
+      ended = dearer.state.equals("expired");
+      List.of(dearer, other).forEach(shop::release);
+    }
     shop.change("set", "Club", "'queue':false");
     shop.count("Bar", 20);
+  }
+
+  /** A customer with units of a product and of a pool asks just after the two were joined. */
+  private void limitOfNewPool() {
+    Cart earlier = shop.create(new Cart("b"), List.of(new Basket.Line("D", 1)));
+    shop.count("Club", 4);
+    shop.change("set", "D", uses(Map.of("Club", 2)));
+    shop.create(new Cart("b"), List.of(new Basket.Line("D", 2)));
+    shop.change("set", "D", uses(Map.of()));
+    shop.release(earlier);
   }
 
   private Cart enterBeforeRise(String name) {

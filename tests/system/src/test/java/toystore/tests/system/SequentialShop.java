@@ -45,6 +45,7 @@ final class SequentialShop {
     FIRST_BLOCKS_THE_QUEUE,
     QUEUE_IS_IGNORED,
     TURN_KEEPS_OLD_PRICES,
+    TURN_IGNORES_THE_TOTAL,
     QUEUE_OUTLIVES_THE_CLOSE
   }
 
@@ -488,7 +489,9 @@ final class SequentialShop {
         .takeWhile(
             cart ->
                 !lacking(cart, item -> allowance(cart, item)).isEmpty()
-                    || (cart.expectedTotal != null && presentTotal(cart) > cart.expectedTotal))
+                    || (cart.expectedTotal != null
+                        && presentTotal(cart) > cart.expectedTotal
+                        && fault != Fault.TURN_IGNORES_THE_TOTAL))
         .toList();
   }
 

@@ -86,11 +86,33 @@ final class ShopComparison {
       // After a stall, the answer to a repeated request can come after the expiry.
       wanted.add(model.view(cart).and("state", "expired", "expires_in", null));
     }
-    JsonNode answer = send(request);
+    JsonNode answer = withPresentLines(request, send(request), wanted);
     cart.id = answer.path("id").asText();
     compare(answer, wanted);
     checkAhead(cart, answer);
     return cart;
+  }
+
+  /**
+   * Just after a change of uses, the lines of {@code limit_exceeded} can ignore the customer's
+   * units of a new pool. The refusal must be right at once, and its lines when it is repeated.
+   */
+  private JsonNode withPresentLines(Request request, JsonNode first, List<Expected> wanted) {
+    String reason = "limit_exceeded";
+    if (!Expected.refusal(reason).matches(first)
+        || wanted.stream().noneMatch(each -> reason.equals(each.fields().get("reason")))
+        || wanted.stream().anyMatch(each -> each.matches(first))) {
+      return first;
+    }
+    int frontEnd = 1 + frontEnds.nextInt(2);
+    List<JsonNode> answers = new ArrayList<>();
+    store.eventually(
+        () -> {
+          answers.add(store.post(frontEnd, request.path, request.body, request.key));
+          assertAny(answers.getLast(), wanted);
+        });
+    seen.merge("lagging lines", 1, Integer::sum);
+    return answers.getLast();
   }
 
   void repeat(Cart cart) {

@@ -68,7 +68,10 @@ final class ShopConversation {
     return exchanges.get(next++).answer;
   }
 
-  /** Repeats reads until their assertions hold, and records only the last attempt. */
+  /**
+   * Repeats requests that change nothing until their assertions hold, and records only the last
+   * attempt.
+   */
   void eventually(Runnable reads) {
     if (store == null) {
       reads.run();
