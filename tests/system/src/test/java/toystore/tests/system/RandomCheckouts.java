@@ -90,7 +90,10 @@ final class RandomCheckouts {
     shop.cancel(late, "C", true);
   }
 
-  /** A checkout ends at its turn, while another one takes its units: in one queue, and in two. */
+  /**
+   * A checkout expires at its turn, and another one takes the units that it wanted. The second one
+   * waits first in the same queue, and then in another queue.
+   */
   private void endsBesideTurns() {
     shop.count("Hall", 0);
     enterBeforeRise("A");
@@ -99,7 +102,7 @@ final class RandomCheckouts {
 
     shop.count("Hall", 4);
     shop.change("set", "Club", "'queue':true");
-    // The store serves its queues in changing order, and the end needs Hall before Club.
+    // The store varies the order of its queues. The dearer checkout expires only if Hall is first.
     boolean ended = false;
     for (int attempt = 0; attempt < 8 && !ended; attempt++) {
       shop.count("Bar", 0);
@@ -113,7 +116,10 @@ final class RandomCheckouts {
     shop.count("Bar", 20);
   }
 
-  /** A customer with units of a product and of a pool asks just after the two were joined. */
+  /**
+   * A customer has units of a product and of a pool, and asks for more just after the product has
+   * begun to use that pool.
+   */
   private void limitOfNewPool() {
     Cart earlier = shop.create(new Cart("b"), List.of(new Basket.Line("D", 1)));
     shop.count("Club", 4);

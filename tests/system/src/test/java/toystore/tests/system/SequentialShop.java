@@ -127,7 +127,9 @@ final class SequentialShop {
   final List<Event> events = new ArrayList<>();
   final List<Cart> carts = new ArrayList<>();
 
-  /** Those whose end the store may have planned before the latest turns, in whichever queue. */
+  /**
+   * The checkouts of all queues whose expiry the store may have planned before the latest turns.
+   */
   final Set<Cart> mayEnd = new HashSet<>();
 
   private final Fault fault;
@@ -483,7 +485,7 @@ final class SequentialShop {
         .filter(cart -> !mustLeave(cart, pool) && fits(cart));
   }
 
-  /** Those who fit before anybody can have a turn, but would pass a limit or their total. */
+  /** The first checkouts that fit, as long as each would pass a limit or its expected total. */
   private List<Cart> endingFirst(Item pool) {
     return fitting(pool)
         .takeWhile(
@@ -510,7 +512,10 @@ final class SequentialShop {
     return new Due("checkout.expired", Expected.of("id", cart), _ -> become(cart, "expired"));
   }
 
-  /** The feed may show a turn before the ends of those ahead, which then need not fit any more. */
+  /**
+   * The feed may show a turn before the expiries of the checkouts ahead of it. These must still
+   * expire, even if the turn has taken the units that they wanted.
+   */
   private Due turn(Cart cart, List<Cart> endingAhead) {
     return new Due(
         "checkout.reserved",

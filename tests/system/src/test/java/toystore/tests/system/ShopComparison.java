@@ -205,14 +205,14 @@ final class ShopComparison {
       store.eventually(
           () -> {
             store.get(frontEnd, path).forEach(page::add);
-            assertThat(page).as("the events, while one of %s is due", dueEvents()).isNotEmpty();
+            assertThat(page).as("the events, while one of %s is due", allowedEvents()).isNotEmpty();
           });
       page.forEach(this::accept);
     }
     model.mayEnd.clear();
   }
 
-  private List<Expected> dueEvents() {
+  private List<Expected> allowedEvents() {
     return model.allowed().stream()
         .map(d -> Expected.of("type", d.type(), "data", d.data()))
         .toList();
@@ -221,7 +221,7 @@ final class ShopComparison {
   private void accept(JsonNode event) {
     String type = event.path("type").asText();
     if (feed.size() == model.events.size()) {
-      assertAny(event, dueEvents());
+      assertAny(event, allowedEvents());
       model.allowed().stream()
           .filter(due -> due.type().equals(type) && due.data().matches(event.get("data")))
           .findFirst()
