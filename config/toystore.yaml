@@ -196,6 +196,9 @@ logs:
   # log in a new file when the file NODE.log has reached an eighth of this size, and deletes the
   # oldest files.
   max-bytes: 67108864
+  # Whether the nodes log each request, cache hit, sale and order. Under load, a node writes a burst
+  # of 500 such lines and then 20 a second, and counts the rest. 'toyctl config init' writes false.
+  requests: true
 
 tracing:
   # The URL to which front ends send OpenTelemetry spans (OTLP over HTTP), for example

@@ -59,6 +59,7 @@ public final class CatalogMain {
             CatalogTables.MIGRATIONS,
             (database, flushPolicy) -> new CatalogState(database, flushPolicy, missedState),
             new CatalogRecovery());
+    replica.state().logTo(node.requestLog(), replica.logEnd());
     // An invalid file ends the process here, before it accepts requests.
     List<ProductCsv.Item> firstProducts =
         replica.state().isEmpty() ? readFirstProducts(node) : List.of();

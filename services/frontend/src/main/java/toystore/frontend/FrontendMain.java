@@ -172,7 +172,8 @@ public final class FrontendMain {
                 new ScanQueries(orderReader),
                 new CallOffRoutes(
                     orders, new JournalQueries(orderReader), refundOptions, config.http()),
-                cache)
+                cache,
+                node.requestLog())
             .routes(new ReadMetrics(node.metrics()), steps, config);
     all.enterBy(entrance);
     if (!config.http().corsOrigins().isEmpty()) {

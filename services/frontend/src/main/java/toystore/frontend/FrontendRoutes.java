@@ -36,6 +36,7 @@ import toystore.frontend.ticket.TicketQueries;
 import toystore.frontend.ticket.TicketRoutes;
 import toystore.frontend.token.AccessRoute;
 import toystore.node.http.NodeRoutes;
+import toystore.node.requestlog.RequestLog;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.CacheLeaseMessages;
@@ -62,12 +63,14 @@ record FrontendRoutes(
     EventStreams streams,
     ScanQueries scans,
     CallOffRoutes callOffs,
-    @Nullable ProductCache cache) {
+    @Nullable ProductCache cache,
+    RequestLog log) {
 
   /** Helidon tries the routes in this order, so the frequent ones come first. */
   NodeRoutes routes(ReadMetrics reads, CheckoutMetrics steps, StoreConfig config) {
     PageRoutes pages = new PageRoutes(config.currency(), config.zone());
     return new NodeRoutes()
+        .logTo(log)
         .answerErrorsWith(new ReopenedStreams())
         .post(BUY, ApiPaths.ORDERS, purchase)
         .get(BROWSE, ApiPaths.PRODUCTS + "/{name}", reads.measured("product", products::product))
@@ -138,6 +141,7 @@ record FrontendRoutes(
     if (cache == null || !cache.invalidate(message.session(), message.names())) {
       throw new ApiException(410, "there is no such cache session");
     }
+    message.names().forEach(name -> log.write(() -> "invalidated " + name + " in the cache"));
     return new CacheLeaseMessages.InvalidationAck();
   }
 }

@@ -133,6 +133,12 @@ paths:
                 while the catalog is down, and only if the store allows such answers
                 (`cache.serve-stale`).
               schema: {type: integer, minimum: 0}
+            Cache-Status:
+              description: |
+                Where the answer came from (RFC 9211). `toystore; hit` is the front end's cache, and
+                `toystore; fwd=uri-miss` the catalog. With `view=full` or without a cache, it is
+                `toystore; fwd=bypass`. An answer with `Age` has `toystore; hit; detail=stale`.
+              schema: {type: string}
             X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
           content:
             application/json:

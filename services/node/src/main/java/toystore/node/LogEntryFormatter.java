@@ -3,8 +3,10 @@ package toystore.node;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.logging.Formatter;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import toystore.config.logs.LogTime;
+import toystore.protocol.api.ApiException;
 
 /**
  * Formats a log entry as its time, level, logger and message, for example {@code 2026-12-24
@@ -27,9 +29,17 @@ public final class LogEntryFormatter extends Formatter {
             entry.getLevel().getName(),
             entry.getLoggerName(),
             formatMessage(entry)));
-    text.write('\n');
-    if (entry.getThrown() != null) {
-      entry.getThrown().printStackTrace(new PrintWriter(text));
+    Throwable thrown = entry.getThrown();
+    if (entry.getLevel().equals(Level.WARNING)
+        && thrown instanceof ApiException unavailable
+        && unavailable.status() == 503) {
+      // Another node is down. That is no defect, and its trace would fill the terminal.
+      text.write(": " + unavailable.getMessage() + "\n");
+    } else {
+      text.write('\n');
+      if (thrown != null) {
+        thrown.printStackTrace(new PrintWriter(text));
+      }
     }
     return withoutForgedLines(text.toString());
   }

@@ -34,6 +34,7 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.node.http.PortMonitor;
 import toystore.node.http.RealRequests;
+import toystore.node.requestlog.RequestLog;
 import toystore.protocol.message.NodeStatus;
 import toystore.tls.ProcessCertificate;
 
@@ -68,6 +69,7 @@ public final class Node {
   private final CompletableFuture<Boolean> assembled = new CompletableFuture<>();
   private final NodeOutput output = NodeOutput.current();
   private final Assembly assembly;
+  private final RequestLog requestLog;
   private @Nullable Understudy understudy;
 
   /** What a copy for a rehearsal does instead of halting; null in the real node. */
@@ -94,6 +96,7 @@ public final class Node {
     this.directory = directory;
     this.certificate = certificate;
     this.metrics = ProcessMetrics.registry();
+    this.requestLog = config.logs().requests() ? RequestLog.ofNode() : RequestLog.OFF;
     this.nodeList =
         new NodeListMonitor(arguments.data(), lastChange, arguments.config(), config, this::adopt);
     this.poller = new NodeChangesPoller(self.host(), this::config, nodeList, this::newCaller);
@@ -105,6 +108,7 @@ public final class Node {
    * (any other reason). The last line on standard error gives the reason.
    */
   public static void run(String[] args, Role role, Assembly assembly) {
+    TerminalWatch.start();
     Node node = null;
     try {
       node = create(NodeArguments.parse(args), role, assembly);
@@ -173,6 +177,7 @@ public final class Node {
     }
     Node node = new Node(assembly, arguments, config, self, directory, certificate, lastChange);
     node.changedMembers = recorded != null && recorded.changedMembers();
+    node.onStop("request log", node.requestLog);
     node.onStop("node list", node.nodeList);
     node.onStop("node changes", node.poller.start());
     if (role != Role.FRONTEND) {
@@ -322,6 +327,10 @@ public final class Node {
 
   public PrometheusMeterRegistry metrics() {
     return metrics;
+  }
+
+  public RequestLog requestLog() {
+    return requestLog;
   }
 
   public double uptimeSeconds() {

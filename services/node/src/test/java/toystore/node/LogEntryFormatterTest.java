@@ -6,6 +6,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.protocol.api.ApiException;
 
 class LogEntryFormatterTest {
   @Test
@@ -20,5 +21,15 @@ class LogEntryFormatterTest {
     assertThat(text).endsWith("\n").doesNotContain("\r", "\u2028", "\u001b");
     assertThat(text.lines().skip(1)).isNotEmpty().allMatch(line -> line.startsWith("  "));
     assertThat(text).contains("the product x\n  2026-12-24").contains("\tat ");
+  }
+
+  @Test
+  @DisplayName("A warning that other nodes do not answer is one line, without a stack trace")
+  void unavailableNodesNeedNoTrace() {
+    LogRecord entry = new LogRecord(Level.WARNING, "the comparison failed");
+    entry.setThrown(ApiException.unavailable("no leader answered"));
+
+    assertThat(new LogEntryFormatter().format(entry))
+        .endsWith(" the comparison failed: no leader answered\n");
   }
 }

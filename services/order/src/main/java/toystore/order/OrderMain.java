@@ -117,7 +117,8 @@ public final class OrderMain {
             "orders",
             OrderTables.MIGRATIONS,
             (database, flushPolicy) ->
-                new OrderLog(database, flushPolicy, missedOrders, OrderMain::features),
+                new OrderLog(database, flushPolicy, missedOrders, OrderMain::features)
+                    .logTo(node.requestLog()),
             new OrderRecovery());
     OrderLog log = replica.state();
     replica.onLeadership(log.leaderObserver());

@@ -46,6 +46,7 @@ import toystore.toyctl.cli.run.HealCommand;
 import toystore.toyctl.cli.run.LeaderCommand;
 import toystore.toyctl.cli.run.RehearseCommand;
 import toystore.toyctl.cli.run.RestartCommand;
+import toystore.toyctl.cli.run.RunCommand;
 import toystore.toyctl.cli.run.StartCommand;
 import toystore.toyctl.cli.run.StatusCommand;
 import toystore.toyctl.cli.run.StopCommand;
@@ -77,6 +78,7 @@ final class StoreCommands {
             "status",
             "Say whether people can buy, and show every node",
             () -> new StatusCommand(context)),
+        RUN.command("run", "Run one node in this terminal", () -> new RunCommand(context)),
         RUN.command("start", "Start single nodes", () -> new StartCommand(context)),
         RUN.command("stop", "Stop single nodes", () -> new StopCommand(context)),
         RUN.command(

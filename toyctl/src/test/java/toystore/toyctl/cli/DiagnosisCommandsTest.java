@@ -58,6 +58,7 @@ class DiagnosisCommandsTest {
             "order-1  2026-12-01 10:00:03.000 WARNING toystore.db.Disk the disk is slow",
             "order-1  java.io.IOException: slow",
             "order-2  2026-12-01 10:00:04.000 INFO toystore.node.Node order-2 stops");
+    assertThat(cli.run("logs").out()).isEqualTo(cli.run("logs", "order-1", "order-2").out());
     assertThat(cli.run("logs", "order-1", "--grep", "s.*slow").out().lines()).hasSize(1);
     CliHarness.Result never = cli.run("logs", "order-3");
     assertThat(never.exitCode()).isEqualTo(1);

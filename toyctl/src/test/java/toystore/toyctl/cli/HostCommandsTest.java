@@ -74,6 +74,7 @@ class HostCommandsTest {
     assertThat(written().catalog().restockTo()).isZero();
     assertThat(written().nodes()).hasSize(nodes);
     assertThat(written().cache().size()).isEqualTo(10_000);
+    assertThat(written().logs().requests()).isFalse();
     assertThat(written().cache().lease().toMillis()).isEqualTo(nodes == 9 ? 300 : 1_000);
     assertThat(written().replication().engine()).isEqualTo(engine);
     assertThat(written().security().encrypted()).isEqualTo(options.contains("--hosts"));

@@ -31,6 +31,7 @@ import toystore.cluster.StatusClient;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
+import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** Starts and stops real processes, each a {@link FakeNode}. */
 @Order(1)
@@ -199,27 +200,33 @@ class ProcessesTest {
   }
 
   @ParameterizedTest
-  @DisplayName("A command that waits for a node says which nodes are missing")
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "order-1 | order-1 waits for a majority of the order replicas; order-2 and order-3 do"
-            + " not run",
-        "frontend | frontend waits for the node catalog and a majority of the order replicas;"
-            + " catalog, order-1, order-2 and order-3 do not run",
-      })
-  void missingNodesAreNamedWhileWaiting(String node, String notice) throws IOException {
+  @DisplayName("start succeeds and names the nodes that nobody has started, if its node needs them")
+  @CsvSource({"order-1, order-2 and order-3", "frontend, 'catalog, order-1, order-2 and order-3'"})
+  void startNamesUnstartedNodes(String node, String missing) throws IOException {
     String starting = config("jvm: {common: -Dfake.starting=true}").toString();
-    assertThat(
-            cli.runWithoutPauses("start", node, "--wait-timeout", "1", "--config", starting)
-                .exitCode())
-        .isEqualTo(ExitCode.TIMED_OUT);
-    // The state "starting" would not do: status also shows it before the process listens.
-    StatusClient client = new StatusClient(cli.config());
-    Duration limit = Duration.ofMinutes(1);
-    await().until(() -> client.anyStatus(cli.config().node(node), limit).isPresent());
 
-    CliHarness.Result late = cli.runWithoutPauses("start", node, "--wait-timeout", "2");
+    CliHarness.Result start = cli.run("start", node, "--config", starting);
+
+    assertThat(start.exitCode()).as(start.err()).isZero();
+    assertThat(start.out().strip())
+        .matches(node + " runs, pid \\d+, and waits for " + missing + ", which do not run");
+    assertThat(cli.run("start", node, "-o", "json").json().at("/nodes/0/waits_for").toString())
+        .contains("order-2", "order-3");
+  }
+
+  @Test
+  @DisplayName("A command that waits for a node says which nodes are missing")
+  void missingNodesAreNamedWhileWaiting() throws IOException {
+    cli.succeeds(
+        "start", "order-1", "--config", config("jvm: {common: -Dfake.starting=true}").toString());
+    // A supervisor would restart a crashed node, so the command must wait for that.
+    RunFile self = RunFile.of(RunFiles.SUPERVISOR, ProcessHandle.current(), "", 0);
+    cli.runs().writeSupervisor(self);
+    cli.runs().write(new RunFile("order-2", self.pid(), 1, 1, "", 0, RunFile.DesiredState.RUN, 0));
+    String notice =
+        "order-1 waits for a majority of the order replicas; order-2 and order-3 do not run";
+
+    CliHarness.Result late = cli.runWithoutPauses("start", "order-1", "--wait-timeout", "2");
 
     assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(late.err().lines())
@@ -228,6 +235,27 @@ class ProcessesTest {
         .element(1)
         .asString()
         .contains("not ready after", notice);
+  }
+
+  @Test
+  @DisplayName("run refuses an unknown node and a port in use, and passes on why a node has ended")
+  void runReportsFailures() throws IOException {
+    assertThat(cli.run("run", "ordr-1").err()).contains("did you mean order-1?");
+    int port = cli.config().httpPort(cli.config().node("order-1"));
+    try (FakeServer _ = new FakeServer(port, _ -> FakeServer.Reply.problem(404, "not a store"))) {
+      CliHarness.Result taken = cli.run("run", "order-1");
+      assertThat(taken.exitCode()).isEqualTo(ExitCode.IN_USE);
+      assertThat(taken.err()).contains(Integer.toString(port));
+    }
+    assertThat(cli.runs().nodes()).isEmpty();
+
+    String failing = config("jvm: {catalog: -Dfake.exit=2}").toString();
+    var _ = cli.run("run", "catalog", "--config", failing);
+    CliHarness.Result again = cli.run("run", "catalog");
+
+    assertThat(again.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(again.out()).as("only this run's log").containsOnlyOnce("starting catalog");
+    assertThat(again.err()).contains("catalog has ended: catalog cannot start for a reason");
   }
 
   @Test

@@ -250,7 +250,7 @@ class SupervisorTest {
                                             cli.data),
                                     new NodeClient(http, config)),
                             null,
-                            new LogFileSettings(LogFileSettings.SMALLEST),
+                            new LogFileSettings(LogFileSettings.SMALLEST, true),
                             logged::add)
                         .run(process().pid());
                   } catch (InterruptedException _) {

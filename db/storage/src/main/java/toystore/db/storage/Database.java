@@ -1,6 +1,9 @@
 package toystore.db.storage;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -67,6 +70,25 @@ public final class Database implements AutoCloseable {
     FirstFailure failure = new FirstFailure(onFatal);
     WriterThread writer = WriterThread.open(h2, migrations, failure);
     return new Database(h2, writer, new ReadConnectionPool(h2, sizes.readConnections(), failure));
+  }
+
+  /**
+   * Copies a database that no process writes, with the list that its recovery from a crash needs.
+   * Both paths lack the suffix.
+   *
+   * @throws IOException also if a process has written the database during the copy
+   */
+  public static void copy(Path from, Path to) throws IOException {
+    Path source = from.resolveSibling(from.getFileName() + FILE_SUFFIX);
+    Path target = to.resolveSibling(to.getFileName() + FILE_SUFFIX);
+    FileTime written = Files.getLastModifiedTime(source);
+    Files.copy(source, target);
+    if (Files.exists(UnsyncedWrites.pathFor(source))) {
+      Files.copy(UnsyncedWrites.pathFor(source), UnsyncedWrites.pathFor(target));
+    }
+    if (!written.equals(Files.getLastModifiedTime(source))) {
+      throw new IOException("a process is writing " + source + "; try again");
+    }
   }
 
   /** Whether the failure of a statement shows that the file itself is damaged. */

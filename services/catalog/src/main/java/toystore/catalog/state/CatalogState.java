@@ -29,6 +29,7 @@ import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.node.requestlog.RequestLog;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutIds;
@@ -70,6 +71,14 @@ public final class CatalogState implements ReplicatedState {
     this.writer = new WriteBehind<>(database, CatalogTables::write, flushPolicy, this::persisted);
     this.state = new CatalogStateMachine(database, writer.persisted());
     clock.observe(state.logTimeMs());
+  }
+
+  /**
+   * Logs each sale in the entries after an index. A start applies earlier entries again, whose
+   * lines would look like further sales.
+   */
+  public synchronized void logTo(RequestLog log, long afterIndex) {
+    state.logTo(log, afterIndex);
   }
 
   private void persisted(LogPosition position) {

@@ -25,6 +25,7 @@ import toystore.catalog.times.Terms;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
+import toystore.node.requestlog.RequestLog;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutAnswer;
@@ -52,6 +53,8 @@ public final class CatalogStateMachine {
   private LogPosition applied;
   private long prunedBeforeMs;
   private long ordersBelow;
+  private RequestLog requestLog = RequestLog.OFF;
+  private long loggedAfter;
 
   /** The number of records of the journal that the stock reflects. */
   private long followed;
@@ -360,15 +363,24 @@ public final class CatalogStateMachine {
   }
 
   private CommandInventory inventory(LogPosition position, List<CatalogRowChange> changes) {
+    return inventory(followed > 0, position, changes);
+  }
+
+  private CommandInventory inventory(
+      boolean upgraded, LogPosition position, List<CatalogRowChange> changes) {
+    RequestLog log = position.index() > loggedAfter ? requestLog : RequestLog.OFF;
     return new CommandInventory(
-        products, openHolds, endedHolds, prunedBeforeMs, followed > 0, position, changes);
+        products, openHolds, endedHolds, prunedBeforeMs, upgraded, position, changes, log);
+  }
+
+  void logTo(RequestLog log, long afterIndex) {
+    requestLog = log;
+    loggedAfter = afterIndex;
   }
 
   private CatalogCommand.Result baskets(
       CatalogCommand.Baskets baskets, LogPosition position, List<CatalogRowChange> changes) {
-    CommandInventory inventory =
-        new CommandInventory(
-            products, openHolds, endedHolds, prunedBeforeMs, true, position, changes);
+    CommandInventory inventory = inventory(true, position, changes);
     followed = BasketRules.follow(inventory, followed, ordersBelow, baskets.moves());
     baskets.released().forEach(holdId -> HoldRules.release(inventory, holdId));
     List<BasketHold.Answer> answers = new ArrayList<>();

@@ -9,8 +9,10 @@ import toystore.catalog.hold.EndedHold;
 import toystore.catalog.hold.EndedHolds;
 import toystore.catalog.hold.HoldRow;
 import toystore.catalog.hold.HoldRules;
+import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
 import toystore.db.log.LogPosition;
+import toystore.node.requestlog.RequestLog;
 
 /** Reads and changes products and holds for one command, and collects the changed rows. */
 final class CommandInventory implements HoldRules.Inventory {
@@ -21,6 +23,7 @@ final class CommandInventory implements HoldRules.Inventory {
   private final boolean upgraded;
   private final LogPosition position;
   private final List<CatalogRowChange> changes;
+  private final RequestLog log;
   private final Map<String, ProductRow> visible = new HashMap<>();
 
   /**
@@ -28,6 +31,7 @@ final class CommandInventory implements HoldRules.Inventory {
    *
    * @param position the position of the command's entry
    * @param changes receives the changes of rows
+   * @param log receives a line for each sale
    */
   CommandInventory(
       ProductTable products,
@@ -36,7 +40,8 @@ final class CommandInventory implements HoldRules.Inventory {
       long prunedBeforeMs,
       boolean upgraded,
       LogPosition position,
-      List<CatalogRowChange> changes) {
+      List<CatalogRowChange> changes,
+      RequestLog log) {
     this.products = products;
     this.openHolds = openHolds;
     this.endedHolds = endedHolds;
@@ -44,6 +49,7 @@ final class CommandInventory implements HoldRules.Inventory {
     this.upgraded = upgraded;
     this.position = position;
     this.changes = changes;
+    this.log = log;
   }
 
   /** The products that must be published before the command's answers are given. */
@@ -90,11 +96,20 @@ final class CommandInventory implements HoldRules.Inventory {
 
   @Override
   public void put(ProductRow product, boolean isVisible) {
+    ProductRow before = products.get(product.name());
     products.put(product);
+    if (before != null && product.sold() > before.sold() && !product.pool()) {
+      log.write(() -> sale(product.sold() - before.sold(), product));
+    }
     changes.add(new CatalogRowChange.ProductChanged(product));
     if (isVisible) {
       visible.put(product.name(), product);
     }
+  }
+
+  private String sale(long units, ProductRow product) {
+    long left = EffectiveProduct.of(product, products::get).quantity();
+    return "sold " + units + " " + product.name() + ", " + left + " left";
   }
 
   @Override

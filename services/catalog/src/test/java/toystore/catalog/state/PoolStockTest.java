@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.catalog.hold.BasketRules;
 import toystore.catalog.product.EffectiveProduct;
+import toystore.node.requestlog.RequestLog;
 import toystore.protocol.api.Availability;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Price;
@@ -48,6 +49,21 @@ class PoolStockTest {
   @AfterEach
   void close() {
     catalog.close();
+  }
+
+  @Test
+  @DisplayName("The log names each sale with what buyers can still get, but no replayed entry")
+  void salesAreLogged() {
+    List<String> lines = new ArrayList<>();
+    catalog.state.logTo(RequestLog.to(lines::add), catalog.state.recoveredPosition().index() + 2);
+    catalog.follow(catalog.hold("Tux:1").move(StockMove.Way.HELD_TO_SOLD));
+    var held = catalog.hold("Tux:1 Adult:3");
+    catalog.follow(held.move(StockMove.Way.HELD_TO_RESERVED));
+    assertThat(lines).isEmpty();
+
+    catalog.follow(held.move(StockMove.Way.RESERVED_TO_SOLD));
+
+    assertThat(lines).containsExactly("sold 1 Tux, 3 left", "sold 3 Adult, 7 left");
   }
 
   private static CheckoutAnswer lacks(String name, int wanted, long available) {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record CrossOriginReads(List<String> origins) implements Filter {
   private static final Pattern PATHS =
       Pattern.compile("(/(products|pools)(/[^/]+)?|/streams/products)/?");
-  private static final String READABLE = "Age, ETag, Link, Retry-After, X-Request-Id";
+  private static final String READABLE = "Age, Cache-Status, ETag, Link, Retry-After, X-Request-Id";
   private static final String SENDABLE =
       "Cache-Control, If-Match, If-None-Match, Last-Event-ID, traceparent, tracestate, X-Request-Id";
 

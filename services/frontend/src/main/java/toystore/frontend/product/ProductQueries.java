@@ -7,6 +7,7 @@ import toystore.frontend.http.PathPrefix;
 import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
 import toystore.node.http.ApiResponses;
+import toystore.node.http.CacheStatus;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
@@ -25,12 +26,14 @@ public final class ProductQueries {
   public void product(ServerRequest request, ServerResponse response) throws Exception {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
     if (RequestParameters.wantsFullView(request)) {
+      response.header(CacheStatus.BYPASS.header());
       ApiResponses.sendTagged(request, response, catalog.readFull(ApiPaths.product(name)));
       return;
     }
     ProductReader.Found found = products.product(name);
     EncodedProducts.Encoded encoded = encodedProducts.of(found.product());
     response.header(encoded.tag());
+    response.header(found.cache().header());
     if (found.age() != null) {
       response.header(HeaderNames.AGE, Long.toString(found.age().toSeconds()));
     }

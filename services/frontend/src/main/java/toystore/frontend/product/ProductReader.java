@@ -8,6 +8,7 @@ import toystore.cache.ProductCache;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.CatalogPages;
+import toystore.node.http.CacheStatus;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.message.ProductReadRequest;
@@ -22,9 +23,9 @@ public final class ProductReader implements UnknownProducts {
    *
    * @param age the time since this state was last known to be current; null if the state is current
    */
-  record Found(Product.Versioned product, @Nullable Duration age) {
+  record Found(Product.Versioned product, @Nullable Duration age, CacheStatus cache) {
     private static Found stale(LastKnownProducts.Stale known) {
-      return new Found(known.product(), known.age());
+      return new Found(known.product(), known.age(), CacheStatus.STALE);
     }
   }
 
@@ -66,7 +67,7 @@ public final class ProductReader implements UnknownProducts {
     long begunNanos = ticker.read();
     Product.Versioned cached = cache == null ? null : cache.get(name);
     if (cached != null) {
-      return fresh(cached, begunNanos);
+      return fresh(cached, begunNanos, CacheStatus.HIT);
     }
     LastKnownProducts.Stale stale =
         lastKnownProducts == null ? null : lastKnownProducts.ifCatalogDown(name);
@@ -89,7 +90,7 @@ public final class ProductReader implements UnknownProducts {
     if (cache != null && miss != null && answer.cacheable()) {
       cache.fill(miss, product);
     }
-    return fresh(product, begunNanos);
+    return fresh(product, begunNanos, cache == null ? CacheStatus.BYPASS : CacheStatus.MISS);
   }
 
   @Override
@@ -103,10 +104,10 @@ public final class ProductReader implements UnknownProducts {
         : ApiException.retired(name);
   }
 
-  private Found fresh(Product.Versioned product, long begunNanos) {
+  private Found fresh(Product.Versioned product, long begunNanos, CacheStatus status) {
     if (lastKnownProducts != null) {
       lastKnownProducts.record(product, begunNanos);
     }
-    return new Found(product, null);
+    return new Found(product, null, status);
   }
 }

@@ -31,6 +31,7 @@ import toystore.config.CacheSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;
+import toystore.node.http.CacheStatus;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
@@ -154,11 +155,14 @@ class ProductReaderTest {
   }
 
   private static void assertFresh(ProductReader.Found found, long version) {
-    assertThat(found).isEqualTo(new ProductReader.Found(product("Tux", version), null));
+    assertThat(found.product()).isEqualTo(product("Tux", version));
+    assertThat(found.age()).isNull();
+    assertThat(found.cache()).isNotEqualTo(CacheStatus.STALE);
   }
 
   private static void assertOld(ProductReader.Found found, long version, Duration age) {
-    assertThat(found).isEqualTo(new ProductReader.Found(product("Tux", version), age));
+    assertThat(found)
+        .isEqualTo(new ProductReader.Found(product("Tux", version), age, CacheStatus.STALE));
   }
 
   private void assertUnavailable(ProductReader reader, String name) {
@@ -183,6 +187,16 @@ class ProductReaderTest {
     assertThat(reads).hasValue(7);
     assertFresh(reader.product("Tux"), 7);
     assertThat(reads).as("cached").hasValue(7);
+  }
+
+  @Test
+  @DisplayName("An answer says whether it came from the cache")
+  void anAnswerNamesItsSource() throws Exception {
+    ProductReader reader = reader(config(LONG_DEADLINE, false));
+    answer = before -> found(7, true);
+
+    assertThat(reader.product("Tux").cache()).isEqualTo(CacheStatus.MISS);
+    assertThat(reader.product("Tux").cache()).isEqualTo(CacheStatus.HIT);
   }
 
   @Test

@@ -4,8 +4,9 @@ package toystore.config.logs;
  * The settings in the section {@code logs}.
  *
  * @param maxBytes the largest total size of the log files of one process
+ * @param requests whether nodes log each request
  */
-public record LogFileSettings(int maxBytes) {
+public record LogFileSettings(int maxBytes, boolean requests) {
   /** The smallest allowed value of {@code maxBytes}. */
   public static final int SMALLEST = 65_536;
 

@@ -30,6 +30,7 @@ import toystore.node.admission.Visit;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
 import toystore.node.failure.OverloadedException;
+import toystore.node.requestlog.RequestLog;
 import toystore.node.rpc.CallAdmission;
 import toystore.node.rpc.MessageDispatcher;
 import toystore.node.rpc.MessageHandler;
@@ -62,6 +63,7 @@ public final class NodeRoutes {
   private Observer observer = (route, handler) -> handler;
   private ErrorAnswer errorAnswer = (_, _, _) -> false;
   private @Nullable Filter first;
+  private RequestLog requestLog = RequestLog.OFF;
   private @Nullable TokenRegistry tokens;
   private Entrance entrance = Entrance.NONE;
   private @Nullable RealRequests realRequests;
@@ -100,6 +102,12 @@ public final class NodeRoutes {
     return this;
   }
 
+  /** Logs each answered request, also one that a limit or a missing permission refuses. */
+  public NodeRoutes logTo(RequestLog log) {
+    requestLog = log;
+    return this;
+  }
+
   /** Lets new sales wait at this entrance. */
   public NodeRoutes enterBy(Entrance sales) {
     entrance = sales;
@@ -123,8 +131,14 @@ public final class NodeRoutes {
     return entrance;
   }
 
-  @Nullable Filter firstFilter() {
-    return first;
+  /** Adds the filters that must see a request before a limit can refuse it. */
+  void addFirstFilters(HttpRouting.Builder routing) {
+    if (requestLog.isOn()) {
+      routing.addFilter(new RequestLines(requestLog, byPath.keySet()));
+    }
+    if (first != null) {
+      routing.addFilter(first);
+    }
   }
 
   /** Lets clients identify themselves with these tokens. Otherwise no token is valid. */

@@ -16,7 +16,6 @@ import io.helidon.webserver.http.Handler;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Supplier;
 import toystore.config.Role;
 import toystore.config.SecuritySettings;
@@ -127,7 +126,7 @@ public final class NodeServer implements AutoCloseable {
             .idleConnectionPeriod(maxIdle.dividedBy(4))
             .routing(
                 routing -> {
-                  Optional.ofNullable(routes.firstFilter()).ifPresent(routing::addFilter);
+                  routes.addFirstFilters(routing);
                   if (openToClients && security.requestsPerClient() > 0) {
                     routing.addFilter(new RateFilter(security.requestsPerClient()));
                   }

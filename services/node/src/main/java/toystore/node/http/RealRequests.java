@@ -21,7 +21,7 @@ public final class RealRequests implements Filter {
   /** Longer than the interval at which a rehearsal asks, so that it misses no request. */
   static final Duration AFTERMATH = Duration.ofMillis(250);
 
-  private static final Set<String> OF_WATCHERS = Set.of(ApiPaths.STATUS, ApiPaths.CLUSTER);
+  static final Set<String> OF_WATCHERS = Set.of(ApiPaths.STATUS, ApiPaths.CLUSTER);
 
   /** What backups, archives and comparisons read. The other reads of a replica come from nodes. */
   private static final Set<String> OF_OPERATORS =

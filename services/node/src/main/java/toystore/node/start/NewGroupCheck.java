@@ -25,6 +25,9 @@ public final class NewGroupCheck {
   private static final System.Logger LOG = System.getLogger(NewGroupCheck.class.getName());
   private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
+  /** Members that start together need no line in their logs. */
+  private static final Duration QUIET_WAIT = Duration.ofSeconds(2);
+
   /** Members without files tell each other that they have none. */
   public interface Announcements extends AutoCloseable {
     /**
@@ -76,6 +79,8 @@ public final class NewGroupCheck {
     Set<String> newMembers = new HashSet<>();
     long enoughSince = 0;
     boolean isEnough = false;
+    long tellAt = System.nanoTime() + QUIET_WAIT.toNanos();
+    boolean hasTold = false;
     while (true) {
       newMembers.addAll(announcements.received());
       for (String other : others) {
@@ -91,6 +96,14 @@ public final class NewGroupCheck {
       }
       if (newMembers.size() == others.size()) {
         return true;
+      }
+      if (!hasTold && System.nanoTime() - tellAt > 0) {
+        hasTold = true;
+        List<String> silent = others.stream().filter(other -> !newMembers.contains(other)).toList();
+        LOG.log(
+            Level.INFO,
+            "this replica has no files yet, and waits for {0}",
+            String.join(" and ", silent));
       }
       if (newMembers.size() >= required) {
         if (!isEnough) {

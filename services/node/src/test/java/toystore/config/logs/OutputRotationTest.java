@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OutputRotationTest {
-  private static final LogFileSettings SETTINGS = new LogFileSettings(65_536);
+  private static final LogFileSettings SETTINGS = new LogFileSettings(65_536, true);
 
   /** This number of lines fills one file. */
   private static final int PART = 1_200;
@@ -107,7 +107,7 @@ class OutputRotationTest {
   @Tag("slow")
   @DisplayName("A reader gets the right output while the log continues in new files")
   void readersAreNotDisturbed() throws IOException, InterruptedException {
-    LogFileSettings settings = new LogFileSettings(80);
+    LogFileSettings settings = new LogFileSettings(80, true);
     Path file = Files.writeString(directory.resolve("order-1.log"), DIGITS);
     RotatedLog log = new RotatedLog(file);
     AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
@@ -138,7 +138,7 @@ class OutputRotationTest {
   @Test
   @DisplayName("The oldest files are deleted, and offsets in the log stay valid")
   void totalSizeIsBounded() throws IOException {
-    LogFileSettings settings = new LogFileSettings(65_536);
+    LogFileSettings settings = new LogFileSettings(65_536, true);
     Path file = directory.resolve("order-1.log");
     RotatedLog log = new RotatedLog(file);
     String full = "x".repeat(8_192);
@@ -163,7 +163,7 @@ class OutputRotationTest {
   @Test
   @DisplayName("The log of a program that does not rotate it is copied, and the program continues")
   void logOfOtherProgramIsCopied() throws IOException {
-    LogFileSettings settings = new LogFileSettings(80);
+    LogFileSettings settings = new LogFileSettings(80, true);
     Path file = directory.resolve("prometheus.log");
     RotatedLog log = new RotatedLog(file);
     try (OutputStream program = Files.newOutputStream(file, CREATE, APPEND)) {

@@ -20,6 +20,7 @@ import toystore.db.storage.WriteBehind;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.node.requestlog.RequestLog;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalWriter;
 import toystore.order.log.archive.ArchiveTables;
@@ -66,6 +67,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   private final IdIndex<PlacedOrder> orderIds;
   private final boolean restoring;
   private volatile Consumer<JournalRecord> onOwnRecord = _ -> {};
+  private volatile RequestLog requestLog = RequestLog.OFF;
 
   /** The last term in which this replica has led. */
   private volatile long ownTerm;
@@ -160,6 +162,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     clock.observe(state.logTimeMs());
     if (state.prefix().orders() > orders) {
       applyTimes.applied(position.index());
+      logOrders(position.term() == ownTerm ? "committed" : "applied", changes);
     }
     writer.append(position, changes);
     if (archived() > archived) {
@@ -167,6 +170,21 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
       var _ = writer.drain();
     }
     return result;
+  }
+
+  /** Logs each order that this replica gets from now on. */
+  public OrderLog logTo(RequestLog log) {
+    requestLog = log;
+    return this;
+  }
+
+  private void logOrders(String verb, List<OrderRowChange> changes) {
+    for (OrderRowChange change : changes) {
+      if (change instanceof OrderRowChange.Placed(LoggedOrder row)) {
+        requestLog.write(
+            () -> verb + " order " + row.number() + ": " + row.quantity() + " " + row.name());
+      }
+    }
   }
 
   /**
@@ -213,6 +231,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     LogPosition written = writer.install(install.position(), install.changes()).join();
     fetched.add(member, state.prefix().orders(), install.prefix().orders());
     state.install(install);
+    logOrders("fetched", install.changes());
     clock.adopt(state.logTimeMs());
     return written;
   }

@@ -37,6 +37,7 @@ import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.node.requestlog.RequestLog;
 import toystore.order.OrderMain;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
@@ -48,6 +49,7 @@ import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
 import toystore.order.log.recovery.OrderCatchUp;
 import toystore.order.log.table.LogPrefix;
+import toystore.order.log.table.OrderFileDump;
 import toystore.order.log.table.OrderLogScrub;
 import toystore.order.log.table.OrderLookup;
 import toystore.order.log.table.OrderRowChange;
@@ -55,6 +57,7 @@ import toystore.order.log.table.OrderTables;
 import toystore.order.log.table.OrderVerification;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.HeldOrders;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.tests.suites.LongSuite;
@@ -620,6 +623,38 @@ class OrderLogTest {
     assertThat(behind.placeOne(entry(Uuids.fresh(), tombstoned))).isEqualTo(new Voided());
     assertThat(behind.placeOne(last)).isInstanceOf(Duplicate.class);
     assertThat(behind.placeOne(fresh())).isEqualTo(new Numbered(9));
+  }
+
+  @Test
+  @DisplayName("A replica logs each new order once, and says whether it led, followed or fetched")
+  void ordersAreLogged() throws IOException {
+    List<String> lines = new ArrayList<>();
+    orders().log.logTo(RequestLog.to(lines::add));
+    Entry repeated = fresh();
+    orders().placeOne(repeated);
+    orders().log.leadershipStarted(1);
+    orders().place(repeated, fresh());
+    Open behind = open("behind", NEVER, (leader, after) -> orders().log.missedAfter(after, 1_000));
+    behind.log.logTo(RequestLog.to(lines::add)).install("order-3");
+
+    assertThat(lines)
+        .containsExactly(
+            "applied order 0: 10 Tux",
+            "committed order 1: 10 Tux",
+            "fetched order 0: 10 Tux",
+            "fetched order 1: 10 Tux");
+  }
+
+  @Test
+  @DisplayName("The dump of a file that was never closed has the written orders, and no later one")
+  void crashedFileIsDumped(@TempDir Path scratch) throws IOException {
+    orders().place(fresh(), fresh(), fresh());
+    orders().write();
+    orders().placeOne(fresh());
+
+    HeldOrders dumped = OrderFileDump.read(directory, scratch, 0, 1);
+
+    assertThat(dumped).isEqualTo(new HeldOrders(3, 0, orders().log.lookup().after(0, 1)));
   }
 
   @Test

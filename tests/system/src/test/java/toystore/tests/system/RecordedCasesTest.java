@@ -20,7 +20,7 @@ import toystore.protocol.message.PurchaseRequest;
 
 /**
  * The test cases of the reference system, whose behaviour this store reproduces. {@link
- * RecordedExperimentTest} covers the 19th case, missed orders, and {@link RatisStoreTest} the other
+ * FiveTerminalsTest} covers the 19th case, missed orders, and {@link RatisStoreTest} the other
  * engine.
  */
 @ExtendWith(SharedStore.class)

@@ -9,16 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.tests.suites.LongSuite;
 
 /**
  * Runs {@code toyctl demo recorded}, which repeats a recorded experiment with the reference system,
- * with the same purchases and crashes, and its 19 test cases.
+ * with the same purchases and crashes, and its 19 test cases. In CI, {@link FiveTerminalsTest}
+ * repeats the experiment, and {@link RecordedCasesTest} the cases.
  */
-@Order(3)
+@LongSuite.Manual
 class RecordedExperimentTest {
   /** {@link DocumentedCommandsTest} does not run this command a second time. */
   static final List<String> COMMAND = List.of("demo", "recorded");
@@ -32,7 +32,6 @@ class RecordedExperimentTest {
   }
 
   @Test
-  @LongSuite.Manual
   @DisplayName("With Apache Ratis, the repeated experiment gives the recorded result too")
   void ratisGivesTheRecordedResult() throws IOException {
     repeatOn("ratis");

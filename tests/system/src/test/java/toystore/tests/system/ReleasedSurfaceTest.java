@@ -86,6 +86,8 @@ class ReleasedSurfaceTest {
       product history
       order get 0
       order list
+      order list --replica=order-1
+      order list --replica=all
       order export
       pool add Arena --quantity=1 --limit=2 --queue --opens-at=2999-01-08T09:00:00Z
       product add Pass --price=5 --quantity=9 --uses=Arena --closes-at=2999-02-01T19:00:00Z

@@ -3,7 +3,6 @@ package toystore.toyctl.cli.diagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,6 +20,7 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.logs.LogLine;
+import toystore.toyctl.cluster.process.NodePorts;
 
 /** {@code toyctl logs} */
 @Command(
@@ -32,10 +32,11 @@ public final class LogsCommand implements Callable<Integer> {
   @Mixin private final LogSelection selection = new LogSelection();
 
   @Parameters(
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "NODE",
       completionCandidates = NodeNameCandidates.WithSupervisor.class,
-      description = "Names of nodes, such as order-3. The name supervisor is also possible.")
+      description =
+          "Names of nodes, such as order-3, or supervisor (default: all nodes that have a log here).")
   private List<String> nodes = List.of();
 
   @Option(
@@ -50,7 +51,7 @@ public final class LogsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    List<String> names = new ArrayList<>(new LinkedHashSet<>(nodes));
+    List<String> names = nodes.isEmpty() ? allWithLog() : List.copyOf(new LinkedHashSet<>(nodes));
     List<String> listed = names.stream().filter(name -> !name.equals(RunFiles.SUPERVISOR)).toList();
     List<Node> _ = context.localNodes(context.settings(), listed);
     names.forEach(this::requireLog);
@@ -64,6 +65,21 @@ public final class LogsCommand implements Callable<Integer> {
                 ? line.text()
                 : LogSelection.column(line.node(), names) + "  " + line.text());
     return ExitCode.OK;
+  }
+
+  private List<String> allWithLog() {
+    Path data = context.dataDirectory();
+    List<String> names =
+        context.settings().nodes().stream()
+            .filter(
+                node -> Files.exists(NodeLog.path(data, node.name())) && NodePorts.isLocal(node))
+            .map(Node::name)
+            .toList();
+    if (names.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.FAILED, "logs", "no node has a log in " + NodeLog.directory(data), "toyctl up");
+    }
+    return names;
   }
 
   private void requireLog(String name) {

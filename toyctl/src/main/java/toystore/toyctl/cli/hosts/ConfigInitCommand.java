@@ -181,6 +181,9 @@ public final class ConfigInitCommand implements Callable<Integer> {
 
     replication:
       engine: %s
+    logs:
+      # With true, the nodes log each request, sale and order.
+      requests: false
     cache:
       # The largest number of products in the cache of a front end. Each needs about 500 bytes.
       size: 10000

@@ -41,12 +41,22 @@ import toystore.toyctl.cluster.origin.OrderOriginReader;
 public final class OrderCommand {
   private static final int PAGE = 1_000;
 
-  private static TextTable table(List<Order> orders) {
+  static TextTable table(List<Order> orders) {
     TextTable table = new TextTable("NUMBER", "NAME", "QUANTITY");
     for (Order order : orders) {
       table.row(order.number(), order.name(), order.quantity());
     }
     return table;
+  }
+
+  /**
+   * Says that a list has stopped at its limit.
+   *
+   * @param options what the next command must repeat, with a space before it
+   */
+  static void tellOfMore(CommandContext context, String options, long last, int limit) {
+    context.output().warn("the list stops after " + limit + " orders, and more orders follow");
+    context.output().hint("toyctl order list" + options + " --after " + last + " --limit " + limit);
   }
 
   /** Tells somebody who continues after this order that a restore has given its number again. */
@@ -271,6 +281,15 @@ public final class OrderCommand {
             "Maximum number of orders (default: 100). If more orders follow, a message says so.")
     private int limit = 100;
 
+    @Option(
+        names = "--replica",
+        paramLabel = "NODE|all",
+        description =
+            "List what this order replica has, or all replicas side by side. If a replica does not"
+                + " answer, the list comes from a copy of its H2 file, which can lack the last"
+                + " orders before a crash.")
+    private @Nullable String replica;
+
     @Mixin private final WatchOption watch = new WatchOption();
 
     public ListCommand(CommandContext context) {
@@ -286,6 +305,10 @@ public final class OrderCommand {
       if (limit < 1) {
         throw new ToyctlException(
             ExitCode.USAGE, "--limit", "must be at least 1", "toyctl order list --help");
+      }
+      if (replica != null) {
+        return new ReplicaListing(context, Math.max(-1, requireNonNullElse(after, -1L)), limit)
+            .print(replica);
       }
       List<Order> orders = new ArrayList<>();
       Deadline deadline = Deadline.in(context.timeout());
@@ -305,10 +328,7 @@ public final class OrderCommand {
       List<Order> listed = orders.subList(0, Math.min(limit, orders.size()));
       context.output().rows(Order.class, listed, () -> table(listed).render());
       if (listed.size() < orders.size()) {
-        context.output().warn("the list stops after " + limit + " orders, and more orders follow");
-        context
-            .output()
-            .hint("toyctl order list --after " + listed.getLast().number() + " --limit " + limit);
+        tellOfMore(context, "", listed.getLast().number(), limit);
       }
       return ExitCode.OK;
     }

@@ -179,7 +179,12 @@ public final class HealCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow();
     return new ReadyNode(
-        ready.node(), ready.state(), ready.pid(), true, "the store has kept " + orders + " orders");
+        ready.node(),
+        ready.state(),
+        ready.pid(),
+        true,
+        "the store has kept " + orders + " orders",
+        null);
   }
 
   private List<String> quarantined(Node replica) throws IOException {

@@ -21,8 +21,11 @@ import toystore.toyctl.cluster.process.ReadyNode;
 /** {@code toyctl start [NODE…]} */
 @Command(
     name = "start",
-    description =
-        "Starts nodes and waits until they are ready and have caught up with their groups.")
+    description = {
+      "Starts nodes and waits until they are ready and have caught up with their groups.",
+      "If a node only waits for nodes of this host that nobody has started, the command names them"
+          + " and succeeds."
+    })
 public final class StartCommand implements Callable<Integer> {
   private final CommandContext context;
 
@@ -59,7 +62,7 @@ public final class StartCommand implements Callable<Integer> {
     Cluster cluster = context.cluster(config);
     context.interruption().interruptThisThread();
     try {
-      Nodes started = new Nodes(cluster.start(wanted, wait.deadline()));
+      Nodes started = new Nodes(cluster.startPartOfStore(wanted, wait.deadline()));
       context.output().outcome(started, started::text);
     } catch (InterruptedException e) {
       throw context.interrupted(cluster, wanted, e);

@@ -3,7 +3,6 @@ package toystore.toyctl.cli.run;
 import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,17 +22,14 @@ import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.productfile.ProductCsv;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
 import toystore.toyctl.cli.context.WaitOption;
-import toystore.toyctl.cli.productfile.ProductFileOptions;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.monitoring.Monitoring;
 import toystore.toyctl.cluster.monitoring.MonitoringService;
 import toystore.toyctl.cluster.process.Cluster;
@@ -52,9 +48,7 @@ public final class UpCommand implements Callable<Integer> {
 
   @Mixin private final HostOption host = new HostOption();
 
-  @Mixin private final CatalogOption catalog = new CatalogOption();
-
-  @Mixin private final ProductFileOptions fileOptions = new ProductFileOptions();
+  @Mixin private final FirstProducts firstProducts = new FirstProducts();
 
   @Option(
       names = "--frontends",
@@ -103,7 +97,7 @@ public final class UpCommand implements Callable<Integer> {
     StoreConfig config = withRequestedFrontEnds(context.settings(STARTABLE));
     List<Node> local = host.nodes(config);
     Cluster cluster = context.cluster(config);
-    Path products = prepareCatalog(cluster);
+    Path products = firstProducts.prepare(context, cluster);
     createCaches(config, !cluster.hasCatalog());
     Deadline deadline = wait.deadline();
     long begin = System.nanoTime();
@@ -184,41 +178,6 @@ public final class UpCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.USAGE, "--frontends", ErrorText.reason(e), "toyctl up --help", e);
     }
-  }
-
-  /**
-   * Checks the product file, and returns the file for the catalog, or null for the shipped one. The
-   * catalog gets a plain copy: the user's file may have other names for its columns, may be too
-   * large for the catalog's memory, or may be a pipe, which can be read only once.
-   */
-  private @Nullable Path prepareCatalog(Cluster cluster) throws IOException {
-    Path file = catalog.file(context.dataDirectory());
-    if (file == null || catalog.isEmpty()) {
-      if (!fileOptions.typed().isEmpty()) {
-        throw new ToyctlException(
-            ExitCode.USAGE, "--columns", "needs --catalog", "toyctl up --help");
-      }
-      if (catalog.isEmpty()) {
-        if (cluster.hasCatalog()) {
-          context.output().warn("this store is not new, so --empty changes nothing");
-        }
-        return file;
-      }
-      // Only a new store reads the shipped file.
-      Path shipped = context.distribution().shippedCatalog();
-      if (!cluster.hasCatalog() && Files.exists(shipped)) {
-        var _ = fileOptions.firstProducts(shipped, true, context.output());
-      }
-      return null;
-    }
-    String text =
-        ProductCsv.text(fileOptions.firstProducts(file, !cluster.hasCatalog(), context.output()));
-    if (cluster.hasCatalog()) {
-      context
-          .output()
-          .warn("a store that has products ignores --catalog; 'toyctl product import' adds a file");
-    }
-    return new RunFiles(context.dataDirectory()).writeFirstProducts(text);
   }
 
   /**

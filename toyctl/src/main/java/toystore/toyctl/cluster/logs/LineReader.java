@@ -38,6 +38,11 @@ final class LineReader {
     this.begin = begin;
   }
 
+  /** Begins to read at this offset. */
+  void skipTo(long start) {
+    offset = start;
+  }
+
   /**
    * Returns an offset before the first line that was logged at a time or later. Finds it by a
    * binary search, so that a large log is not read from its start.

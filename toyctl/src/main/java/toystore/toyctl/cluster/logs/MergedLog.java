@@ -25,6 +25,13 @@ public final class MergedLog {
             .toList();
   }
 
+  /** The lines that one node writes from an offset of its log on. */
+  public static MergedLog following(Path data, String node, long offset) {
+    MergedLog log = new MergedLog(data, List.of(node), true, Instant.MIN);
+    log.readers.getFirst().skipTo(offset);
+    return log;
+  }
+
   /**
    * The next line, or null if the logs contain no further line yet. While nodes write lines at the
    * same time, the order of these lines can differ a little from the order of their times.

@@ -47,6 +47,10 @@ public record WaitReason(String text, List<Node> missing) {
                 ? "the node " + members.getFirst().name()
                 : "a majority of the " + plural(role));
         missing.addAll(down);
+      } else if (role == node.role() && status.term() == null && !down.isEmpty()) {
+        // A replica without files first asks all others whether their group is new.
+        groups.add("the other " + plural(role) + " to begin their group");
+        missing.addAll(down);
       }
     }
     if (!missing.isEmpty()) {

@@ -29,6 +29,7 @@ import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.NodeLauncher.Mode;
 
 /** Starts and stops the processes of a store on this host, and waits until nodes are ready. */
 public final class Cluster {
@@ -82,11 +83,11 @@ public final class Cluster {
    */
   public List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, Deadline deadline)
       throws InterruptedException {
-    return launch(nodes, catalog, false, deadline);
+    return launch(nodes, catalog, Mode.BACKGROUND, deadline);
   }
 
   private List<NodeProcess> launch(
-      List<Node> nodes, @Nullable Path catalog, boolean heal, Deadline deadline)
+      List<Node> nodes, @Nullable Path catalog, Mode mode, Deadline deadline)
       throws InterruptedException {
     stopper.awaitStopping(nodes.stream().map(Node::name).toList(), deadline);
     List<NodeProcess> started = new ArrayList<>();
@@ -98,7 +99,7 @@ public final class Cluster {
       processes.rememberSettings(config.nodes().getFirst());
       ClusterFile.claim(data, config);
       for (List<Node> together : sharing.forStart(missing, processes.canShare())) {
-        List<NodeProcess> launched = processes.launch(together, catalog, heal);
+        List<NodeProcess> launched = processes.launch(together, catalog, mode);
         started.addAll(launched);
         for (NodeProcess process : launched) {
           runs.write(runFile(process));
@@ -130,7 +131,30 @@ public final class Cluster {
 
   /** Starts the nodes, except those that already run. Returns when all the nodes have caught up. */
   public List<ReadyNode> start(List<Node> nodes, Deadline deadline) throws InterruptedException {
-    return awaitCaughtUp(nodes, launch(nodes, null, deadline), deadline);
+    return awaitCaughtUp(nodes, launch(nodes, null, deadline), false, deadline);
+  }
+
+  /**
+   * Like {@link #start}, for a user who starts a store node by node. Does not wait for a node that
+   * only waits for nodes of this host which nobody has started.
+   */
+  public List<ReadyNode> startPartOfStore(List<Node> nodes, Deadline deadline)
+      throws InterruptedException {
+    return awaitCaughtUp(nodes, launch(nodes, null, deadline), true, deadline);
+  }
+
+  /**
+   * Starts a node in the terminal of this process, and returns before it is ready.
+   *
+   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   */
+  public AttachedNode attach(Node node, @Nullable Path catalog, Deadline deadline)
+      throws InterruptedException {
+    List<NodeProcess> started = launch(List.of(node), catalog, Mode.ATTACHED, deadline);
+    if (started.isEmpty()) {
+      throw running(node, "the node already runs; stop it first");
+    }
+    return new AttachedNode(started.getFirst(), runs, stopper);
   }
 
   /**
@@ -140,11 +164,11 @@ public final class Cluster {
   public ReadyNode heal(Node node, Deadline deadline) throws InterruptedException {
 
     HealPrecondition.requireOtherReplicas(config, node, client, runs, this::exitReason, deadline);
-    List<NodeProcess> started = launch(List.of(node), null, true, deadline);
+    List<NodeProcess> started = launch(List.of(node), null, Mode.HEAL, deadline);
     if (started.isEmpty()) {
       throw running(node);
     }
-    return awaitCaughtUp(List.of(node), started, deadline).getFirst();
+    return awaitCaughtUp(List.of(node), started, false, deadline).getFirst();
   }
 
   /** Refuses to heal a node that runs. A node that the supervisor restarts in vain is stopped. */
@@ -165,10 +189,14 @@ public final class Cluster {
   }
 
   private ToyctlException running(Node node) {
+    return running(node, "the node is running; only a stopped node can be healed");
+  }
+
+  private ToyctlException running(Node node, String why) {
     return new ToyctlException(
         ExitCode.IN_USE,
         node.name(),
-        "the node is running; only a stopped node can be healed",
+        why,
         "toyctl stop " + String.join(" ", sharing.inProcessOf(node.name())));
   }
 
@@ -188,7 +216,7 @@ public final class Cluster {
       }
       List<Node> together = sharing.afterCrash(node);
       NodePorts.requireFree(config, together);
-      List<NodeProcess> launched = launcher.get().launch(together, catalog, false);
+      List<NodeProcess> launched = launcher.get().launch(together, catalog, Mode.BACKGROUND);
       try {
         for (NodeProcess process : launched) {
           int restarts = runs.read(process.node().name()).orElse(ended).restarts();
@@ -257,10 +285,20 @@ public final class Cluster {
    */
   public Map<Node, NodeStatus> awaitReady(
       List<Node> nodes, List<NodeProcess> started, Deadline deadline) throws InterruptedException {
+    return awaitReady(nodes, started, false, deadline).statuses();
+  }
+
+  private ReadinessWait.Result awaitReady(
+      List<Node> nodes, List<NodeProcess> started, boolean partOfStore, Deadline deadline)
+      throws InterruptedException {
     try (SocketNodeCaller caller = new SocketNodeCaller(PROBE_TIMEOUT)) {
       NodeClient polls = client.polling(caller);
       return new ReadinessWait(
-              config, endedProcesses, polls, stopper, new WaitMonitor(config, runs, polls, notices))
+              config,
+              endedProcesses,
+              polls,
+              stopper,
+              new WaitMonitor(config, runs, polls, notices, partOfStore))
           .await(nodes, started, deadline);
     }
   }
@@ -272,14 +310,16 @@ public final class Cluster {
 
   /** Waits until the nodes are ready, and each replica has caught up with its leader. */
   private List<ReadyNode> awaitCaughtUp(
-      List<Node> nodes, List<NodeProcess> started, Deadline deadline) throws InterruptedException {
+      List<Node> nodes, List<NodeProcess> started, boolean partOfStore, Deadline deadline)
+      throws InterruptedException {
     List<String> names = started.stream().map(process -> process.node().name()).toList();
-    Map<Node, NodeStatus> statuses = awaitReady(nodes, started, deadline);
+    ReadinessWait.Result result = awaitReady(nodes, started, partOfStore, deadline);
     List<ReadyNode> readyNodes = new ArrayList<>();
-    for (Map.Entry<Node, NodeStatus> entry : statuses.entrySet()) {
+    for (Map.Entry<Node, NodeStatus> entry : result.statuses().entrySet()) {
       Node node = entry.getKey();
       NodeStatus status = entry.getValue();
-      if (node.role() != Role.FRONTEND) {
+      List<String> waitsFor = result.waitsFor().get(node);
+      if (node.role() != Role.FRONTEND && waitsFor == null) {
         try (SocketNodeCaller caller = new SocketNodeCaller(PROBE_TIMEOUT)) {
           status =
               new CatchUpWait(config, endedProcesses, client.polling(caller))
@@ -292,7 +332,8 @@ public final class Cluster {
               status.state(),
               status.pid(),
               names.contains(node.name()),
-              status.missed()));
+              status.missed(),
+              waitsFor));
     }
     return List.copyOf(readyNodes);
   }

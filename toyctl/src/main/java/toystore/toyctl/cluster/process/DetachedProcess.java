@@ -37,14 +37,19 @@ public final class DetachedProcess {
       throws IOException {
     List<String> all = new ArrayList<>(detachPrefix());
     all.addAll(command);
+    return builder(all, log, environment).redirectInput(NULL_DEVICE.toFile()).start();
+  }
+
+  /** Describes the same process, but in the terminal of this one and with a pipe as its input. */
+  static ProcessBuilder builder(
+      List<String> command, Path log, Consumer<Map<String, String>> environment) {
     ProcessBuilder builder =
-        new ProcessBuilder(all)
-            .redirectInput(NULL_DEVICE.toFile())
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     prepare(builder.environment());
     environment.accept(builder.environment());
-    return builder.start();
+    return builder;
   }
 
   /** Makes the changes to the environment variables that every started process needs. */

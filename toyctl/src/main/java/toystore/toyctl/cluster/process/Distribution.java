@@ -123,6 +123,19 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return command;
   }
 
+  /**
+   * The command line of the program that prints the orders in an H2 file, without its arguments.
+   *
+   * @return a list that the caller can extend
+   */
+  public List<String> orderFileDump() {
+    List<String> command = new ArrayList<>(List.of(javaExecutable()));
+    command.addAll(JVM);
+    command.addAll(List.of("-cp", classPath(Role.ORDER, ReplicationSettings.Engine.BUILTIN)));
+    command.add("toystore.order.log.table.OrderFileDump");
+    return command;
+  }
+
   /** The Java of this process. If an update has removed that one, the launcher finds another. */
   String javaExecutable() {
     Path own = Path.of(System.getProperty("java.home"), "bin", "java");

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.config.EngineChange;
 import toystore.config.RecoveryFiles;
@@ -23,7 +24,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 
 /**
  * Starts the processes of nodes and of the supervisor. The started processes continue to run when
- * this process ends.
+ * this process ends, unless they are {@linkplain Mode#ATTACHED attached}.
  */
 public final class NodeLauncher {
   /**
@@ -31,6 +32,18 @@ public final class NodeLauncher {
    * ends.
    */
   private static final String END_FILE = "TOYCTL_END_FILE";
+
+  /** The environment variable that tells a node to end when its standard input does. */
+  private static final String ATTACHED = "TOYCTL_ATTACHED";
+
+  /** How a node runs. */
+  enum Mode {
+    BACKGROUND,
+    /** In the background; the node first rejoins its group and copies lost data. */
+    HEAL,
+    /** In the terminal of this process, so that its signals reach the node too. */
+    ATTACHED
+  }
 
   private final ProcessCommands commands;
   private final NodeOverrides overrides;
@@ -80,11 +93,9 @@ public final class NodeLauncher {
    * Starts nodes in one process, and returns before they are ready.
    *
    * @param catalog the file with the products of a new catalog, or null for the shipped file
-   * @param heal whether to heal the node, so that it rejoins its group and copies lost data
    */
-  List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, boolean heal)
-      throws IOException {
-    return launch(nodes, catalog, heal ? List.of("--heal", "yes") : List.of());
+  List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, Mode mode) throws IOException {
+    return launch(nodes, catalog, mode, mode == Mode.HEAL ? List.of("--heal", "yes") : List.of());
   }
 
   /** Whether nodes can share a process, which has one settings file and one environment. */
@@ -115,10 +126,11 @@ public final class NodeLauncher {
   }
 
   private NodeProcess launchTask(Node node, String... arguments) throws IOException {
-    return launch(List.of(node), null, List.of(arguments)).getFirst();
+    return launch(List.of(node), null, Mode.BACKGROUND, List.of(arguments)).getFirst();
   }
 
-  private List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, List<String> arguments)
+  private List<NodeProcess> launch(
+      List<Node> nodes, @Nullable Path catalog, Mode mode, List<String> arguments)
       throws IOException {
     // The first node limits the heap, and only a front end knows when a rush begins.
     List<Node> ordered =
@@ -135,18 +147,20 @@ public final class NodeLauncher {
       logStarts.put(one, output.end());
       NodeLog.reserve(log(one));
     }
+    Consumer<Map<String, String>> variables =
+        environment -> {
+          if (!overrides.inheritsSettings()) {
+            removeSettings(environment);
+          }
+          environment.putAll(overrides.environment(node));
+          environment.put(END_FILE, NodeLog.reservePath(log).toString());
+          environment.put(OutputRotation.LOG_FILE, log.toString());
+          environment.compute(ATTACHED, (_, _) -> mode == Mode.ATTACHED ? "yes" : null);
+        };
     Process process =
-        DetachedProcess.start(
-            command,
-            log,
-            environment -> {
-              if (!overrides.inheritsSettings()) {
-                removeSettings(environment);
-              }
-              environment.putAll(overrides.environment(node));
-              environment.put(END_FILE, NodeLog.reservePath(log).toString());
-              environment.put(OutputRotation.LOG_FILE, log.toString());
-            });
+        mode == Mode.ATTACHED
+            ? DetachedProcess.builder(command, log, variables).start()
+            : DetachedProcess.start(command, log, variables);
     return logStarts.entrySet().stream()
         .map(
             start ->

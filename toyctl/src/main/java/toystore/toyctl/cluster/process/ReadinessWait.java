@@ -47,15 +47,21 @@ final class ReadinessWait {
   }
 
   /**
+   * The end of a wait.
+   *
+   * @param waitsFor for each node that is not ready, the nodes that nobody has started for it
+   */
+  record Result(Map<Node, NodeStatus> statuses, Map<Node, List<String>> waitsFor) {}
+
+  /**
    * Waits until all nodes are ready. If one of the started processes ends, this method stops all
    * started processes. If the deadline passes, the started processes continue to run.
    *
    * @param started the processes that this program has started; all other nodes were already
    *     running
-   * @return the status of each node
    * @throws ToyctlException if a process ended, or if some node was not ready at the deadline
    */
-  Map<Node, NodeStatus> await(List<Node> nodes, List<NodeProcess> started, Deadline deadline)
+  Result await(List<Node> nodes, List<NodeProcess> started, Deadline deadline)
       throws InterruptedException {
     Map<Node, NodeProcess> processes =
         started.stream().collect(Collectors.toMap(NodeProcess::node, process -> process));
@@ -76,7 +82,7 @@ final class ReadinessWait {
       ProbeResult probe = entry.getValue();
       if (!(probe instanceof ProbeResult.Answered answer)) {
         late.add(node.name() + " (" + describe(probe) + ")");
-      } else if (isReady(probe, processes.get(node))) {
+      } else if (isReady(probe, processes.get(node)) || monitor.givenUp().containsKey(node)) {
         ready.put(node, answer.status());
       } else {
         WaitReason reason = monitor.reason(node, answer.status());
@@ -91,7 +97,7 @@ final class ReadinessWait {
           String.join(", ", late),
           othersMissing ? "toyctl up" : "toyctl status");
     }
-    return ready;
+    return new Result(ready, monitor.givenUp());
   }
 
   /**
@@ -116,18 +122,25 @@ final class ReadinessWait {
         return last;
       }
       requireAlive(node, process, started.values());
-      if (othersMayBeDown && last instanceof ProbeResult.Answered answer) {
-        monitor.check(node, answer.status());
+      if (othersMayBeDown
+          && last instanceof ProbeResult.Answered answer
+          && isOwn(answer, process)
+          && monitor.givesUp(node, answer.status())) {
+        return last;
       }
       deadline.pause(POLL);
     }
   }
 
-  // An earlier process of the node might still use the port and answer instead of the new process.
   private static boolean isReady(ProbeResult probe, @Nullable NodeProcess process) {
     return probe instanceof ProbeResult.Answered answer
         && answer.status().ready()
-        && (process == null || answer.status().pid() == process.process().pid());
+        && isOwn(answer, process);
+  }
+
+  // An earlier process of the node might still use the port and answer instead of the new process.
+  private static boolean isOwn(ProbeResult.Answered answer, @Nullable NodeProcess process) {
+    return process == null || answer.status().pid() == process.process().pid();
   }
 
   private void requireAlive(Node node, @Nullable NodeProcess own, Collection<NodeProcess> started) {

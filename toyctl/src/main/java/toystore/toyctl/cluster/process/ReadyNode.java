@@ -1,18 +1,33 @@
 package toystore.toyctl.cluster.process;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.toyctl.cluster.nodes.WaitReason;
 
 /**
- * A node that is ready.
+ * A node that is ready, or that has done all it can without other nodes.
  *
  * @param started whether this program started the node, which is false if the node was already
  *     running
  * @param missed a sentence about the orders that the node fetched from its group when it started,
  *     or null if the node fetched none
+ * @param waitsFor the nodes that nobody has started and for which it waits, or null if it is ready
  */
 public record ReadyNode(
-    String node, String state, long pid, boolean started, @Nullable String missed) {
+    String node,
+    String state,
+    long pid,
+    boolean started,
+    @Nullable String missed,
+    @Nullable List<String> waitsFor) {
   public String text() {
+    if (waitsFor != null) {
+      return node
+          + (started ? " runs, pid " : " was already running, pid ")
+          + pid
+          + (", and waits for " + WaitReason.enumerate(waitsFor))
+          + (waitsFor.size() == 1 ? ", which does not run" : ", which do not run");
+    }
     return node
         + (started ? " is " : " was already running and is ")
         + state

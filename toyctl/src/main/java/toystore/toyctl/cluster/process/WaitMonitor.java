@@ -13,6 +13,7 @@ import toystore.cluster.ProbeResult;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
+import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
@@ -26,17 +27,26 @@ final class WaitMonitor {
   private final RunFiles runs;
   private final NodeClient client;
   private final Consumer<String> notices;
+  private final boolean partOfStore;
+  private final Map<Node, List<String>> givenUp = new ConcurrentHashMap<>();
   private final Map<Node, Deadline> nextChecks = new ConcurrentHashMap<>();
   private final Set<String> told = ConcurrentHashMap.newKeySet();
 
   /**
    * @param notices receives each sentence that the user should read
+   * @param partOfStore whether the user may start the other nodes of this host later
    */
-  WaitMonitor(StoreConfig config, RunFiles runs, NodeClient client, Consumer<String> notices) {
+  WaitMonitor(
+      StoreConfig config,
+      RunFiles runs,
+      NodeClient client,
+      Consumer<String> notices,
+      boolean partOfStore) {
     this.config = config;
     this.runs = runs;
     this.client = client;
     this.notices = notices;
+    this.partOfStore = partOfStore;
   }
 
   /**
@@ -44,18 +54,41 @@ final class WaitMonitor {
    * waits for other nodes that do not run or do not answer.
    *
    * @param status the status of the node, which is not "ready"
+   * @return whether the wait for this node ends, because only the user can start what it needs
    */
-  void check(Node node, NodeStatus status) throws InterruptedException {
+  boolean givesUp(Node node, NodeStatus status) throws InterruptedException {
     Deadline next = nextChecks.get(node);
     if (next != null && !next.passed()) {
-      return;
+      return false;
     }
     WaitReason reason = reason(node, status);
+    if (partOfStore && areUnstarted(reason.missing(), node)) {
+      givenUp.put(node, reason.missing().stream().map(Node::name).toList());
+      return true;
+    }
     String sentence = node.name() + " " + reason.text();
     if (!reason.missing().isEmpty() && told.add(sentence)) {
       notices.accept(sentence);
     }
     nextChecks.put(node, Deadline.in(INTERVAL));
+    return false;
+  }
+
+  /** The nodes for which {@link #givesUp} has ended the wait, and what each of them needs. */
+  Map<Node, List<String>> givenUp() {
+    return givenUp;
+  }
+
+  /** A crashed node still has its run file, and a supervisor would bring it back. */
+  private boolean areUnstarted(List<Node> missing, Node node) throws InterruptedException {
+    boolean supervised = runs.supervisor().flatMap(RunFile::process).isPresent();
+    return !missing.isEmpty()
+        && missing.stream()
+            .allMatch(
+                other ->
+                    isBeside(other, node) && !(supervised && runs.read(other.name()).isPresent()))
+        && client.probeAll(missing, PROBE_TIMEOUT).values().stream()
+            .allMatch(ProbeResult.Refused.class::isInstance);
   }
 
   WaitReason reason(Node node, NodeStatus status) throws InterruptedException {

@@ -1,0 +1,43 @@
+package toystore.node.http;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderValues;
+import io.helidon.http.Headers;
+import org.jspecify.annotations.Nullable;
+
+/** What the product cache has done for a request, as the header of RFC 9211 tells it. */
+public enum CacheStatus {
+  HIT("hit", "cache hit"),
+  MISS("fwd=uri-miss", "cache miss"),
+  /** The cache is off, or does not keep this view. */
+  BYPASS("fwd=bypass", "cache not used"),
+  /** The catalog is down, and {@code cache.serve-stale} allows the last known state. */
+  STALE("hit; detail=stale", "stale cache hit");
+
+  @SuppressWarnings("ImmutableEnumChecker") // A cached header never changes.
+  private final Header header;
+
+  private final String words;
+
+  CacheStatus(String parameters, String words) {
+    this.header = HeaderValues.createCached("Cache-Status", "toystore; " + parameters);
+    this.words = words;
+  }
+
+  public Header header() {
+    return header;
+  }
+
+  String inWords() {
+    return words;
+  }
+
+  static @Nullable CacheStatus in(Headers headers) {
+    for (CacheStatus status : values()) {
+      if (headers.contains(status.header)) {
+        return status;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,121 @@
+package toystore.node.requestlog;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import toystore.protocol.api.ProductName;
+
+/**
+ * Logs a line for each step of a request, if the setting {@code logs.requests} is on. Under load,
+ * it writes a burst of 500 lines and then 20 a second, and logs only the number of the others.
+ * Thread-safe.
+ *
+ * <p>People pass logs on to others. So no caller may pass a token, a key, the code of a ticket, the
+ * id of a checkout or a customer, nor a client's text that could be one of these.
+ */
+public final class RequestLog implements AutoCloseable {
+  /** Logs nothing. */
+  public static final RequestLog OFF = new RequestLog(false, _ -> {}, () -> 0, _ -> {});
+
+  private static final int BURST = 500;
+  private static final long NANOS_PER_LINE = Duration.ofSeconds(1).dividedBy(20).toNanos();
+  private static final Duration COUNT_DELAY = Duration.ofSeconds(1);
+
+  private final boolean on;
+  private final Consumer<String> out;
+  private final LongSupplier clock;
+  private final Executor later;
+  private final AtomicLong leftOut = new AtomicLong();
+
+  /** When the lines so far would have ended, if they had come at the permitted rate. */
+  private final AtomicLong paidUntil;
+
+  /**
+   * @param clock a monotonic clock in nanoseconds
+   * @param later runs the task that logs how many lines were left out
+   */
+  RequestLog(boolean on, Consumer<String> out, LongSupplier clock, Executor later) {
+    this.on = on;
+    this.out = out;
+    this.clock = clock;
+    this.later = later;
+    this.paidUntil = new AtomicLong(clock.getAsLong());
+  }
+
+  /** Writes to the log of the node. */
+  public static RequestLog ofNode() {
+    System.Logger log = System.getLogger("toystore.requests");
+    return to(line -> log.log(Level.INFO, line));
+  }
+
+  /** Passes each line to a consumer. */
+  public static RequestLog to(Consumer<String> out) {
+    return new RequestLog(true, out, System::nanoTime, RequestLog::afterDelay);
+  }
+
+  /** A thread of a pool could belong to another node of this process, which has another log. */
+  private static void afterDelay(Runnable task) {
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            Thread.sleep(COUNT_DELAY);
+          } catch (InterruptedException _) {
+            // An early count is still right.
+          }
+          task.run();
+        });
+  }
+
+  public boolean isOn() {
+    return on;
+  }
+
+  /** Logs a line. Only a line that is written is built, so the others cost almost nothing. */
+  public void write(Supplier<String> line) {
+    if (!on) {
+      return;
+    }
+    if (hasRoom()) {
+      out.accept(inOneLine(line.get()));
+    } else if (leftOut.getAndIncrement() == 0) {
+      later.execute(this::writeCount);
+    }
+  }
+
+  private boolean hasRoom() {
+    long now = clock.getAsLong();
+    while (true) {
+      long before = paidUntil.get();
+      long after = (before - now > 0 ? before : now) + NANOS_PER_LINE;
+      if (after - now > BURST * NANOS_PER_LINE) {
+        return false;
+      }
+      if (paidUntil.compareAndSet(before, after)) {
+        return true;
+      }
+    }
+  }
+
+  private static String inOneLine(String text) {
+    StringBuilder line = new StringBuilder(text.length());
+    text.codePoints().forEach(c -> line.appendCodePoint(ProductName.isUnprintable(c) ? '?' : c));
+    return line.toString();
+  }
+
+  private void writeCount() {
+    long count = leftOut.getAndSet(0);
+    if (count > 0) {
+      out.accept("left out " + count + (count == 1 ? " line" : " lines") + " about requests");
+    }
+  }
+
+  /** Logs the last count. */
+  @Override
+  public void close() {
+    writeCount();
+  }
+}

@@ -1,0 +1,103 @@
+package toystore.toyctl.cli.order;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.protocol.api.Order;
+import toystore.protocol.message.LoggedOrder;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.replicas.ReplicaOrders;
+import toystore.toyctl.cluster.replicas.ReplicaOrdersReader;
+import toystore.toyctl.cluster.replicas.SideBySide;
+
+/**
+ * {@code toyctl order list --replica NODE|all}
+ *
+ * @param after the number of the order before the list, or -1
+ */
+record ReplicaListing(CommandContext context, long after, int limit) {
+  private static final String ALL = "all";
+
+  int print(String replica) throws InterruptedException {
+    StoreConfig config = context.settings(OWN_PORTS);
+    ReplicaOrdersReader reader =
+        new ReplicaOrdersReader(
+            context.nodeClient(config),
+            context.dataDirectory(),
+            context::distribution,
+            context.timeout());
+    // After Ctrl-C, the reader must still delete its copy of a file.
+    context.interruption().interruptThisThread();
+    return replica.equals(ALL)
+        ? printAll(reader, config.nodes(Role.ORDER).reversed())
+        : printOne(reader, context.node(config, replica));
+  }
+
+  private int printOne(ReplicaOrdersReader reader, Node node) throws InterruptedException {
+    if (node.role() != Role.ORDER) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--replica",
+          node.name() + " is not an order replica, so it has no orders",
+          context.corrected(node.name(), ALL));
+    }
+    ReplicaOrders found = reader.read(node, after, limit);
+    List<Order> orders = found.orders().page().stream().map(LoggedOrder::order).toList();
+    context
+        .output()
+        .rows(
+            Order.class,
+            orders,
+            () -> OrderCommand.table(orders).render() + "\n\n" + found.summary());
+    if (!orders.isEmpty()) {
+      tellOfMore(node.name(), orders.getLast().number(), found.orders().count());
+    }
+    return ExitCode.OK;
+  }
+
+  private int printAll(ReplicaOrdersReader reader, List<Node> nodes) throws InterruptedException {
+    List<ToyctlException> failures = new CopyOnWriteArrayList<>();
+    List<ReplicaOrders> found = new ArrayList<>();
+    ParallelTasks.forEach(
+            nodes,
+            node -> {
+              try {
+                return Optional.of(reader.read(node, after, limit));
+              } catch (ToyctlException e) {
+                failures.add(e);
+                return Optional.<ReplicaOrders>empty();
+              }
+            })
+        .values()
+        .forEach(replica -> replica.ifPresent(found::add));
+    SideBySide table = SideBySide.of(found, limit);
+    if (!found.isEmpty()) {
+      context.output().rows(SideBySide.Cell.class, table.cells(), table::text);
+    }
+    if (!table.numbers().isEmpty()) {
+      tellOfMore(ALL, table.numbers().getLast(), table.count());
+    }
+    failures.stream().map(e -> e.what() + ": " + e.why()).sorted().forEach(context.output()::warn);
+    if (table.hasDifference()) {
+      context.output().warn("the replicas have different orders under the same number");
+      context.output().hint("toyctl verify");
+      return ExitCode.VERIFICATION_FAILED;
+    }
+    return failures.isEmpty() ? ExitCode.OK : ExitCode.STATE_UNKNOWN;
+  }
+
+  private void tellOfMore(String replica, long last, long count) {
+    if (last < count - 1) {
+      OrderCommand.tellOfMore(context, " --replica " + replica, last, limit);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package toystore.toyctl.cli.run;
+
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import toystore.client.Deadline;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.logs.LogLine;
+import toystore.toyctl.cluster.logs.MergedLog;
+import toystore.toyctl.cluster.process.AttachedNode;
+import toystore.toyctl.cluster.process.Cluster;
+
+/** {@code toyctl run NODE} */
+@Command(
+    name = "run",
+    description = {
+      "Runs one node in this terminal and prints its log, until you press Ctrl-C.",
+      "Run each node in a terminal of its own, in any order. If this command is killed, its node"
+          + " crashes."
+    })
+public final class RunCommand implements Callable<Integer> {
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  private final CommandContext context;
+
+  @Parameters(
+      paramLabel = "NODE",
+      completionCandidates = NodeNameCandidates.class,
+      description = "Name of a node, such as order-3.")
+  private String name = "";
+
+  @Mixin private final FirstProducts products = new FirstProducts();
+
+  private boolean isFirstLine = true;
+
+  public RunCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    StoreConfig config = context.settings(STARTABLE);
+    Node node = context.localNodes(config, List.of(name)).getFirst();
+    Cluster cluster = context.cluster(config);
+    context.interruption().awaitEndOfCommand();
+    AttachedNode running =
+        cluster.attach(node, products.prepare(context, cluster), Deadline.in(context.timeout()));
+    context.output().endProgress();
+    MergedLog log = MergedLog.following(context.dataDirectory(), node.name(), running.logStart());
+    try {
+      while (running.isAlive() && !context.interruption().isRequested() && print(log)) {
+        context.interruption().sleep(POLL);
+      }
+    } finally {
+      running.stop();
+    }
+    var _ = print(log);
+    running.requireOrderlyEnd();
+    return ExitCode.OK;
+  }
+
+  /** Prints the new lines. Returns false if nobody reads them any more. */
+  private boolean print(MergedLog log) throws IOException {
+    for (LogLine line = log.next(); line != null; line = log.next()) {
+      if (!context.output().elements(List.of(line), isFirstLine, line::text)) {
+        return false;
+      }
+      isFirstLine = false;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,31 @@
+package toystore.toyctl.cluster.replicas;
+
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.message.HeldOrders;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * What one order replica has.
+ *
+ * @param whyFromFile why the orders come from its H2 file, such as "does not run"; null if the
+ *     replica has answered
+ */
+public record ReplicaOrders(String replica, HeldOrders orders, @Nullable String whyFromFile) {
+  /** The order with this number, if the page has it. The numbers of a page have no gaps. */
+  @Nullable LoggedOrder order(long number) {
+    if (orders.page().isEmpty()) {
+      return null;
+    }
+    long index = number - orders.page().getFirst().number();
+    return index >= 0 && index < orders.page().size() ? orders.page().get((int) index) : null;
+  }
+
+  /** Such as "order-2 does not run, and its H2 file has 2 orders". */
+  public String summary() {
+    long count = orders.count();
+    return replica
+        + (whyFromFile == null ? " has " : " " + whyFromFile + ", and its H2 file has ")
+        + (count == 0 ? "no orders" : count == 1 ? "1 order" : count + " orders")
+        + (orders.archived() == 0 ? "" : " (" + orders.archived() + " archived)");
+  }
+}
