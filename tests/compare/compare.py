@@ -51,12 +51,13 @@ from postgres import Postgres
 from processes import CompareError, interrupt_once, started
 from proxied import PROXIES, measure_proxies
 from report import Results
-from store import DeployedBuiltinStore, DeployedRatisStore, StandardProfileStore, Store
+from store import DeployedBuiltinStore, DeployedRatisStore, StandardProfileStore, Store, UnloggedStore
 from tail import measure_tails
 from valkey import Valkey
 
 PEERS = {"etcd": Etcd, "deployed-builtin": DeployedBuiltinStore, "deployed-ratis": DeployedRatisStore,
-         "postgres": Postgres, "valkey": Valkey, "nginx": Nginx, "standard": StandardProfileStore}
+         "postgres": Postgres, "valkey": Valkey, "nginx": Nginx, "standard": StandardProfileStore,
+         "unlogged": UnloggedStore}
 PHASES = ("cold", "warm", "open", "cores", "status", "growth", "kills", "opening", "proxy")
 
 

@@ -71,6 +71,8 @@ TARGETS = (
            Ratio(("large", "purchase"), (STORE, "purchase"), when=GROWN), 0.8, 1),
     at_most("memory of all nodes", f"memory, {STORE}", 750, 500, unit="MB"),
     Target("cached reads / nginx", Ratio((STORE, "read"), ("nginx", "read")), 0.55),
+    Target("purchases / without the request log", Ratio((STORE, "purchase"), ("unlogged", "purchase")), 0.95, 1),
+    Target("cached reads / without the request log", Ratio((STORE, "read"), ("unlogged", "read")), 0.95, 1),
     at_most("p99 of a cached read / nginx", Ratio((STORE, "read"), ("nginx", "read"), "p99"), 4, 3),
     Target("purchases / etcd, first 5 s", Ratio((STORE, "purchase"), ETCD, when=COLD_1, connections=16), 0.6, 0.8),
     Target("purchases / etcd, next 5 s", Ratio((STORE, "purchase"), ETCD, when=COLD_2, connections=16), 1, 1.2),

@@ -186,6 +186,14 @@ class StandardProfileStore(Store):
     environment = {"TOYSTORE_JVM_PROFILE": "standard"}
 
 
+class UnloggedStore(Store):
+    """The default store without its request log."""
+
+    name = "unlogged"
+    workloads = ("purchase", "read")
+    environment = {"TOYSTORE_LOGS_REQUESTS": "false"}
+
+
 def gaps_at_kills(times):
     """Kills the order leader of another store under load, and starts it again, several times.
 
