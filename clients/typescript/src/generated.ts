@@ -1972,6 +1972,8 @@ export interface components {
                 ETag: string;
                 /** @description Present if the response with the status 200 has it. */
                 "Cache-Control"?: string;
+                /** @description Present if the response with the status 200 has it. */
+                "Cache-Status"?: string;
                 Vary: components["headers"]["VaryByAccept"];
                 "X-Request-Id": components["headers"]["RepeatedRequestId"];
                 [name: string]: unknown;
@@ -2378,6 +2380,12 @@ export interface operations {
                      *     (`cache.serve-stale`).
                      */
                     Age?: number;
+                    /**
+                     * @description Where the answer came from (RFC 9211). `toystore; hit` is the front end's cache, and
+                     *     `toystore; fwd=uri-miss` the catalog. With `view=full` or without a cache, it is
+                     *     `toystore; fwd=bypass`. An answer with `Age` has `toystore; hit; detail=stale`.
+                     */
+                    "Cache-Status"?: string;
                     "X-Request-Id": components["headers"]["RepeatedRequestId"];
                     [name: string]: unknown;
                 };

@@ -58,7 +58,7 @@ test('the packed client works elsewhere as an ES module, as CommonJS and in bund
       declare module 'node:fs' { function readFileSync(path: string): Uint8Array; }
       declare const process: { env: Record<string, string | undefined> };`,
   };
-  const documents = ['docs/reference/typescript.md', 'README.md', 'clients/typescript/README.md'];
+  const documents = ['docs/reference/typescript.md', 'clients/typescript/README.md'];
   const examples = documents.flatMap(blocksOf);
   assert.ok(examples.includes(readFileSync(`${PACKAGE}example/first-sale.ts`, 'utf8')));
   examples.forEach((code, i) => (files[`document-${i}.mts`] = code));

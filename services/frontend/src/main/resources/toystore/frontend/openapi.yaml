@@ -2087,6 +2087,9 @@ components:
         Cache-Control:
           description: Present if the response with the status 200 has it.
           schema: {type: string}
+        Cache-Status:
+          description: Present if the response with the status 200 has it.
+          schema: {type: string}
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
     Invalid:

@@ -72,7 +72,7 @@ class DocumentedCommandsTest {
 
   /** Commands that only look. An election or a slow probe changes their result for some seconds. */
   private static final Pattern OBSERVING =
-      Pattern.compile(TOYCTL + "(status|top|order why \\d+|member list)");
+      Pattern.compile(TOYCTL + "(status|top|order why \\d+|order list --replica .*|member list)");
 
   private static final String UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
   private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -198,7 +198,7 @@ class FiveTerminalsTest {
     // The signal of Ctrl-C has the same effect, but a test that runs in the background ignores it.
     requireNonNull(terminals.get("order-1")).destroy();
     assertThat(exitCode("order-1")).isEqualTo(143);
-    assertThat(terminal("order-1")).contains("order-1 stops").doesNotContain("has ended");
+    assertThat(terminal("order-1")).contains("order-1 stops").doesNotContain("toyctl: order-1");
     assertThat(store.data().resolve("run/order-1.json")).doesNotExist();
     assertThat(listOf("order-1")).isEqualTo(firstOrders(bought.size()));
 
