@@ -34,8 +34,20 @@ public record GroupContact(
    * @param silentMs milliseconds since the follower last responded
    * @param roundTripNanos the time between the last request that the follower answered and its
    *     response, or null if it is unknown
+   * @param unconfirmed see {@link GroupContact#unconfirmed}
    */
-  public record Follower(long silentMs, @Nullable Long roundTripNanos) {}
+  public record Follower(long silentMs, @Nullable Long roundTripNanos, long unconfirmed) {}
+
+  /**
+   * The number of committed entries that a follower has not confirmed. A leader does not know the
+   * log of a follower that has never answered it, such as the crashed leader before it. Then only
+   * the entries of the leader's own term count, and the follower may lack more.
+   *
+   * @param matchIndex the last index that the follower has confirmed to this leader, or -1
+   */
+  public static long unconfirmed(long matchIndex, long firstIndexOfTerm, long commitIndex) {
+    return Math.max(0, commitIndex - (matchIndex < 0 ? firstIndexOfTerm - 1 : matchIndex));
+  }
 
   /**
    * Says why a leader does not transfer leadership to another member.

@@ -167,8 +167,13 @@ public final class BuiltinLog implements ReplicatedLog {
     Map<String, GroupContact.Follower> followers = new HashMap<>();
     view.followers()
         .forEach(
-            (name, f) ->
-                followers.put(name, new GroupContact.Follower(f.silentMs(), f.roundTripNanos())));
+            (name, f) -> {
+              long unconfirmed =
+                  GroupContact.unconfirmed(
+                      f.matchIndex(), view.firstIndexOfTerm(), view.commitIndex());
+              followers.put(
+                  name, new GroupContact.Follower(f.silentMs(), f.roundTripNanos(), unconfirmed));
+            });
     return new GroupContact(view.leaderSilentMs(), followers, monitor.transferObstacle());
   }
 

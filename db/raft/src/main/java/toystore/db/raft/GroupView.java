@@ -9,6 +9,7 @@ import toystore.db.raft.core.Raft;
  * How one member sees its group at one moment.
  *
  * @param lastLog position of the last entry in the member's own log
+ * @param firstIndexOfTerm index of the entry with which the member began to lead, if it leads
  * @param leaderSilentMs milliseconds since the last message from the leader, or null if the member
  *     leads or has not heard from a leader
  * @param followers the followers by name; empty unless the member leads
@@ -19,6 +20,7 @@ record GroupView(
     @Nullable String leader,
     LogPosition lastLog,
     long commitIndex,
+    long firstIndexOfTerm,
     @Nullable Long leaderSilentMs,
     Map<String, Follower> followers) {
 

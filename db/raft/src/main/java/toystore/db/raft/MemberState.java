@@ -326,6 +326,7 @@ final class MemberState {
               raft.leader(),
               raft.lastLog(),
               raft.commitIndex(),
+              raft.firstIndexOfTerm(),
               leaderSilentMs(),
               current == null ? Map.of() : current.followers());
         });

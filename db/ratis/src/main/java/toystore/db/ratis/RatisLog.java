@@ -29,6 +29,7 @@ import toystore.db.log.GroupMembership;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogListener;
+import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.LogStatus;
 import toystore.db.log.NotLeaderException;
@@ -272,8 +273,15 @@ final class RatisLog implements ReplicatedLog {
     try {
       DivisionInfo info = division().getInfo();
       Map<String, GroupContact.Follower> followers = new HashMap<>();
+      long commit = division().getRaftLog().getLastCommittedIndex();
+      LogPosition start = machine.termStart();
+      long first = start.term() == info.getCurrentTerm() ? start.index() : commit + 1;
       FollowerStatus.of(info)
-          .forEach((name, f) -> followers.put(name, new GroupContact.Follower(f.silentMs(), null)));
+          .forEach(
+              (name, f) -> {
+                long unconfirmed = GroupContact.unconfirmed(f.matchIndex(), first, commit);
+                followers.put(name, new GroupContact.Follower(f.silentMs(), null, unconfirmed));
+              });
       return new GroupContact(
           FollowerStatus.leaderSilentMs(info), followers, monitor.transferObstacle());
     } catch (IOException e) {

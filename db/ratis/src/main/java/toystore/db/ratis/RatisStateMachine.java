@@ -54,6 +54,8 @@ final class RatisStateMachine extends BaseStateMachine {
   private volatile @Nullable EntryCacheLimit cacheLimit;
   private volatile @Nullable DirectorySync writes;
 
+  private volatile LogPosition termStart = LogPosition.NONE;
+
   RatisStateMachine(LogSettings settings, ReplicatedState state, LogListener listener) {
     this.settings = settings;
     this.state = state;
@@ -268,8 +270,17 @@ final class RatisStateMachine extends BaseStateMachine {
 
   // Events
 
+  /** The first entry of the newest term that this member has applied since its start. */
+  LogPosition termStart() {
+    return termStart;
+  }
+
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    // Each leader begins its term with an entry that lists the members.
+    if (term > termStart.term()) {
+      termStart = new LogPosition(term, index);
+    }
     Objects.requireNonNull(writes)
         .storeMembers(
             LogEntryProto.newBuilder()

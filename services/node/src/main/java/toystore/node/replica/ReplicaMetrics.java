@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import toystore.db.log.GroupContact;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
 import toystore.db.log.patience.Patience;
@@ -84,8 +85,9 @@ final class ReplicaMetrics {
       Meters.gauge(
           registry,
           "toystore.raft.lag.entries",
-          "Committed entries that another member lacks, as the leader knows it. NaN if it is"
-              + " unknown, and on followers.",
+          "Committed entries that another member lacks, as the leader knows it. If the member has"
+              + " never answered this leader, only the entries since the election count. NaN on"
+              + " followers.",
           () -> lagOf(log, peer),
           "peer",
           peer);
@@ -100,8 +102,8 @@ final class ReplicaMetrics {
   }
 
   private static double lagOf(ReplicatedLog log, String peer) {
-    Long lag = log.status().lag().get(peer);
-    return lag == null ? Double.NaN : lag;
+    GroupContact.Follower follower = log.contact().followers().get(peer);
+    return follower == null ? Double.NaN : follower.unconfirmed();
   }
 
   /** Registers the gauges of the H2 file and of the disk. */

@@ -234,6 +234,33 @@ public abstract class GroupSuite {
     }
   }
 
+  @Test
+  @Tag("slow")
+  @DisplayName("A stopped leader falls behind by the entries that its successor commits")
+  void stoppedLeaderFallsBehind() {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).steady().startAll()) {
+      group.awaitLeader(3);
+      for (int i = 0; i < 10; i++) {
+        group.submit(i);
+      }
+      awaitNoLag(group);
+      group.stop(3);
+      ReplicatedLog next = group.awaitLeader(2).log();
+      for (int i = 10; i < 30; i++) {
+        group.submit(i);
+      }
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(next.contact().followers())
+                      .hasEntrySatisfying(
+                          "member-3", old -> assertThat(old.unconfirmed()).isBetween(21L, 25L))
+                      .hasEntrySatisfying(
+                          "member-1", live -> assertThat(live.unconfirmed()).isZero()));
+    }
+  }
+
   private static void awaitNoLag(TestGroup group) {
     Map<String, Long> none = Map.of("member-1", 0L, "member-2", 0L);
     await().until(() -> none.equals(group.member(3).log().status().lag()));
