@@ -353,9 +353,13 @@ tests:
   - name: TooManyConnections does not fire
     interval: 2s
     input_series:
-      - series: 'process_open_fds{node="frontend"}'
+      - series: 'process_open_fds{job="toystore", node="frontend"}'
         values: '100x60'
-      - series: 'process_max_fds{node="frontend"}'
+      - series: 'process_max_fds{job="toystore", node="frontend"}'
+        values: '1000x60'
+      - series: 'process_open_fds{job="another-program"}'
+        values: '900x60'
+      - series: 'process_max_fds{job="another-program"}'
         values: '1000x60'
     alert_rule_test:
       - eval_time: 1m
@@ -364,9 +368,9 @@ tests:
   - name: TooManyConnections fires
     interval: 2s
     input_series:
-      - series: 'process_open_fds{node="frontend"}'
+      - series: 'process_open_fds{job="toystore", node="frontend"}'
         values: '900x60'
-      - series: 'process_max_fds{node="frontend"}'
+      - series: 'process_max_fds{job="toystore", node="frontend"}'
         values: '1000x60'
     alert_rule_test:
       - eval_time: 1m

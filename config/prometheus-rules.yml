@@ -110,7 +110,7 @@ groups:
           help: "Free some space. A node whose disk is full halts"
 
       - alert: TooManyConnections
-        expr: max by (node) (process_open_fds / process_max_fds) > 0.8
+        expr: max by (node) (process_open_fds{job="toystore"} / process_max_fds{job="toystore"}) > 0.8
         for: 30s
         labels: {severity: warning}
         annotations:

@@ -25,6 +25,13 @@ public final class Monitoring {
   private static final String GRAFANA_MISSING =
       "not installed; get it from https://grafana.com/grafana/download";
 
+  /** The plugins that Grafana 13.2 downloads by default, except the one for Prometheus. */
+  private static final String NEEDLESS_PLUGINS =
+      "elasticsearch,influxdb,jaeger,loki,mssql,mysql,opentsdb,stackdriver,tempo,zipkin,"
+          + "grafana-advisor-app,grafana-exploretraces-app,grafana-lokiexplore-app,"
+          + "grafana-metricsdrilldown-app,grafana-postgresql-datasource,grafana-pyroscope-app,"
+          + "grafana-pyroscope-datasource";
+
   private final MonitoringProcess prometheus;
   private final MonitoringProcess grafana;
 
@@ -147,7 +154,11 @@ public final class Monitoring {
         new HashMap<>(Map.of("GF_LOG_MODE", "console", "GF_LOG_LEVEL", "warn"));
     environment.put("GF_PATHS_LOGS", files.grafanaData().resolve("log").toString());
     environment.put("GF_PATHS_PLUGINS", files.grafanaData().resolve("plugins").toString());
-    environment.put("GF_PLUGINS_PREINSTALL_DISABLED", "true");
+    boolean complete = hasPrometheusPlugin(home);
+    environment.put("GF_PLUGINS_PREINSTALL_DISABLED", Boolean.toString(complete));
+    if (!complete) {
+      environment.put("GF_PLUGINS_DISABLE_PLUGINS", NEEDLESS_PLUGINS);
+    }
     environment.putAll(
         Map.of(
             "GF_SERVER_HTTP_ADDR",
@@ -169,6 +180,15 @@ public final class Monitoring {
             "GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES",
             "false"));
     return new MonitoringProcess.Command(words, environment);
+  }
+
+  /**
+   * From Grafana 13.2 on, the data source for Prometheus is a separate plugin. Homebrew's package
+   * lacks it, so that Grafana must download it.
+   */
+  private static boolean hasPrometheusPlugin(Path home) {
+    return Stream.of("public/app/plugins/datasource", "data/plugins-bundled")
+        .anyMatch(plugins -> Files.exists(home.resolve(plugins).resolve("prometheus/plugin.json")));
   }
 
   /** Finds the directory with Grafana's own settings, which depends on the kind of package. */

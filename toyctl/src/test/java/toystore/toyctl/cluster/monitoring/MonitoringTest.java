@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -120,11 +122,33 @@ class MonitoringTest {
     assertThat(targets.get(0).get("targets").get(0).asText()).startsWith("127.0.0.1:217");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("slow")
   @DisplayName(
       "A packaged Grafana starts without its wrapper, downloads nothing and writes only data")
-  void packagedGrafanaStarts() throws Exception {
+  @ValueSource(strings = {"public/app/plugins/datasource", "data/plugins-bundled"})
+  void packagedGrafanaStarts(String plugins) throws Exception {
+    Path plugin = directory.resolve("installed/share/grafana/" + plugins + "/prometheus");
+    Files.writeString(Files.createDirectories(plugin).resolve("plugin.json"), "{}");
+
+    assertThat(variablesOfPackagedGrafana())
+        .contains(
+            "GF_PLUGINS_PREINSTALL_DISABLED=true",
+            "GF_PATHS_PLUGINS=" + data,
+            "GF_PATHS_LOGS=" + data);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("A Grafana without the Prometheus plugin may download that plugin")
+  void missingPluginIsDownloaded() throws Exception {
+    assertThat(variablesOfPackagedGrafana())
+        .contains("GF_PLUGINS_PREINSTALL_DISABLED=false", "GF_PATHS_PLUGINS=" + data)
+        .containsPattern("GF_PLUGINS_DISABLE_PLUGINS=.*loki")
+        .doesNotContainPattern("GF_PLUGINS_DISABLE_PLUGINS=.*prometheus");
+  }
+
+  private String variablesOfPackagedGrafana() throws Exception {
     install("prometheus", PROMETHEUS_PORT);
     Path variables = directory.resolve("variables");
     install("grafana", "$(env | grep ^GF_ >'" + variables + "'; echo $GF_SERVER_HTTP_PORT)");
@@ -135,15 +159,86 @@ class MonitoringTest {
     Files.writeString(wrapper, "#!/bin/sh\necho 'grafana.ini: permission denied'\nexit 1\n");
     try {
       assertThat(start()).extracting(MonitoringService::problem).containsOnlyNulls();
-      assertThat(variables)
-          .content()
-          .contains(
-              "GF_PLUGINS_PREINSTALL_DISABLED=true",
-              "GF_PATHS_PLUGINS=" + data,
-              "GF_PATHS_LOGS=" + data);
+      return Files.readString(variables);
     } finally {
       var _ = new Monitoring(data).stop(Deadline.in(LIMIT));
     }
+  }
+
+  /** The panels of all dashboards. */
+  private static List<JsonNode> panels() throws IOException {
+    List<JsonNode> panels = new ArrayList<>();
+    try (var files = Files.newDirectoryStream(HOME.resolve("grafana/dashboards"), "*.json")) {
+      for (Path file : files) {
+        Json.tree(Files.readAllBytes(file)).path("panels").forEach(panels::add);
+      }
+    }
+    return panels;
+  }
+
+  private static List<String> queries() throws IOException {
+    return panels().stream().flatMap(panel -> panel.findValuesAsText("expr").stream()).toList();
+  }
+
+  @Test
+  @DisplayName("No state timeline is coloured by thresholds, because Grafana then skips its states")
+  void timelinesKeepTheirStates() throws IOException {
+    assertThat(panels())
+        .filteredOn(panel -> panel.path("type").asText().equals("state-timeline"))
+        .extracting(panel -> panel.at("/fieldConfig/defaults/color/mode").asText())
+        .containsOnly("fixed");
+  }
+
+  @Test
+  @DisplayName("Queries and alerts name the store's job for each metric that other programs have")
+  void commonMetricsHaveTheJob() throws IOException {
+    String rules = Files.readString(HOME.resolve("config/prometheus-rules.yml"));
+    Pattern withoutJob =
+        Pattern.compile("\\b(up|(jvm|process|system)_\\w+)\\b(?!\\{job=\"toystore\")");
+
+    assertThat(queries()).filteredOn(withoutJob.asPredicate()).isEmpty();
+    assertThat(rules.lines().filter(line -> !line.matches(" *(#|summary:|help:).*")))
+        .filteredOn(withoutJob.asPredicate())
+        .isEmpty();
+  }
+
+  @Test
+  @DisplayName("No panel shows a constant 0 when the nodes that it describes are down")
+  void missingDataAreNotZero() throws IOException {
+    assertThat(queries()).filteredOn(query -> query.contains("vector(0)")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A legend of routes, steps or reasons lists only those that were used")
+  void legendsOmitIdleSeries() throws IOException {
+    assertThat(panels().stream().flatMap(panel -> panel.path("targets").valueStream()))
+        .filteredOn(
+            target -> target.path("legendFormat").asText().matches(".*(route|step|reason).*"))
+        .extracting(target -> target.path("expr").asText())
+        .isNotEmpty()
+        .allMatch(query -> query.endsWith(" > 0"));
+  }
+
+  @Test
+  @DisplayName("The first screen shows the leader, the orders of each replica, and the cache")
+  void firstScreenAnswersTheExperiment() throws IOException {
+    JsonNode dashboard =
+        Json.tree(Files.readAllBytes(HOME.resolve("grafana/dashboards/store.json")));
+    List<String> queries =
+        dashboard
+            .path("panels")
+            .valueStream()
+            .filter(panel -> panel.at("/gridPos/y").asInt() + panel.at("/gridPos/h").asInt() <= 12)
+            .flatMap(panel -> panel.findValuesAsText("expr").stream())
+            .toList();
+
+    assertThat(String.join("\n", queries))
+        .contains(
+            "toystore_raft_leader",
+            "toystore_orders[",
+            "cache_hits",
+            "cache_misses",
+            "cache_invalidations");
   }
 
   @ParameterizedTest
