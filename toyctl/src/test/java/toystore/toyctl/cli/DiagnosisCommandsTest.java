@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
+import toystore.toyctl.cluster.datadir.RunFile;
 
 /** Tests the commands that read logs and settings, and the scripts and pages that toyctl writes. */
 class DiagnosisCommandsTest {
@@ -182,6 +183,37 @@ class DiagnosisCommandsTest {
         command.interrupt();
       }
     }
+  }
+
+  @Test
+  @DisplayName("events --follow shows a crash when it happens, with its reason, and only once")
+  void followShowsCrashOnce() throws Exception {
+    Process node = new ProcessBuilder("cat").start();
+    cli.runs().write(RunFile.of("order-1", node.toHandle(), "", 0));
+    StringWriter out = new StringWriter();
+    List<String> args = List.of("events", "-f", "--data", cli.data.toString());
+    try (Interruption interruption = new Interruption()) {
+      PrintWriter err = new PrintWriter(new StringWriter());
+      Invocation invocation =
+          new Invocation(
+              new PrintWriter(out, true), err, CliHarness::fakeNodes, args, interruption);
+      Thread command = Thread.ofVirtual().start(() -> ToyctlMain.run(invocation));
+      try {
+        await().until(() -> out.toString().contains("order-2 stops"));
+        log("order-1.log", "toystore: the disk is full");
+        node.destroyForcibly();
+        await().until(() -> out.toString().contains("crashed"));
+        cli.succeeds("stop", "order-1");
+        log("order-1.log", "2099-12-01 10:00:00.000+00:00 SEVERE toystore.X last");
+        await().until(() -> out.toString().contains("SEVERE: last"));
+      } finally {
+        command.interrupt();
+        node.destroyForcibly();
+      }
+    }
+
+    assertThat(out.toString())
+        .containsOnlyOnce("order-1 (pid " + node.pid() + ") crashed: the disk is full");
   }
 
   @Test

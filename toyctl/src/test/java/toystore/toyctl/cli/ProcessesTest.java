@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,46 @@ class ProcessesTest {
     assertThat(pids.values()).noneMatch(pid -> alive(pid));
     assertThat(cli.data).isEmptyDirectory();
     assertThat(cli.runWithoutPauses("status").exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
+  }
+
+  @Test
+  @DisplayName("events lists each crash once, whoever killed the node, and no orderly stop")
+  void eventsListCrashes() throws Exception {
+    cli.succeeds("up");
+    Map<String, Long> pids = pids();
+    cli.succeeds("stop", "frontend");
+    cli.succeeds("stop", "order-1", "--kill");
+    // As Ctrl-C does, this leaves the run file of a node that has stopped in the orderly way.
+    Files.writeString(
+        cli.data.resolve("logs/catalog.log"),
+        "2026-12-01 10:00:04.000+00:00 INFO toystore.node.Node catalog stops\n",
+        StandardOpenOption.APPEND);
+    for (String node : List.of("order-2", "order-3", "catalog")) {
+      assertThat(cli.runs().process(node).orElseThrow().destroyForcibly()).isTrue();
+      await().until(() -> cli.runs().process(node).isEmpty());
+    }
+
+    List<String> events = events();
+
+    String crashed = " \\(pid %d\\) crashed or was killed at some time after 20\\d\\d-.+";
+    assertThat(events)
+        .satisfiesExactly(
+            text -> assertThat(text).isEqualTo("catalog stops"),
+            text ->
+                assertThat(text)
+                    .isEqualTo("order-1 (pid %d) was killed by toyctl", pids.get("order-1")),
+            text -> assertThat(text).matches("order-2" + crashed.formatted(pids.get("order-2"))),
+            text -> assertThat(text).matches("order-3" + crashed.formatted(pids.get("order-3"))));
+
+    cli.succeeds("up");
+    cli.succeeds("down");
+
+    assertThat(events()).isEqualTo(events);
+  }
+
+  /** The text of each event, without its time and its node. */
+  private List<String> events() {
+    return cli.run("events").out().lines().map(line -> line.split(" {2,}", 3)[2]).toList();
   }
 
   @Test

@@ -2,8 +2,11 @@ package toystore.toyctl.cli.diagnosis;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +20,7 @@ import toystore.config.logs.LogTime;
 import toystore.config.logs.RepeatedWarnings;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.datadir.CrashLog;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.logs.LogLine;
 import toystore.toyctl.cluster.logs.StoreEvent;
@@ -37,6 +41,10 @@ public final class EventsCommand implements Callable<Integer> {
   private final CommandContext context;
   private final Map<String, RepeatedWarnings> warnings = new HashMap<>();
   private final Set<String> repeating = new TreeSet<>();
+
+  /** The crashes that were shown before the log of their node had them. */
+  private final Set<String> shownCrashes = new HashSet<>();
+
   private long leftOut;
 
   @Mixin private final LogSelection selection = new LogSelection();
@@ -47,11 +55,24 @@ public final class EventsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    List<String> names =
-        new ArrayList<>(
-            NodePorts.local(context.settings().nodes()).stream().map(Node::name).toList());
+    List<String> nodes =
+        NodePorts.local(context.settings().nodes()).stream().map(Node::name).toList();
+    List<String> names = new ArrayList<>(nodes);
     names.add(RunFiles.SUPERVISOR);
-    selection.print(context, names, StoreEvent.class, this::select, event -> text(event, names));
+    LogSelection.Selector<StoreEvent> selector =
+        new LogSelection.Selector<>() {
+          @Override
+          public @Nullable StoreEvent select(LogLine line) {
+            StoreEvent event = eventOf(line);
+            return event == null || shownCrashes.remove(event.text()) ? null : event;
+          }
+
+          @Override
+          public @Nullable StoreEvent afterLogs() {
+            return nextUnloggedCrash(nodes);
+          }
+        };
+    selection.print(context, names, StoreEvent.class, selector, event -> text(event, names));
     if (leftOut > 0 && !selection.follows()) {
       tellOfLeftOut(leftOut + " repeated warnings are not shown");
     }
@@ -63,7 +84,18 @@ public final class EventsCommand implements Callable<Integer> {
     context.output().hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
   }
 
-  private @Nullable StoreEvent select(LogLine line) {
+  private @Nullable StoreEvent nextUnloggedCrash(List<String> nodes) {
+    CrashLog crashes = new CrashLog(new RunFiles(context.dataDirectory()));
+    for (String node : nodes) {
+      String crash = crashes.unlogged(node);
+      if (crash != null && shownCrashes.add(crash)) {
+        return new StoreEvent(Instant.now().truncatedTo(ChronoUnit.MILLIS), node, "INFO", crash);
+      }
+    }
+    return null;
+  }
+
+  private @Nullable StoreEvent eventOf(LogLine line) {
     StoreEvent event = line.event();
     if (event == null
         || warnings

@@ -54,6 +54,11 @@ final class LogSelection {
   @FunctionalInterface
   interface Selector<T> {
     @Nullable T select(LogLine line);
+
+    /** What the command prints next when the logs have no further line, or null. */
+    default @Nullable T afterLogs() {
+      return null;
+    }
   }
 
   /** Whether {@link #print} goes on until the user ends the command. */
@@ -80,16 +85,17 @@ final class LogSelection {
     boolean isRead = true;
     while (isRead) {
       LogLine line = log.next();
-      if (line != null) {
-        T selected = line.time().isBefore(begin) ? null : selector.select(line);
-        if (selected != null) {
-          isRead = context.output().elements(List.of(selected), first, () -> text.apply(selected));
-          first = false;
-        }
-      } else if (follow) {
+      T selected =
+          line == null
+              ? selector.afterLogs()
+              : line.time().isBefore(begin) ? null : selector.select(line);
+      if (selected != null) {
+        isRead = context.output().elements(List.of(selected), first, () -> text.apply(selected));
+        first = false;
+      } else if (line == null && follow) {
         context.output().endProgress();
         Thread.sleep(POLL);
-      } else {
+      } else if (line == null) {
         if (first) {
           context.output().noElements(type, false);
         }

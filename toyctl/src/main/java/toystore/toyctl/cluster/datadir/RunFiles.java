@@ -210,7 +210,11 @@ public final class RunFiles {
   }
 
   private @Nullable String loggedReason(RunFile run) {
-    return ExitReason.of(NodeLog.path(data, run.node()), run.logStart());
+    return ExitReason.of(log(run.node()), run.logStart());
+  }
+
+  Path log(String node) {
+    return NodeLog.path(data, node);
   }
 
   /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import toystore.toyctl.cluster.datadir.CrashLog;
 
 /**
  * Something that happened to a node: a start, a stop, a crash, an election, a rehearsal, or a
@@ -36,6 +37,7 @@ public record StoreEvent(
   static @Nullable StoreEvent of(LogLine line, String level, String source, String text) {
     return !level.equals(INFO)
             || source.equals(SUPERVISOR)
+            || source.equals(CrashLog.SOURCE)
             || SOURCES.contains(source)
             || EARLIER_SOURCES.contains(source)
         ? new StoreEvent(line.time(), line.node(), level, text)

@@ -19,6 +19,7 @@ import toystore.config.Topology.Node;
 import toystore.config.logs.LogFileSettings;
 import toystore.config.logs.OutputRotation;
 import toystore.config.logs.RotatedLog;
+import toystore.toyctl.cluster.datadir.CrashLog;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
@@ -142,6 +143,7 @@ public final class NodeLauncher {
     Files.createDirectories(NodeLog.directory(data));
     Map<Node, Long> logStarts = new LinkedHashMap<>();
     for (Node one : nodes) {
+      new CrashLog(new RunFiles(data)).addCrash(one.name());
       RotatedLog output = new RotatedLog(log(one));
       output.rotateBeforeStart(logs);
       logStarts.put(one, output.end());

@@ -11,6 +11,7 @@ import java.util.Optional;
 import toystore.client.Deadline;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.CrashLog;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -46,6 +47,7 @@ final class NodeStopper {
       // This happens before the signals are sent, so that the supervisor does not mistake the end
       // of a process for a crash.
       for (RunFile run : stopping) {
+        new CrashLog(runs).addCrash(run.node());
         runs.markAsStopping(run.node());
       }
     }
@@ -58,7 +60,7 @@ final class NodeStopper {
     return result;
   }
 
-  private static StopResult stopProcesses(List<RunFile> stopping, boolean kill, Deadline deadline)
+  private StopResult stopProcesses(List<RunFile> stopping, boolean kill, Deadline deadline)
       throws InterruptedException {
     Map<String, ProcessHandle> processes = new LinkedHashMap<>();
     stopping.forEach(run -> run.process().ifPresent(process -> processes.put(run.node(), process)));
@@ -72,6 +74,10 @@ final class NodeStopper {
     for (Map.Entry<String, ProcessHandle> entry : processes.entrySet()) {
       if (!ProcessLiveness.awaitEnd(entry.getValue(), deadline)) {
         stillRunning.add(entry.getKey());
+      } else if (kill) {
+        stopping.stream()
+            .filter(run -> run.node().equals(entry.getKey()))
+            .forEach(new CrashLog(runs)::addKill);
       }
     }
     return new StopResult(
