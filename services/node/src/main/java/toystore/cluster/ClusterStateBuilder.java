@@ -118,13 +118,8 @@ final class ClusterStateBuilder {
     long silent = members.size() - answering;
     return answering > members.size() / 2
         ? "the " + replicas + " have no leader yet"
-        : silent
-            + " of "
-            + members.size()
-            + " "
-            + replicas
-            + (silent == 1 ? " does" : " do")
-            + " not answer";
+        : "the %s have no majority (%s of %s %s not answer)"
+            .formatted(replicas, silent, members.size(), silent == 1 ? "does" : "do");
   }
 
   private boolean isReady(NodeAnswer answer) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.PurchaseOutcome;
@@ -70,14 +71,24 @@ public final class ThrowingStoreClient {
   }
 
   private final StoreClient client;
+  private final Supplier<@Nullable String> obstacle;
   private final boolean repeatsReads;
 
   public ThrowingStoreClient(StoreClient client) {
-    this(client, false);
+    this(client, () -> null);
   }
 
-  private ThrowingStoreClient(StoreClient client, boolean repeatsReads) {
+  /**
+   * @param obstacle says what the store lacks after it has not served a request, or returns null
+   */
+  public ThrowingStoreClient(StoreClient client, Supplier<@Nullable String> obstacle) {
+    this(client, obstacle, false);
+  }
+
+  private ThrowingStoreClient(
+      StoreClient client, Supplier<@Nullable String> obstacle, boolean repeatsReads) {
     this.client = client;
+    this.obstacle = obstacle;
     this.repeatsReads = repeatsReads;
   }
 
@@ -86,7 +97,7 @@ public final class ThrowingStoreClient {
    * with thousands of requests.
    */
   public ThrowingStoreClient repeatingReads() {
-    return new ThrowingStoreClient(client, true);
+    return new ThrowingStoreClient(client, obstacle, true);
   }
 
   public List<Product> products(Duration limit) throws InterruptedException {
@@ -215,9 +226,8 @@ public final class ThrowingStoreClient {
             what,
             "no answer within "
                 + deadline.inWords()
-                + " ("
-                + ErrorText.reason(failed)
-                + "); the change may still happen",
+                + details(failed)
+                + "; the change may still happen",
             "toyctl product history")
         : failure(topic, what, failed, ExitCode.FAILED);
   }
@@ -309,9 +319,8 @@ public final class ThrowingStoreClient {
                 "buy",
                 "no answer within "
                     + deadline.inWords()
-                    + " ("
-                    + ErrorText.reason(undecided.last())
-                    + "); the purchase may still happen",
+                    + details(undecided.last())
+                    + "; the purchase may still happen",
                 repeat);
       };
     } catch (InterruptedException e) {
@@ -355,10 +364,7 @@ public final class ThrowingStoreClient {
           : new ToyctlException(
               ExitCode.TIMED_OUT,
               what,
-              "no answer ("
-                  + ErrorText.reason(e.failure())
-                  + "); it may still happen, so "
-                  + howToRepeat,
+              "no answer" + details(e.failure()) + "; it may still happen, so " + howToRepeat,
               "toyctl status",
               e);
     } catch (InterruptedException e) {
@@ -409,6 +415,21 @@ public final class ThrowingStoreClient {
     };
   }
 
+  /** What follows the words "no answer". A mere timeout would only repeat them. */
+  private String details(StoreResult.Failed<?> failed) {
+    boolean onlyTimedOut =
+        failed instanceof StoreResult.Unanswered<?>(StoreResult.Reason reason, IOException cause)
+            && reason == StoreResult.Reason.TIMED_OUT
+            && cause.getSuppressed().length == 0;
+    return (onlyTimedOut ? "" : " (" + ErrorText.reason(failed) + ")") + lack(failed);
+  }
+
+  /** A semicolon and what the store lacks, or nothing. */
+  private String lack(StoreResult.Failed<?> failed) {
+    String lack = failed.temporary() ? obstacle.get() : null;
+    return lack == null ? "" : "; " + lack;
+  }
+
   private ToyctlException failure(
       Topic topic, String what, StoreResult.Failed<?> failed, int exitCode) {
     return switch (failed) {
@@ -416,7 +437,7 @@ public final class ThrowingStoreClient {
           new ToyctlException(
               refused.status() == WRONG_ARGUMENT ? ExitCode.USAGE : exitCode,
               what,
-              refused.message(),
+              refused.message() + lack(failed),
               topic.remedy(refused.status()));
       case StoreResult.Unanswered<?>(_, IOException cause)
           when FailureText.isRefusedCertificate(cause) ->
@@ -439,7 +460,7 @@ public final class ThrowingStoreClient {
                 new ToyctlException(
                     ExitCode.TIMED_OUT,
                     what,
-                    ErrorText.reason(failed),
+                    ErrorText.reason(failed) + lack(failed),
                     "toyctl status",
                     unanswered.cause());
             case CONNECTION_LOST, MALFORMED ->

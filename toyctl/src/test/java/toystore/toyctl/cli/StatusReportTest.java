@@ -239,8 +239,8 @@ class StatusReportTest {
             "order-3",
             "Nobody can buy: the order replicas have no leader yet.",
             "order-2 order-3 catalog catalog-3",
-            "Nobody can buy: 2 of 3 order replicas do not answer, and 2 of 3 catalog replicas do"
-                + " not answer.")
+            "Nobody can buy: the order replicas have no majority (2 of 3 do not answer), and the"
+                + " catalog replicas have no majority (2 of 3 do not answer).")
         .forEach(
             (names, sentence) -> {
               List<String> down = List.of(names.split(" ", -1));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Order;
 import toystore.protocol.codec.Json;
@@ -244,6 +245,31 @@ class StoreCommandsTest extends FakeStoreFixture {
         .contains("may still happen")
         .contains("--key " + store.keys.getFirst());
     assertThat(store.orders).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @DisplayName("A command that the store cannot serve names what the store lacks")
+  @ValueSource(
+      strings = {
+        "buy Tux 1",
+        "buy Tux 1 --customer ann",
+        "checkout create Tux 1",
+        "product add Owl --price 1 --quantity 1",
+        "product get Tux",
+        "order get 0"
+      })
+  void whatTheStoreLacksIsNamed(String command) throws IOException {
+    String reason = "the order replicas have no majority (2 of 3 do not answer)";
+    serve(
+        request ->
+            request.path().equals("/cluster")
+                ? Reply.data(Map.of("verdict", Map.of("can_buy", false, "reason", reason)))
+                : Reply.problem(503, "try again"));
+
+    CliHarness.Result result = cli.run((command + " --timeout 1").split(" ", -1));
+
+    assertThat(result.exitCode()).isIn(ExitCode.TIMED_OUT, ExitCode.FAILED);
+    assertThat(result.err()).containsOnlyOnce("; " + reason);
   }
 
   @Test

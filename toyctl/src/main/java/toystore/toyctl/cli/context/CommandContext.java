@@ -48,6 +48,8 @@ public final class CommandContext {
   /** The first encrypted connection of a process takes long on a busy machine. */
   private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(3);
 
+  private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(2);
+
   private final GlobalOptions options;
   private final CommandOutput output;
   private final Invocation invocation;
@@ -310,7 +312,8 @@ public final class CommandContext {
     }
     List<Node> all = frontEnds(config);
     return new ThrowingStoreClient(
-        new StoreClient(http(), frontEndUrls(config), firstToAnswer(config, all)));
+        new StoreClient(http(), frontEndUrls(config), firstToAnswer(config, all)),
+        () -> nodeClient(config).whyNobodyCanBuy(VERDICT_TIMEOUT));
   }
 
   private int firstToAnswer(StoreConfig config, List<Node> frontEnds) throws InterruptedException {

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import toystore.call.NodeCaller;
 import toystore.call.SilentNodePolicy;
 import toystore.client.ApiHttpClient;
 import toystore.cluster.ProbeResult;
 import toystore.cluster.StatusClient;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.db.log.patience.Patience;
@@ -139,5 +141,21 @@ public final class NodeClient {
   public ApiHttpClient.Response post(Node node, String path, byte[] json, Duration limit)
       throws IOException, InterruptedException {
     return http.post(config.url(node) + path, json, null, limit);
+  }
+
+  /** Asks the front ends why nobody can buy. Null if people can buy, or no front end answers. */
+  public @Nullable String whyNobodyCanBuy(Duration limit) {
+    for (Node frontEnd : config.nodes(Role.FRONTEND)) {
+      try {
+        byte[] state = get(frontEnd, ApiPaths.CLUSTER, limit).body();
+        return Json.tree(state).at("/data/verdict/reason").textValue();
+      } catch (IOException _) {
+        // The next front end may answer.
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        break;
+      }
+    }
+    return null;
   }
 }

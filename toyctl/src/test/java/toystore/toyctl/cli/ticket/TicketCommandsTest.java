@@ -138,6 +138,9 @@ class TicketCommandsTest {
         run("ticket admit q --at Friday", _ -> Reply.problem(503, "no leader"));
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
+    assertThat(sent.removeLast().path())
+        .as("asks what the store lacks")
+        .isEqualTo(ApiPaths.CLUSTER);
     assertThat(sent.stream().map(request -> request.headers().get(ApiPaths.IDEMPOTENCY_KEY)))
         .hasSizeGreaterThan(1)
         .allSatisfy(key -> assertThat(result.err()).contains("--key " + key));
