@@ -59,6 +59,7 @@ public final class NodeRoutes {
   }
 
   private final Map<String, Map<String, Endpoint>> byPath = new LinkedHashMap<>();
+  private final Map<String, String> misplaced = new LinkedHashMap<>();
   private final MessageDispatcher messages = new MessageDispatcher();
   private Observer observer = (route, handler) -> handler;
   private ErrorAnswer errorAnswer = (_, _, _) -> false;
@@ -125,6 +126,11 @@ public final class NodeRoutes {
       observeRoutes = new NodeRoutes();
     }
     return observeRoutes;
+  }
+
+  /** Lets the error for this unknown path say where the path is served. */
+  void pointTo(String path, String place) {
+    misplaced.put(path, path + " is on " + place);
   }
 
   Entrance entrance() {
@@ -226,7 +232,10 @@ public final class NodeRoutes {
     routing.any(
         (request, response) -> {
           String path = request.prologue().uriPath().rawPath();
-          throw ApiException.notFound("there is nothing at this path", path, similarPath(path));
+          String pointer = misplaced.get(path);
+          throw pointer == null
+              ? ApiException.notFound("there is nothing at this path", path, similarPath(path))
+              : ApiException.notFound(pointer, path, null);
         });
     routing.error(Throwable.class, this::answerError);
   }

@@ -103,6 +103,9 @@ public final class NodeServer implements AutoCloseable {
                 request,
                 response,
                 RequestParameters.wantsFullView(request) ? status.get() : status.get().plain()));
+    String observePort = "port " + config.observePort(node) + ", the node's observe port";
+    routes.pointTo(ApiPaths.METRICS, observePort);
+    routes.pointTo(ApiPaths.HEALTH, observePort);
     SecuritySettings security = config.security();
     AccessControl access = new AccessControl(security, routes.tokens());
     routes.messages().refuse(config.topology().changes().lost());

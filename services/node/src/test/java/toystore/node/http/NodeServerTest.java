@@ -514,6 +514,17 @@ public class NodeServerTest {
     assertProblem(send(HttpRequest.newBuilder(URI.create(CONFIG.observeUrl(NODE) + "/x"))), 404);
   }
 
+  @ParameterizedTest
+  @DisplayName("On the HTTP port, the paths of the observe port say where they are")
+  @ValueSource(strings = {"/metrics", "/health"})
+  void observedPathsNameTheirPort(String path) throws Exception {
+    HttpResponse<String> response = send(to(path));
+
+    assertProblem(response, 404);
+    assertThat(response.body())
+        .contains(path + " is on port " + CONFIG.observePort(NODE) + ", the node's observe port");
+  }
+
   @Test
   @DisplayName("If a port is in use, the start fails and names the port")
   void portInUseFailsTheStart() throws IOException {
