@@ -386,7 +386,10 @@ class VerifierTest {
   void textOutputHasTables() {
     CliHarness.Result result = cli.run("verify");
 
-    assertThat(result.out()).contains("REPLICA").contains("PRODUCT").contains("equal at index 30");
+    assertThat(result.out())
+        .contains("REPLICA")
+        .contains("PRODUCT")
+        .contains("equal at index 30 of the Raft log");
   }
 
   private CliHarness.Result verify(String... options) {

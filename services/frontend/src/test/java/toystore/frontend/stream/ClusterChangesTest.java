@@ -89,8 +89,8 @@ class ClusterChangesTest {
 
     assertThat(next(leader, answer("order-3", null, 2, 4, null)))
         .containsExactly("10000 starting: order-3 starts");
-    assertThat(next(leader, answer("order-3", "order-2", 2, 4, "1 missed order")))
-        .containsExactly("10000 ready: order-3 is ready; 1 missed order");
+    assertThat(next(leader, answer("order-3", "order-2", 2, 4, "missed order 5")))
+        .containsExactly("10000 ready: order-3 is ready; missed order 5");
   }
 
   @Test
@@ -105,8 +105,8 @@ class ClusterChangesTest {
   @DisplayName("A process that answers again after a pause has not missed its orders again")
   void pausedProcess() {
     ProbeResult leader = answer("order-3", "order-3", 1, 3, null);
-    ProbeResult follower = answer("order-2", "order-3", 1, 2, "1 missed order");
-    assertThat(next(follower, leader)).contains("9000 ready: order-2 is ready; 1 missed order");
+    ProbeResult follower = answer("order-2", "order-3", 1, 2, "missed order 5");
+    assertThat(next(follower, leader)).contains("9000 ready: order-2 is ready; missed order 5");
     assertThat(next(new ProbeResult.Silent("no answer"), leader))
         .containsExactly("10000 unreachable: order-2 stopped answering: no answer");
     assertThat(next(follower, leader)).containsExactly("10000 ready: order-2 answers again");

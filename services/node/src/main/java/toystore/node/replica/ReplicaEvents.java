@@ -98,7 +98,9 @@ final class ReplicaEvents implements LogListener {
 
   @Override
   public void leaderChanged(String leader, long term) {
-    LOG.log(Level.INFO, "{0} has learned that {1} leads", node, leader);
+    if (!leader.equals(node)) {
+      LOG.log(Level.INFO, "{0} has learned that {1} leads", node, leader);
+    }
     synchronized (lock) {
       lastChange = new LeaderChange(leader, term, System.currentTimeMillis());
       listeners.forEach(listener -> listener.leaderChanged(leader, term));

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -76,5 +80,26 @@ class ReplicaEventsTest {
     assertThat(notified)
         .containsExactly(
             "first leads in term 1", "second leads in term 1", "first deposed", "second deposed");
+  }
+
+  @Test
+  @DisplayName("A new leader logs that it leads, and not also that it has learned this")
+  void leaderLogsItsElectionOnce() {
+    List<String> logged = new CopyOnWriteArrayList<>();
+    Logger logger = Logger.getLogger(ReplicaEvents.class.getName());
+    Level level = logger.getLevel();
+    logger.setLevel(Level.INFO);
+    logger.setFilter(entry -> !logged.add(new SimpleFormatter().formatMessage(entry)));
+    try {
+      events.leaderChanged("catalog-2", 1);
+      events.leaderChanged("catalog", 2);
+      events.leadershipStarted(2);
+    } finally {
+      logger.setFilter(null);
+      logger.setLevel(level);
+    }
+    assertThat(logged)
+        .containsSubsequence("catalog has learned that catalog-2 leads", "catalog leads")
+        .doesNotContain("catalog has learned that catalog leads");
   }
 }

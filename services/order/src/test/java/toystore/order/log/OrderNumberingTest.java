@@ -105,13 +105,14 @@ class OrderNumberingTest {
     List<FetchedOrders.Range> none = List.of();
     assertThat(CatchUpReport.describe(none, 5, 5, "order-3")).isEqualTo("missed no orders");
     assertThat(CatchUpReport.describe(none, 5, 6, "order-3"))
-        .isEqualTo("1 missed order, 5, from the log of order-3");
+        .isEqualTo("missed order 5 and got it from the log of order-3");
     assertThat(CatchUpReport.describe(none, 5, 15, null))
-        .isEqualTo("10 missed orders, 5–14, from the Raft log");
+        .isEqualTo("missed 10 orders (5 to 14) and got them from the Raft log");
     List<FetchedOrders.Range> some = List.of(new FetchedOrders.Range("order-3", 4812, 4823));
     assertThat(CatchUpReport.describe(some, 4824, 4824, "order-3"))
-        .isEqualTo("12 missed orders, 4812–4823, from order-3");
+        .isEqualTo("missed 12 orders (4812 to 4823) and got them from order-3");
     assertThat(CatchUpReport.describe(some, 4824, 4826, "order-2"))
-        .isEqualTo("14 missed orders: 4812–4823 from order-3, 4824–4825 from the log of order-2");
+        .isEqualTo(
+            "missed 14 orders and got 4812 to 4823 from order-3, then 4824 to 4825 from the log of order-2");
   }
 }

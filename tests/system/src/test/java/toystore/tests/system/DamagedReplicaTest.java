@@ -68,7 +68,7 @@ class DamagedReplicaTest {
     assertRefusesToStart("its Raft log is gone");
     buy(store(), 2);
     String healed = heal();
-    assertThat(healed).contains("missed orders").containsPattern("from order-[13]");
+    assertThat(healed).containsPattern("missed \\d+ orders").containsPattern("from order-[13]");
 
     // A healed member starts with an empty log.
     buy(store(), 1);
@@ -83,7 +83,8 @@ class DamagedReplicaTest {
     deleteTree(home());
     assertRefusesToStart("its files are gone");
     buy(store(), 1);
-    assertThat(heal()).contains(" missed orders, 0–").containsPattern(", from order-[13]");
+    assertThat(heal())
+        .containsPattern("missed \\d+ orders \\(0 to \\d+\\) and got them from order-[13]");
     assertAllEqual();
   }
 

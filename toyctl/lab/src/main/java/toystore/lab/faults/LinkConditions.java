@@ -40,10 +40,17 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
     return new LinkConditions(false, Duration.ZERO, Duration.ZERO, loss);
   }
 
-  /** The conditions in words, for example "cut", "delayed by 50 to 80 ms", or "losing 10 %". */
+  /** A semicolon and how long messages still wait after a cut, or nothing. */
+  String afterCut() {
+    return delay.isZero()
+        ? ""
+        : "; waiting messages arrive " + delay.toMillis() + " ms after the cut ends";
+  }
+
+  /** The conditions in words, for example "cut", or "delayed by 50 to 80 ms". */
   String inWords() {
     if (cut) {
-      return delay.isZero() ? "cut" : "cut, with messages " + delay.toMillis() + " ms late,";
+      return "cut" + afterCut();
     }
     StringBuilder words = new StringBuilder();
     if (!delay.isZero() || !jitter.isZero()) {
@@ -55,7 +62,7 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
     }
     if (loss > 0) {
       words.append(words.isEmpty() ? "" : ", ").append("losing ").append(Math.round(loss * 100));
-      words.append(" %");
+      words.append(" % of the packets");
     }
     return words.isEmpty() ? "normal" : words.toString();
   }

@@ -6,10 +6,13 @@ import java.util.stream.Stream;
 /**
  * A partition, a delay or a packet loss in some directions of the network between nodes.
  *
- * @param affected the directions in words, for example "from order-3 to order-1 and order-2"
+ * @param description for example "order-3 is cut off from order-1 and order-2"
  */
 public record NetworkFault(
-    FaultyNetwork network, String affected, List<Direction> directions, LinkConditions conditions)
+    FaultyNetwork network,
+    String description,
+    List<Direction> directions,
+    LinkConditions conditions)
     implements Fault {
   /** The direction from one node to another node. */
   public record Direction(String from, String to) {}
@@ -23,7 +26,9 @@ public record NetworkFault(
       FaultyNetwork network, String node, List<String> others, LinkConditions conditions) {
     return new NetworkFault(
         network,
-        "between " + node + " and " + inWords(node, others),
+        conditions.cut()
+            ? node + " is cut off from " + inWords(node, others) + conditions.afterCut()
+            : links("of " + node + " with " + inWords(node, others), conditions),
         except(node, others)
             .flatMap(other -> Stream.of(new Direction(node, other), new Direction(other, node)))
             .toList(),
@@ -37,7 +42,7 @@ public record NetworkFault(
       FaultyNetwork network, String node, List<String> others, LinkConditions conditions) {
     return new NetworkFault(
         network,
-        "from " + node + " to " + inWords(node, others),
+        links("from " + node + " to " + inWords(node, others), conditions),
         except(node, others).map(other -> new Direction(node, other)).toList(),
         conditions);
   }
@@ -47,9 +52,13 @@ public record NetworkFault(
       FaultyNetwork network, String node, List<String> others, LinkConditions conditions) {
     return new NetworkFault(
         network,
-        "from " + inWords(node, others) + " to " + node,
+        links("from " + inWords(node, others) + " to " + node, conditions),
         except(node, others).map(other -> new Direction(other, node)).toList(),
         conditions);
+  }
+
+  private static String links(String which, LinkConditions conditions) {
+    return "the links " + which + " are " + conditions.inWords();
   }
 
   private static Stream<String> except(String node, List<String> nodes) {
@@ -72,10 +81,5 @@ public record NetworkFault(
 
   private void apply(LinkConditions next) {
     directions.forEach(direction -> network.set(direction.from, direction.to, next));
-  }
-
-  @Override
-  public String description() {
-    return "network " + conditions.inWords() + " " + affected;
   }
 }

@@ -201,7 +201,7 @@ public final class RecordedExperiment {
       }
       results.add(new CaseResult(each.part(), each.name(), problem));
     }
-    boolean fetched = missed.size() == 2 && missed.getFirst().startsWith("5 missed orders");
+    boolean fetched = missed.size() == 2 && missed.getFirst().startsWith("missed 5 orders");
     results.add(
         new CaseResult(
             "order replicas",

@@ -7,6 +7,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,32 @@ class FaultyNetworkTest {
         near.getOutputStream().write(7);
         assertThat(far.getInputStream().read()).isEqualTo(7);
       }
+    }
+  }
+
+  @Test
+  @DisplayName("The description of a fault says which node is on which side")
+  void faultsNameTheirSides() throws IOException {
+    List<String> all = List.of("order-1", "order-2", "order-3");
+    LinkConditions late = LinkConditions.cutAndLate(Duration.ofMillis(300));
+    LinkConditions slow = LinkConditions.slow(Duration.ofMillis(50), Duration.ofMillis(30));
+    try (FaultyNetwork network = FaultyNetwork.between(config, 1)) {
+      assertThat(
+              List.of(
+                  NetworkFault.bothWays(network, "order-2", all, LinkConditions.CUT),
+                  NetworkFault.bothWays(network, "order-2", all, late),
+                  NetworkFault.bothWays(network, "order-2", all, slow),
+                  NetworkFault.bothWays(network, "order-2", all, LinkConditions.lossy(0.1)),
+                  NetworkFault.outgoing(network, "order-2", all, LinkConditions.CUT),
+                  NetworkFault.incoming(network, "order-2", all, LinkConditions.CUT)))
+          .map(NetworkFault::description)
+          .containsExactly(
+              "order-2 is cut off from order-1 and order-3",
+              "order-2 is cut off from order-1 and order-3; waiting messages arrive 300 ms after the cut ends",
+              "the links of order-2 with order-1 and order-3 are delayed by 50 to 80 ms",
+              "the links of order-2 with order-1 and order-3 are losing 10 % of the packets",
+              "the links from order-2 to order-1 and order-3 are cut",
+              "the links from order-1 and order-3 to order-2 are cut");
     }
   }
 }

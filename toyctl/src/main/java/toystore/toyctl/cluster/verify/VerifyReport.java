@@ -139,7 +139,7 @@ public record VerifyReport(
         + (pools.isEmpty() ? "" : "\n\n" + section("pool", pools))
         + "\n\n"
         + result
-        + (index == null ? "" : " at index " + index);
+        + (index == null ? "" : " at index " + index + " of the Raft log");
   }
 
   /** The columns of checkouts appear only if a product has such units. */

@@ -93,13 +93,17 @@ public final class CatchUpReport implements Runnable {
     if (parts.isEmpty()) {
       return "missed no orders";
     }
-    String orders = count == 1 ? "1 missed order" : count + " missed orders";
-    return parts.size() == 1
-        ? orders + ", " + parts.getFirst().replaceFirst(" from", ", from")
-        : orders + ": " + String.join(", ", parts);
+    if (count == 1) {
+      return "missed order " + parts.getFirst().replaceFirst(" from", " and got it from");
+    }
+    return "missed "
+        + count
+        + (parts.size() == 1
+            ? " orders (" + parts.getFirst().replaceFirst(" from", ") and got them from")
+            : " orders and got " + String.join(", then ", parts));
   }
 
   private static String numbers(long first, long last) {
-    return first == last ? Long.toString(first) : first + "–" + last;
+    return first == last ? Long.toString(first) : first + " to " + last;
   }
 }
