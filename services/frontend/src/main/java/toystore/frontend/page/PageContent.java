@@ -62,6 +62,7 @@ final class PageContent {
           "console/history.js",
           "console/logs.js",
           "console/nodes.js",
+          "console/sentences.js",
           "console/summary.js",
           "door/answers.js",
           "door/camera.js",

@@ -5,6 +5,7 @@ import {Panel} from '../common/elements.js';
 import {counted, duration, quantity, timeOfDay} from '../common/format.js';
 import {groupOf, orderReplicas} from './history.js';
 import {LogStrip, StripLegend} from './logs.js';
+import {missedFact} from './sentences.js';
 
 export function OrderReplicas({cluster, history, strip}) {
   const group = groupOf(cluster, 'order');
@@ -17,7 +18,7 @@ export function OrderReplicas({cluster, history, strip}) {
         h('div', {class: 'name'}, h('h3', {translate: false}, node.node), h('span', {class: 'role', 'data-leads': node === leader}, roleOf(node, node === leader))),
         h(LogStrip, {...strip, log: history.logs.get(node.node), head: history.orders, leads: node === leader}),
         h('p', {class: 'view'}, viewOf(node)),
-        h(LogFacts, {node, leader})))),
+        h(LogFacts, {node, leader, missed: missedFact(history.logs.get(node.node), history.orders)})))),
     h('p', {class: 'note transfer'}, `${transfer(group)} A log entry contains one or more orders, or marks that a new leader began.`));
 }
 
@@ -41,12 +42,13 @@ function viewOf({status, error, node, late, last_answer: last}) {
     : 'It says that it knows no leader';
 }
 
-function LogFacts({node, leader}) {
+function LogFacts({node, leader, missed}) {
   const {status} = node;
   const peer = leader?.status?.peers?.find((other) => other.node === node.node);
   const heard = status?.details?.heartbeat_age_ms ?? null;
   const fact = (name, value, title) => value !== null && h('div', {title}, h('dt', {}, name), h('dd', {class: 'number'}, value));
   return h('dl', {class: 'facts'},
+    missed && h('div', {class: 'missed'}, h('dt', {}, missed[0]), h('dd', {class: 'number'}, missed[1])),
     fact('log', logText(node, leader), 'The committed entries in the log of this replica'),
     fact('heard from the leader', heard === null ? null : `${duration(heard)} ago`, 'The time since the last message from the leader. This is no latency'),
     fact('answers the leader in', status && peer?.round_trip_ms != null ? duration(peer.round_trip_ms) : null, 'The time that the leader waited for the last answer of this replica'));

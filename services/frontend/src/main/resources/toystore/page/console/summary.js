@@ -1,8 +1,9 @@
 // The state of the cluster in sentences, so that one can read it without knowing the project.
 
 import {h} from '../preact.js';
-import {counted, duration, listed, quantity, range, timeOfDay} from '../common/format.js';
+import {counted, duration, timeOfDay} from '../common/format.js';
 import {groupOf, orderReplicas} from './history.js';
+import {gap, health, recovery} from './sentences.js';
 
 const RECENT_MS = 120_000;
 
@@ -82,29 +83,6 @@ function missedOrders(replicas, {logs, orders: head}, nowMs) {
   };
 }
 
-const recovery = (node, {from, to, atMs}) =>
-  `${node} had missed ${counted(to - from, 'order')}, ${range(from, to)}. It has had them all since ${timeOfDay(atMs)}.`;
-
-/** Says what a replica that is down, starting or slow lacks. */
-function gap({node, state}, {orders, missing: {from, to, sinceMs, exact}}, head) {
-  if (orders === null) {
-    return {text: `${node}: unknown`, detail: `${node} has not answered since the front end started.`};
-  }
-  if (orders > from) {
-    return {
-      text: `${node} is catching up`,
-      detail: `It has received ${quantity(Math.min(orders, to) - from)} of the ${counted(to - from, 'order')} that it had missed.`,
-    };
-  }
-  if (orders >= head) {
-    return {text: `${node} has missed none`, detail: `No order was placed since ${timeOfDay(sinceMs)}.`};
-  }
-  return {
-    text: `${node} has missed ${exact ? '' : 'up to '}${counted(head - orders, 'order')}`,
-    detail: `${head - orders === 1 ? 'Order' : 'Orders'} ${range(orders, head)}, placed ${state === 'unreachable' ? `after its last answer at ${timeOfDay(sinceMs)}. ${node} receives them when it runs again.` : `since ${timeOfDay(sinceMs)}.`}`,
-  };
-}
-
 /** Says who sees another leader. Nothing is said if everybody agrees. */
 function views(group, replicas) {
   const others = replicas.filter((node) => node.status && !node.late && (node.status.leader !== group.leader || node.status.term !== group.term));
@@ -114,17 +92,3 @@ function views(group, replicas) {
 
 const condition = (node) =>
   (node.state === 'unreachable' ? `does not answer (${node.error})` : node.state === 'waiting' ? 'waits for a leader' : 'is starting');
-
-/** Says why nobody can buy, or else which failure would stop the purchases. */
-function health({verdict, nodes}, replicas) {
-  if (!verdict.can_buy) {
-    return `Purchases wait, because ${verdict.reason}.`;
-  }
-  const needed = ['order', 'catalog', 'frontend'].flatMap((name) => {
-    const members = nodes.filter(({group}) => group === name);
-    const ready = members.filter(({state}) => state === 'ready');
-    return ready.length <= (name === 'frontend' ? 1 : Math.floor(members.length / 2) + 1) ? ready.map(({node}) => node) : [];
-  });
-  return `${replicas.filter(({state}) => state === 'ready').length} of ${replicas.length} order replicas are ready. ${
-    needed.length ? `Purchases need ${listed(needed)}.` : 'Any one node can fail without stopping the purchases.'}`;
-}

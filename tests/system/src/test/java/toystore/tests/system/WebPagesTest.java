@@ -1034,6 +1034,7 @@ class WebPagesTest {
     assertThat(replica.locator(".facts"))
         .hasText(Pattern.compile("log *up to entry \\d+ at its last answer"));
     assertThat(replica.locator("rect.missing").first()).isAttached();
+    assertThat(replica.locator(".missed")).hasText(Pattern.compile("lacks *orders \\d+ to \\d+"));
     TestBrowser.screenshot(page, "console-leader-killed");
     TestBrowser.checkAccessibility(page);
     checkPageOpenedAfterTheCrash(term);
@@ -1041,6 +1042,7 @@ class WebPagesTest {
     store.startNode(TestStore.LEADER);
     assertThat(summary).containsText(TestStore.LEADER + " had missed " + MISSED + " orders");
     assertThat(replica.locator("rect.late").first()).isAttached();
+    assertThat(replica.locator(".missed")).containsText("received late");
     assertThat(replica.locator("rect.missing")).hasCount(0);
     assertThat(leader).hasText(TestStore.LEADER);
     TestBrowser.screenshot(page, "console-leader-back");
