@@ -118,6 +118,24 @@ class ReplayPageTest {
     assertThat(browser.takeErrors()).isEmpty();
   }
 
+  @Test
+  @DisplayName("A laptop shows the step and the logs of all members without scrolling")
+  void logsFitOnALaptop() {
+    Page page = open(TestBrowser.View.LIGHT);
+    // The bars of a browser leave this much of a screen with 1366 x 768 pixels.
+    page.setViewportSize(1366, 650);
+    for (String event : List.of("election", "commit", "crash")) {
+      click(page, "Next " + event);
+
+      assertThat(page.evaluate("scrollY")).isEqualTo(0);
+      assertThat(page.locator("article table").all())
+          .hasSize(3)
+          .map(Locator::boundingBox)
+          .allSatisfy(box -> assertThat(box.y + box.height).isLessThanOrEqualTo(650));
+    }
+    TestBrowser.screenshot(page, "replay-laptop");
+  }
+
   @ParameterizedTest
   @EnumSource(TestBrowser.View.class)
   @DisplayName("The page follows WCAG 2.2 AA in both colour schemes and fits on a phone")

@@ -80,7 +80,7 @@ function logTable(member, before, first) {
 
 function moreEntries(member, first) {
   const more = member.first_index + member.log.length - first - MAX_ROWS;
-  return element('p', { class: 'note' }, more > 0 ? `and ${more} more` : '');
+  return more > 0 ? `and ${more} more` : '';
 }
 
 /** The first line of all logs. The newest committed entry is near the top. */
@@ -97,11 +97,10 @@ function card(member, before, step, view, first) {
   const old = facts(before);
   return element('article', { class: `member ${member.role}${acts ? ' acts' : ''}` },
     element('h2', {}, member.name, element('span', {}, member.role)),
-    element('p', { class: 'note' }, acts ? 'acts in this step' : ''),
+    logTable(member, before, first),
+    element('p', { class: 'note' }, element('span', {}, moreEntries(member, first)), acts ? 'acts in this step' : ''),
     element('dl', {}, ...facts(member).flatMap(([name, value], i) =>
       [element('dt', {}, name), element('dd', {}, changing(value, old[i][1]))])),
-    logTable(member, before, first),
-    moreEntries(member, first),
     element('h3', {}, `Messages on their way to ${member.name}`),
     waiting.length === 0 ? element('p', { class: 'note' }, 'none')
       : element('ul', {}, ...waiting.map(message => element('li', {},
@@ -127,7 +126,7 @@ function arrow(kind, messages) {
   const from = centre(messages[0].from);
   const to = centre(messages[0].to);
   const direction = Math.sign(to - from);
-  const height = (kind === 'gone' ? 44 : 30) * direction;
+  const height = (kind === 'gone' ? 26 : 16) * direction;
   const start = from + 14 * direction;
   const end = to - 14 * direction;
   const drawing = shape('g', { class: kind });
@@ -270,7 +269,7 @@ document.getElementById('play').addEventListener('click', () => (timer === null 
 document.getElementById('slider').addEventListener('input', event => go(Number(event.target.value)));
 document.getElementById('network').classList.toggle('many', world.members.length > 3);
 document.getElementById('slider').max = world.steps.length - 1;
-document.getElementById('jumps').append(
+document.getElementById('buttons').append(
   ...Object.entries(EVENTS).map(([event, name]) => jumpButtons(event, name)));
 document.getElementById('events').append(
   eventRow('ELECTION', 'Elections'), eventRow('CRASH', 'Crashes'), eventRow('COMMIT', 'Commits'));
