@@ -2,12 +2,19 @@ package toystore.lab.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,5 +90,47 @@ class WorldRecorderTest {
         List.of(WorldRecorder.record(seed, 3, STEPS), WorldRecorder.record(seed, 3, STEPS));
 
     assertThat(worlds.getFirst()).as("seed " + seed).isEqualTo(worlds.getLast());
+  }
+
+  @Test
+  @DisplayName("In the simulation of the lessons, a committed entry survives its leader's crash")
+  void recommendedSimulationKeepsACommittedEntry() throws IOException {
+    Matcher lesson =
+        Pattern.compile("simulate --seed (\\d+) --report")
+            .matcher(
+                Files.readString(
+                    Path.of(System.getProperty("toyctl.home"), "docs/guides/lessons.md")));
+    assertThat(lesson.find()).isTrue();
+    List<Step> steps = WorldRecorder.record(Long.parseLong(lesson.group(1)), 3, STEPS).steps();
+    int crash =
+        IntStream.range(0, steps.size())
+            .filter(i -> steps.get(i).events().contains(Event.CRASH))
+            .findFirst()
+            .orElseThrow();
+    MemberState crashed =
+        states(steps.subList(0, crash))
+            .filter(state -> state.name().equals(steps.get(crash).member()))
+            .toList()
+            .getLast();
+    MemberState next =
+        states(steps.subList(crash, steps.size()))
+            .filter(state -> state.role().equals("leader"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(crashed.role()).isEqualTo("leader");
+    assertThat(crashed.commitIndex()).isEqualTo(1);
+    assertThat(crashed.entry(1).command()).isNotNull();
+    assertThat(next.name()).isNotEqualTo(crashed.name());
+    assertThat(next.entry(1)).isEqualTo(crashed.entry(1));
+    assertThat(states(steps.subList(0, crash + 1)).filter(state -> state.lastIndex() >= 1))
+        .map(MemberState::name)
+        .as("the members that had the entry")
+        .containsOnly(crashed.name(), next.name());
+    assertThat(steps.get(crash).text()).contains("loses entries");
+  }
+
+  private static Stream<MemberState> states(List<Step> steps) {
+    return steps.stream().flatMap(step -> step.changed().stream());
   }
 }
