@@ -24,10 +24,12 @@ import toystore.catalog.hold.EndedHold;
 import toystore.catalog.hold.HoldRow;
 import toystore.catalog.product.ProductRow;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.ExchangeLink;
 import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.Json;
@@ -35,12 +37,13 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.pool.TermsChange;
 
 /**
- * The classes of release c94a95a4 wrote {@code released.hex} from these values, one a line, and
- * those of 1.1.0 {@code released-pools.hex}.
+ * The classes of release c94a95a4 wrote {@code released.hex} from these values, one a line, those
+ * of 1.1.0 {@code released-pools.hex}, and those of 1.3.0 {@code released-seasons.hex}.
  */
 class ReleasedCatalogBytesTest {
   private static final UUID A = UUID.fromString("01a216e7-597e-7001-8203-040506070809");
@@ -132,6 +135,59 @@ class ReleasedCatalogBytesTest {
               NOW + 2),
           new CatalogCommand.Restock(NOW, 1, 2, true));
 
+  private static final Description DESCRIPTION =
+      new Description(NAME, "Winter", false, NOW + 2, "Gala", true);
+  private static final SaleTerms DESCRIBED =
+      new SaleTerms(
+          true, USES, NOW, NOW + 1, true, true, true, 600, 2, 7L, DESCRIPTION, CallOffState.DONE);
+  private static final ProductRow EVENING =
+      new ProductRow(NAME, 1, 2, 10, 2, 3, 4, 5, 1L, null, RestockPolicy.NEVER, 6L, DESCRIBED);
+  private static final List<Basket.Line> KEPT = List.of(new Basket.Line("Hall", 4));
+
+  private static final List<CatalogCommand> SEASON_COMMANDS =
+      List.of(
+          new CatalogCommand.Import(
+              NOW,
+              2,
+              1,
+              List.of(new CatalogCommand.Line(NAME, 3, 4, RestockPolicy.NEVER, 5L, DESCRIBED))),
+          new CatalogCommand.Baskets(
+              NOW,
+              new StockMove.Page(
+                  1,
+                  List.of(
+                      MOVE.in(new ExchangeLink(41, B, KEPT)),
+                      new StockMove(
+                          StockMove.Way.NONE,
+                          null,
+                          1,
+                          List.of(),
+                          null,
+                          null,
+                          null,
+                          new StockMove.Closing("Hall", CallOffState.RUNNING, NOW))),
+                  2,
+                  3),
+              List.of(B),
+              List.of(BASKET.bringing(KEPT))),
+          new CatalogCommand.Edit(
+              NOW,
+              A,
+              "ada",
+              List.of(
+                  new ProductChanges.Change(
+                      ProductChanges.Action.SET,
+                      NAME,
+                      0,
+                      0,
+                      null,
+                      null,
+                      null,
+                      null,
+                      TermsChange.NONE.with(DESCRIPTION))),
+              true,
+              NOW + 2));
+
   private static List<byte[]> encoded(List<CatalogCommand> commands, ProductRow product) {
     List<byte[]> all = new ArrayList<>(commands.stream().map(CatalogCommand::encode).toList());
     List<ProductRow> products = List.of(product);
@@ -157,7 +213,7 @@ class ReleasedCatalogBytesTest {
   @Test
   @DisplayName("Released commands keep their meaning")
   void readsReleasedBytes() {
-    assertThat(Stream.concat(COMMANDS.stream(), POOL_COMMANDS.stream()))
+    assertThat(Stream.of(COMMANDS, POOL_COMMANDS, SEASON_COMMANDS).flatMap(List::stream))
         .allSatisfy(
             command -> assertThat(CatalogCommand.decode(command.encode())).isEqualTo(command));
   }
@@ -167,6 +223,7 @@ class ReleasedCatalogBytesTest {
   void writesReleasedBytes() throws IOException {
     assertReleased("released.hex", encoded(COMMANDS, new ProductRow(NAME, -1, 1, 9, 2, 3, 4, 5)));
     assertReleased("released-pools.hex", encoded(POOL_COMMANDS, POOL));
+    assertReleased("released-seasons.hex", encoded(SEASON_COMMANDS, EVENING));
   }
 
   private void assertReleased(String file, List<byte[]> today) throws IOException {

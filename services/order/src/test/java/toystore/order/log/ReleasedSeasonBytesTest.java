@@ -28,6 +28,7 @@ import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.ExchangeLink;
 import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
@@ -129,7 +130,20 @@ class ReleasedSeasonBytesTest {
                       new CheckoutAnswer.Refunded(CANCELLATION, BOUGHT, REFUND, NOW, false)),
                   new CheckoutAnswer.PriceChanged(200, -50L))),
           new CallOffMessage("Hall", 3L, CHOICES, true, true, "bo", 900),
-          PAYOUT);
+          PAYOUT,
+          new CheckoutRequest.Batch(
+              900,
+              List.of(
+                  new CheckoutRequest.Create(
+                      A, SWAP.lines(), "ann", null, 60, null, true, null, "cash"),
+                  new CheckoutRequest.Cancel(
+                      B,
+                      41,
+                      1,
+                      true,
+                      null,
+                      new RefundTerms(null, false, 250L, false, null, "card"),
+                      "bo"))));
 
   @Test
   @DisplayName("Commands, records and messages of exchanges and call-offs have the released bytes")

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import toystore.protocol.codec.Json;
 
 /** Describes what a running store offers over HTTP, as facts for {@link ReleaseFiles}. */
@@ -132,9 +133,12 @@ final class HttpSurface {
       /orders/ORDER/exchanges {"units":[1],"lines":[{"name":"Row","quantity":2}],"paid_by":"card"}
       /pools/Play/call-off {"fair_share":true}
       /orders/ORDER/payouts {"paid_by":"cash"}
+      /orders/ORDER/payouts {"paid_by":"cash"}
       /orders/ORDER/payouts
       /orders/ORDER/cancellations?view=all
       /pools?group=Lear
+      /pools?dated=true&starts_from=2999-01-01T00:00:00Z&starts_before=2999-03-01T00:00:00Z
+      /products?view=full&dated=true
       /products/Row?view=full
       /reports/takings
       /seller
@@ -281,7 +285,7 @@ final class HttpSurface {
       TestStore.Answer answer =
           reads
               ? store.get(store.frontEnd() + path)
-              : store.post(path, parts[1].replace("CODE", code));
+              : post(store, path, parts[1].replace("CODE", code));
       addResponse((reads ? "GET " : "POST ") + parts[0], answer, facts);
       if (path.equals("/checkouts")) {
         checkout = answer.json().at("/data/id").asText(checkout);
@@ -307,6 +311,15 @@ final class HttpSurface {
     addEvents(
         store, "/streams", Set.of("products", "history", "cluster", "changes", "orders"), facts);
     return facts;
+  }
+
+  /** Repeats a call-off until it is done, because the later requests need its refunds. */
+  private static TestStore.Answer post(TestStore store, String path, String body) {
+    if (!path.endsWith("/call-off")) {
+      return store.post(path, body);
+    }
+    return Awaitility.await(path)
+        .until(() -> store.post(path, body), made -> made.json().at("/data/done").asBoolean(true));
   }
 
   private static void addResponse(String request, TestStore.Answer answer, Set<String> facts) {

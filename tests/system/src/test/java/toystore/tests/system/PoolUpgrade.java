@@ -66,7 +66,7 @@ final class PoolUpgrade implements AutoCloseable {
 
   /** The checks of exchanges and call-offs at the same front ends, if the release has tickets. */
   @Nullable SeasonUpgrade season() throws IOException {
-    return release.hasTickets() ? new SeasonUpgrade(upgraded, old) : null;
+    return release.hasTickets() ? new SeasonUpgrade(release, upgraded, old) : null;
   }
 
   /** One request, which keeps its key when it is repeated. */

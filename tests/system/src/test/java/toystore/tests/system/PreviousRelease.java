@@ -11,7 +11,10 @@ import java.nio.file.Path;
 /** The releases from which a rolling upgrade starts, newest first, built from git's history. */
 enum PreviousRelease {
   /** After each release, replace this commit by the released one. */
-  LAST("e30670a1bdb8", "toyctl/distribution"),
+  LAST("8b60065ac5a8", "toyctl/distribution"),
+
+  /** Its upgrade begins descriptions, exchanges and call-offs. Only long tests build it. */
+  WITHOUT_SEASONS("e30670a1bdb8", "toyctl/distribution"),
 
   /** Its upgrade begins tickets and refunds of amounts. Only long tests build it. */
   WITHOUT_TICKETS("268760c6096b", "toyctl"),
@@ -36,6 +39,15 @@ enum PreviousRelease {
   PreviousRelease(String commit, String module) {
     this.commit = commit;
     this.module = module;
+  }
+
+  /** Whether a front end can answer with status 500 if its stop interrupts a request. */
+  boolean failsInterruptedRequests() {
+    return compareTo(WITHOUT_SEASONS) >= 0;
+  }
+
+  boolean hasSeasons() {
+    return compareTo(WITHOUT_SEASONS) < 0;
   }
 
   boolean hasTickets() {

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import toystore.tests.system.Transcript.Request;
 
-/** Continues the admissions, exchanges and call-off of one sale of {@link StoredDataRecorder}. */
+/** Continues the admissions, exchanges and call-offs of one sale of {@link StoredDataRecorder}. */
 final class RecordedTasks {
   /** How far the recorded exchanges have come. Each gives up the second of two tickets at 20. */
   static final List<String> EXCHANGES = List.of("begun", "halfway", "bought", "owed");
@@ -93,6 +94,53 @@ final class RecordedTasks {
       assertThat(amounts(order("pass-" + progress))).containsExactly(15.0);
       assertThat(states(order("pass-" + progress))).containsExactly("valid", "valid");
     }
+  }
+
+  /**
+   * Two seats at 20.00 were paid in cash, and 3.00 went back. One seat was exchanged for two passes
+   * at 50.00. Then the evening was called off, and staff have paid out the other seat.
+   */
+  void assertExchangeCallOffAndPayoutAreWhole() {
+    String seats = "/orders/" + recorded("counter").requiredAt("/lines/0/order_number");
+    String id = recorded("exchange").requiredAt("/checkout/id").asText();
+    JsonNode exchanged = read("/checkouts/" + id);
+    String passes = "/orders/" + exchanged.requiredAt("/lines/0/order_number");
+    String pool = sale + "-Ball";
+    assertThat("/orders/" + exchanged.get("exchange_of")).isEqualTo(seats);
+    assertThat(exchanged.path("paid_by").asText()).isEqualTo("cash");
+    JsonNode evening = read("/pools/" + pool);
+    assertThat(List.of("state", "called_off", "group", "starts_at"))
+        .map(field -> evening.path(field).asText())
+        .containsExactly("closed", "done", "Winter", "2999-02-01T19:00:00Z");
+
+    // A repetition of the call-off must refund nothing more.
+    Request callOff =
+        Request.post(operator, "/pools/" + pool + "/call-off", null, "{'fair_share':true}");
+    JsonNode sums =
+        Awaitility.await().until(() -> transcript.data(callOff), s -> s.get("done").asBoolean());
+    assertThat(sums.get("amount").asDouble()).as("%s", sums).isEqualTo(118.5);
+    assertThat(amounts(seats)).containsExactly(3.0, 18.5, 18.5);
+    assertThat(amounts(passes)).containsExactly(100.0);
+    JsonNode refunds = read(seats + "/cancellations?view=all");
+    assertThat(refunds.at("/0/paid_by").asText()).isEqualTo("card");
+    assertThat(refunds.at("/1/exchanged_for").asText()).isEqualTo(id);
+    assertThat(refunds.at("/2/called_off").asText()).isEqualTo(pool);
+    assertThat(states(seats)).containsExactly("cancelled", "cancelled");
+    assertThat(states(passes)).containsExactly("cancelled", "cancelled");
+
+    assertAccount(seats, 0, "18.5 cash");
+    assertAccount(passes, 100);
+    assertThat(outcome(seats + "/payouts", "{'paid_by':'card'}")).isEqualTo("already_refunded");
+    assertThat(outcome(passes + "/payouts", "{'paid_by':'card'}")).isEqualTo("200");
+    assertAccount(passes, 0, "100.0 card");
+  }
+
+  private void assertAccount(String order, double owed, String... payouts) {
+    JsonNode account = read(order + "/payouts");
+    assertThat(account.get("owed").asDouble()).as("%s", account).isEqualTo(owed);
+    assertThat(account.get("payouts"))
+        .map(paid -> paid.get("amount").asDouble() + " " + paid.get("paid_by").asText())
+        .containsExactly(payouts);
   }
 
   private JsonNode recorded(String key) {

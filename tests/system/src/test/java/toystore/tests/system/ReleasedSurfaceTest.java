@@ -132,6 +132,14 @@ class ReleasedSurfaceTest {
       order cancel 5 1 --restock --paid-by=cash
       pool call-off Ball --fair-share --yes
       order payout 5 --paid-by=cash
+      order payout 5 --paid-by=cash --key=again
+      order payout 5
+      order get 5 --cancellations
+      ticket list 5
+      pool get Ball
+      product get Dancer
+      order export --full
+      report --bookings --zone=UTC
       takings
       feed --all
       rehearse --stop
@@ -176,6 +184,7 @@ class ReleasedSurfaceTest {
   private static final String PRINTED_CLASSES =
       """
       backup check: toyctl.cli.backup.BackupCommand$CheckCommand$Checked
+      backup restore: toyctl.cli.backup.RestoreCommand$Restored
       bench: lab.load.BenchReport
       chaos: lab.chaos.ChaosReport
       check: lab.cli.CheckCommand$Checked

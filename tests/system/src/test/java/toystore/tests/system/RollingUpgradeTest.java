@@ -52,6 +52,15 @@ class RollingUpgradeTest {
     OwnNetwork.run(Upgrade.class, "ratis", temp);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @LongSuite.Upgrades
+  @DisplayName("A store without exchanges sells during its upgrade, and has exchanges after it")
+  void sellsDuringTheUpgradeToSeasons(String engine) throws Exception {
+    PreviousRelease.WITHOUT_SEASONS.build();
+    OwnNetwork.run(UpgradeToSeasons.class, engine, temp);
+  }
+
   @Test
   @LongSuite.Upgrades
   @DisplayName("A store without tickets sells during its upgrade, and has tickets after it")
@@ -113,7 +122,7 @@ class RollingUpgradeTest {
       try (ToyStore client = store.client(secret, 1, 2);
           ToyStore atThirdHost = store.client(secret, 3);
           PoolUpgrade pools = store.poolUpgrade(release(), operator);
-          UpgradeShop shop = new UpgradeShop(store, client, true);
+          UpgradeShop shop = new UpgradeShop(store, release(), client, true);
           Buyers buyers = new Buyers(shop, TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
@@ -133,7 +142,7 @@ class RollingUpgradeTest {
             pools.assertMixedReplicasWork();
             tickets.assertMixedReplicasWork();
             if (season != null) {
-              season.assertNewRequestsAreRefused();
+              season.assertMixedReplicasWork();
             }
           } else {
             List<String> replicas = new ArrayList<>(List.of("order-3", "catalog-3"));
@@ -145,7 +154,7 @@ class RollingUpgradeTest {
               replicas.add(lastReplica());
             } else if (season != null) {
               upgrade(store, host, replicas.removeFirst());
-              season.assertNewRequestsAreRefused();
+              season.assertMixedReplicasWork();
             }
             upgrade(store, host, String.join(" ", replicas));
             pools.assertOldFrontEndObeys();
@@ -172,7 +181,7 @@ class RollingUpgradeTest {
         int orders = buyers.finish().size() + 4 + pools.orders() + tickets.orders();
         orders += season == null ? 0 : season.orders();
         assertThat(store.verify(3, orders).get("pools"))
-            .hasSize(pools.pools() + (season == null ? 0 : 1));
+            .hasSize(pools.pools() + (season == null ? 0 : season.pools()));
       }
     }
 
@@ -204,6 +213,13 @@ class RollingUpgradeTest {
             "409 already_admitted",
             () -> last.sales().tickets().admit(code, TicketUpgrade.PRODUCT, "copy"));
       }
+    }
+  }
+
+  static final class UpgradeToSeasons extends Upgrade {
+    @Override
+    PreviousRelease release() {
+      return PreviousRelease.WITHOUT_SEASONS;
     }
   }
 
@@ -253,7 +269,8 @@ class RollingUpgradeTest {
         }
       }
       try (ToyStore client = store.client(Duration.ofSeconds(15), secret, 1, 2);
-          UpgradeShop shop = new UpgradeShop(store, client, false);
+          UpgradeShop shop =
+              new UpgradeShop(store, PreviousRelease.WITHOUT_JOURNAL, client, false);
           Buyers buyers = new Buyers(shop, TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 1, "before the upgrade").orderNumber();

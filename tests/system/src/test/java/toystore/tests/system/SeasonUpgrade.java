@@ -23,13 +23,16 @@ final class SeasonUpgrade {
   private static final Call CASH = checkout("Stalls", 1, ",'confirm':true,'paid_by':'cash'");
   private static final Call CALL_OFF = new Call("/pools/Opera/call-off", "{'cancel_others':true}");
 
+  private final PreviousRelease release;
   private final FrontEnd upgraded;
   private final FrontEnd old;
   private final String order;
   private final Call exchange;
+  private int sharedEvenings;
 
   /** Sells three tickets with the old release. */
-  SeasonUpgrade(FrontEnd upgraded, FrontEnd old) throws IOException {
+  SeasonUpgrade(PreviousRelease release, FrontEnd upgraded, FrontEnd old) throws IOException {
+    this.release = release;
     this.upgraded = upgraded;
     this.old = old;
     String seat =
@@ -52,11 +55,55 @@ final class SeasonUpgrade {
 
   /** The number of orders that the checks have placed in the end. */
   int orders() {
-    return 3;
+    return 3 + 2 * sharedEvenings;
+  }
+
+  /** The number of pools after all checks. */
+  int pools() {
+    return 1 + sharedEvenings;
+  }
+
+  /** Runs while some replicas are old. */
+  void assertMixedReplicasWork() throws IOException {
+    if (release.hasSeasons()) {
+      assertEveningIsShared(old, upgraded);
+      assertEveningIsShared(upgraded, old);
+    } else {
+      assertNewRequestsAreRefused();
+    }
+  }
+
+  /** One front end exchanges, calls off and pays out, and the other repeats or reads each step. */
+  private void assertEveningIsShared(FrontEnd first, FrontEnd second) throws IOException {
+    String pool = "Recital-" + ++sharedEvenings;
+    String seat = pool + "-seat";
+    first.data(
+        change(
+            "{'action':'add-pool','name':'%s','quantity':3,'starts_at':'2999-01-01T19:00:00Z'}"
+                .formatted(pool),
+            "{'action':'add','name':'%s','price':20,'quantity':9,'uses':[{'name':'%s','quantity':1}]}"
+                .formatted(seat, pool)));
+    String sold = orderOf(second.data(checkout(seat, 2, ",'confirm':true,'paid_by':'cash'")));
+    Call swap =
+        new Call(
+            sold + "/exchanges",
+            "{'units':[1],'lines':[{'name':'%s','quantity':2}],'paid_by':'card'}".formatted(seat));
+    String exchanged = orderOf(first.data(swap).get("checkout"));
+    assertThat(orderOf(second.data(swap).get("checkout"))).isEqualTo(exchanged);
+    second.assertLeft(seat, 0);
+
+    Call callOff = new Call("/pools/" + pool + "/call-off", "{'fair_share':true}");
+    Awaitility.await().until(() -> first.data(callOff).get("done").asBoolean());
+    assertThat(second.data(get(exchanged + "/payouts")).get("owed").asInt()).isEqualTo(40);
+    Call payout = new Call(sold + "/payouts", "{'paid_by':'cash'}");
+    JsonNode paid = first.data(payout);
+    assertThat(paid.get("amount").asInt()).isEqualTo(20);
+    assertThat(second.data(payout)).isEqualTo(paid);
+    second.expect(409, new Call(payout.path(), payout.body()));
   }
 
   /** While a replica is old, each new request gets a 503 that says why, and changes nothing. */
-  void assertNewRequestsAreRefused() throws IOException {
+  private void assertNewRequestsAreRefused() throws IOException {
     assertAll(
         Stream.of(
                 DESCRIBE,

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,8 +27,8 @@ import toystore.tests.system.Transcript.Request;
  * same sale twice, with every kind of request. The first sale reaches H2, an archive and a backup.
  * One replica of each group stops in order before the second sale, and the others are killed after
  * it; only a leader has then written it to H2. Beside the data lie a backup of the killed store,
- * and {@linkplain Transcript transcripts} of the answers before the kill and after a restore of the
- * first backup.
+ * and one that has the second sale only in its pieces. {@linkplain Transcript Transcripts} have the
+ * answers before the kill, after a restore of the first backup, and after one of the pieces.
  *
  * <p>A store for one server has the settings of {@code config init --one-server}, which lie beside
  * its data. Its only process is killed after the second sale.
@@ -45,6 +47,8 @@ final class StoredDataRecorder {
   static final String AT_KILL = "at-kill.jsonl";
   static final String BACKUP_AT_KILL = "backup-at-kill";
   static final String AFTER_RESTORE = "after-restore.jsonl";
+  static final String BACKUP_WITH_PIECES = "backup-with-pieces";
+  static final String AFTER_PIECES = "after-pieces.jsonl";
 
   /** The names of the two sales. The keys and products of a sale begin with its name. */
   static final String WRITTEN = "written";
@@ -52,10 +56,11 @@ final class StoredDataRecorder {
   static final String UNWRITTEN = "unwritten";
   static final int ARCHIVED_ORDERS = 4;
 
-  /** Files that describe processes, and thereby the machine. */
+  /** Files that describe processes or name directories, and thereby the machine. */
   private static final Pattern OMITTED =
       Pattern.compile(
-          "^earlier|^data/(logs|run|settings-file)|lock$|\\.trace\\.db$|^(data/)?[^/]*\\.yaml$");
+          "^earlier|^follower|^data/(logs|run|settings-file|last-backup|following-)"
+              + "|lock$|\\.trace\\.db$|^(data/)?[^/]*\\.yaml$");
 
   private static final Pattern NOTHING = Pattern.compile("(?!)");
   private static final Pattern SET_BY_RESTORE =
@@ -149,8 +154,19 @@ final class StoredDataRecorder {
     if (!oneServer) {
       run("stop", "order-1", "catalog");
     }
-    sell(UNWRITTEN, "Fox");
-    transcript.write(directory.resolve(AT_KILL), withReads(requests), NOTHING);
+    String pieces = "--dir=" + directory.resolve(BACKUP_WITH_PIECES);
+    Process follower =
+        new ToyctlProcess(store.toyctl().globalOptions().toArray(String[]::new))
+            .start(directory.resolve("follower.log"), "backup", "follow", pieces);
+    try {
+      awaitCopy();
+      sell(UNWRITTEN, "Fox");
+      transcript.write(directory.resolve(AT_KILL), withReads(requests), NOTHING);
+      awaitCopy();
+    } finally {
+      follower.destroy();
+      Awaitility.await("the end of the follower").until(() -> !follower.isAlive());
+    }
     if (oneServer) {
       run("stop", "--kill", "order-1", "catalog", "frontend");
     } else {
@@ -167,6 +183,16 @@ final class StoredDataRecorder {
       transcript.write(directory.resolve(AFTER_RESTORE), withReads(atBackup), SET_BY_RESTORE);
       ZipFiles.add(zip, directory, AFTER_RESTORE::equals);
     }
+    restore(pieces);
+    store.assertExact();
+    transcript.write(directory.resolve(AFTER_PIECES), withReads(requests), SET_BY_RESTORE);
+    ZipFiles.add(zip, directory, AFTER_PIECES::equals);
+  }
+
+  /** Waits until the follower has copied all that has happened so far. */
+  private void awaitCopy() {
+    long nowMs = System.currentTimeMillis();
+    Awaitility.await("the copy").until(() -> LostServerTest.reportedMs(store.data()) > nowMs);
   }
 
   private void run(String... command) {
@@ -485,6 +511,8 @@ final class StoredDataRecorder {
     expect(
         200,
         Request.get(shop, "/orders/" + made.at("/checkout/lines/0/order_number") + "/payouts"));
+    expect(200, Request.get(shop, order + "/payouts"));
+    expect(200, Request.get(shop, order + "/tickets"));
   }
 
   private static String callOffLabel(String pool) {
@@ -574,6 +602,7 @@ final class StoredDataRecorder {
             "/refund-options",
             "/reports/sales",
             "/reports/days?zone=Pacific/Chatham",
+            "/reports/takings?zone=UTC&day=" + LocalDate.now(ZoneOffset.UTC),
             "/restores");
     return Stream.concat(repeated.stream(), paths.map(path -> Request.get(operator, path)))
         .toList();

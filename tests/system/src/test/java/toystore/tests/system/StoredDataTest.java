@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.codec.Json;
 import toystore.tests.suites.LongSuite;
 import toystore.tests.system.Transcript.Request;
@@ -34,6 +35,26 @@ import toystore.tests.system.Transcript.Request;
 @ResourceLock(ToyctlInTest.CERTIFICATE)
 @Order(2)
 class StoredDataTest {
+  /** Only long tests open these. CI opens the last two releases on both engines. */
+  static final List<String> FURTHER_STORES =
+      List.of(
+          "sale-builtin-ad13d045.zip",
+          "sale-ratis-ad13d045.zip",
+          "sale-builtin-1.1.0.zip",
+          "sale-ratis-1.1.0.zip",
+          "sale-one-server-builtin-1.2.0.zip");
+
+  /** Only long tests restore these. CI restores each format once, and format 5 with pieces. */
+  static final List<String> FURTHER_BACKUPS =
+      List.of(
+          "sale-one-server-builtin-1.2.0.zip",
+          "sale-builtin-1.3.0.zip",
+          "sale-one-server-builtin-1.3.0.zip");
+
+  /** Only long tests restore the pieces of these. */
+  static final List<String> FURTHER_PIECES =
+      List.of("sale-builtin-1.3.0.zip", "sale-ratis-1.3.0.zip");
+
   @TempDir private static Path shared = Path.of("");
 
   private static Path certificates() {
@@ -57,11 +78,27 @@ class StoredDataTest {
   }
 
   static List<Path> stores() throws IOException {
-    return ReleaseFiles.matching("sale-*-[0-9]*.zip");
+    return recordings("sale-*.zip", FURTHER_STORES);
   }
 
   static List<Path> backups() throws IOException {
-    return ReleaseFiles.matching("sale-*builtin-*.zip");
+    return recordings("sale-*builtin-*.zip", FURTHER_BACKUPS);
+  }
+
+  static List<Path> pieces() throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path zip : recordings("sale-*.zip", FURTHER_PIECES)) {
+      if (ZipFiles.has(zip, StoredDataRecorder.BACKUP_WITH_PIECES)) {
+        found.add(zip);
+      }
+    }
+    return found;
+  }
+
+  private static List<Path> recordings(String glob, List<String> except) throws IOException {
+    return ReleaseFiles.matching(glob).stream()
+        .filter(zip -> !except.contains(String.valueOf(zip.getFileName())))
+        .toList();
   }
 
   @ParameterizedTest
@@ -121,37 +158,98 @@ class StoredDataTest {
     try (TestStore store = TestStore.prepare();
         Transcript transcript = new Transcript(store, certificates())) {
       ZipFiles.unpack(zip, store.directory());
-      Files.move(store.data(), store.data().resolveSibling("lost"));
       Path released = backup(store.directory(), "data-backups");
-      Path settings = store.directory().resolve("settings.yaml");
-      Files.writeString(settings, withNewCertificates(released.resolve("settings.yaml")));
 
-      store.toyctl().run("backup", "restore", "--config=" + settings).succeeded();
-      store.toyctl().run("up", "--skip-cache").succeeded();
+      restore(store, released);
+
       List<Request> requests = assertOpened(store, transcript, StoredDataRecorder.AFTER_RESTORE);
-
-      assertBackupBeginsWith(store, released);
-      for (String state : List.of("reserved", "extended", "expired")) {
-        JsonNode refused = confirm(transcript, withKey(requests, WRITTEN + "-" + state)).json();
-        assertThat(refused.at("/error/reason").asText()).as("%s", refused).isEqualTo("expired");
-      }
-      for (String sale : salesWith("drawn", requests)) {
-        new RecordedQueues(transcript, requests, sale).assertOpeningDraws(false);
-      }
-      assertHasTickets(transcript, requests, WRITTEN);
-      assertTasksEnd(store, transcript, requests, false);
-      assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
-      String operator = requests.getLast().secret();
-      FeedSums.assertReported(path -> transcript.send(Request.get(operator, path)));
+      assertRestoredSalesContinue(store, transcript, requests, released, List.of(WRITTEN));
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"builtin", "ratis"})
+  @MethodSource("pieces")
+  @DisplayName("The pieces of a release's backup bring back all that its store had at the kill")
+  void piecesAreRestored(Path zip) throws IOException {
+    try (TestStore store = TestStore.prepare();
+        Transcript transcript = new Transcript(store, certificates())) {
+      ZipFiles.unpack(zip, store.directory());
+      Path followed = backup(store.directory(), StoredDataRecorder.BACKUP_WITH_PIECES);
+      assertThat(manifest(followed).at("/orders/hash"))
+          .as("the backup without its pieces has only the first sale")
+          .isEqualTo(manifest(backup(store.directory(), "data-backups")).at("/orders/hash"));
+      assertThat(followed.resolve("pieces/000000/000000002.jsonl.gz")).exists();
+
+      restore(store, followed, "--dir=" + followed.getParent());
+
+      List<Request> requests = assertOpened(store, transcript, StoredDataRecorder.AFTER_PIECES);
+      assertThat(salesWith("payout", requests)).containsExactly(WRITTEN, UNWRITTEN);
+      Path atKill = backup(store.directory(), StoredDataRecorder.BACKUP_AT_KILL);
+      assertRestoredSalesContinue(store, transcript, requests, atKill, List.of(WRITTEN, UNWRITTEN));
+    }
+  }
+
+  @ParameterizedTest
+  @FieldSource("FURTHER_STORES")
   @LongSuite.Upgrades
-  @DisplayName("A killed store of the release without pools opens too")
-  void killedStoreWithoutPoolsOpens(String engine, @TempDir Path copy) throws IOException {
-    killedStoreOpens(ReleaseFiles.DIRECTORY.resolve("sale-" + engine + "-ad13d045.zip"), copy);
+  @DisplayName("The other killed stores of the releases open too")
+  void furtherKilledStoreOpens(String name, @TempDir Path copy) throws IOException {
+    killedStoreOpens(ReleaseFiles.DIRECTORY.resolve(name), copy);
+  }
+
+  @ParameterizedTest
+  @FieldSource("FURTHER_BACKUPS")
+  @LongSuite.Upgrades
+  @DisplayName("The other backups of the releases are restored too")
+  void furtherBackupIsRestored(String name) throws IOException {
+    backupIsRestored(ReleaseFiles.DIRECTORY.resolve(name));
+  }
+
+  @ParameterizedTest
+  @FieldSource("FURTHER_PIECES")
+  @LongSuite.Upgrades
+  @DisplayName("The pieces of stores with three replicas are restored too, on both engines")
+  void furtherPiecesAreRestored(String name) throws IOException {
+    piecesAreRestored(ReleaseFiles.DIRECTORY.resolve(name));
+  }
+
+  /** Replaces the unpacked store by the newest moment of the backups, with a backup's settings. */
+  private static void restore(TestStore store, Path backup, String... options) throws IOException {
+    Files.move(store.data(), store.data().resolveSibling("lost"));
+    Path settings = store.directory().resolve("settings.yaml");
+    Files.writeString(settings, withNewCertificates(backup.resolve("settings.yaml")));
+    String[] command =
+        Stream.concat(Stream.of("backup", "restore", "--config=" + settings), Stream.of(options))
+            .toArray(String[]::new);
+    store.toyctl().run(command).succeeded();
+    store.toyctl().run("up", "--skip-cache").succeeded();
+  }
+
+  /** The restored store must have all that this backup has, and no reservation. */
+  private static void assertRestoredSalesContinue(
+      TestStore store,
+      Transcript transcript,
+      List<Request> requests,
+      Path released,
+      List<String> sales)
+      throws IOException {
+    assertBackupBeginsWith(store, released);
+    for (String sale : sales) {
+      for (String state : List.of("reserved", "extended", "expired")) {
+        JsonNode refused = confirm(transcript, withKey(requests, sale + "-" + state)).json();
+        assertThat(refused.at("/error/reason").asText()).as("%s", refused).isEqualTo("expired");
+      }
+    }
+    for (String sale : salesWith("drawn", requests)) {
+      new RecordedQueues(transcript, requests, sale).assertOpeningDraws(false);
+    }
+    for (String sale : sales) {
+      assertHasTickets(transcript, requests, sale);
+    }
+    assertTasksEnd(store, transcript, requests, false);
+    assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
+    String operator = requests.getLast().secret();
+    FeedSums.assertReported(path -> transcript.send(Request.get(operator, path)));
   }
 
   private static String withNewCertificates(Path file) throws IOException {
@@ -213,6 +311,9 @@ class StoredDataTest {
       tasks.assertAdmissionsAndAmountsBind();
       orders += tasks.assertExchangesEnd(keepsReservations);
       tasks.assertCallOffEnds(store.toyctl());
+    }
+    for (String sale : salesWith("payout", requests)) {
+      new RecordedTasks(transcript, requests, sale).assertExchangeCallOffAndPayoutAreWhole();
     }
     return orders;
   }

@@ -11,19 +11,22 @@ import toystore.client.ToyStore;
 
 /**
  * Buys at the first two hosts during an upgrade. A front end up to release 1.2.0 answers with
- * status 500 if its stop interrupts a request. This shop repeats such a purchase with its key.
+ * status 500 if its stop interrupts a request. This shop repeats such a purchase with its key. From
+ * a later release, it accepts no status 500.
  */
 final class UpgradeShop implements Buyers.Shop, AutoCloseable {
   private static final Pattern INTERRUPTED =
       Pattern.compile("request .* failed\\R.*java\\.lang\\.InterruptedException");
 
   private final DeployedStore store;
+  private final PreviousRelease release;
   private final ToyStore client;
   private final boolean checkouts;
   private final List<StoreException> internalErrors = new CopyOnWriteArrayList<>();
 
-  UpgradeShop(DeployedStore store, ToyStore client, boolean checkouts) {
+  UpgradeShop(DeployedStore store, PreviousRelease release, ToyStore client, boolean checkouts) {
     this.store = store;
+    this.release = release;
     this.client = client;
     this.checkouts = checkouts;
   }
@@ -35,7 +38,7 @@ final class UpgradeShop implements Buyers.Shop, AutoCloseable {
     try {
       return shop.buy(name, quantity);
     } catch (StoreException e) {
-      if (e.status() != 500) {
+      if (e.status() != 500 || !release.failsInterruptedRequests()) {
         throw e;
       }
       internalErrors.add(e);

@@ -27,6 +27,12 @@ final class ZipFiles {
     }
   }
 
+  static boolean has(Path zip, String name) throws IOException {
+    try (FileSystem files = FileSystems.newFileSystem(zip)) {
+      return Files.exists(files.getPath(name));
+    }
+  }
+
   private static void copy(Path from, Path to, Predicate<String> wanted) throws IOException {
     try (Stream<Path> paths = Files.walk(from)) {
       for (Path path : paths.sorted().toList()) {

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.config.BackupState;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.ReplicationSettings;
@@ -59,6 +63,24 @@ class ReleasedJsonTest {
             + "'port-offset':0}]";
     assertThat(text(settings)).isEqualTo(fields + "}");
     assertThat(text(settings.withChangedMembers())).isEqualTo(fields + ",'changed_members':true}");
+  }
+
+  @Test
+  @DisplayName("The notes that release 1.3.0 keeps about backups are found, and keep their text")
+  void backupNotes(@TempDir Path data) throws IOException {
+    String create = "{'backup':'b','good_ms':1,'awaited_ms':2,'failure':'f','other_disks':['d']}";
+    String check = "{'backup':'c','good_ms':3,'awaited_ms':null,'failure':null,'other_disks':[]}";
+    String follower =
+        "{'place':'/mnt/backups','every_ms':1000,'current_ms':2,'orders':3,'failure':'why'}";
+    Files.writeString(data.resolve("last-backup.json"), create.replace('\'', '"'));
+    Files.writeString(data.resolve("last-backup-check.json"), check.replace('\'', '"'));
+    Files.writeString(data.resolve("following-440b6820.json"), follower.replace('\'', '"'));
+
+    BackupState state = BackupState.read(data);
+
+    assertThat(text(state))
+        .isEqualTo("{'create':%s,'check':%s,'followers':[%s]}", create, check, follower);
+    assertThat(state.followers().getFirst().fileName()).isEqualTo("following-440b6820.json");
   }
 
   @Test
