@@ -51,8 +51,11 @@ public final class ReplicaOrdersReader {
    */
   public ReplicaOrders read(Node node, long after, int limit) throws InterruptedException {
     try {
-      if (client.probe(node, PROBE_TIMEOUT) instanceof ProbeResult.Answered answer
-          && answer.status().orders() instanceof Long count) {
+      Long count =
+          client.probe(node, PROBE_TIMEOUT) instanceof ProbeResult.Answered answer
+              ? answer.status().orders()
+              : null;
+      if (count != null) {
         return new ReplicaOrders(node.name(), ask(node, count, after, limit), null);
       }
       requireFile(node);
