@@ -41,7 +41,14 @@ public final class CommandSurface {
   private static void describe(CommandSpec command, Set<String> facts) {
     String name = command.qualifiedName();
     // A new required argument breaks scripts as a removed one does.
-    facts.add(name + " requires " + command.args().stream().filter(ArgSpec::required).count());
+    long required = command.args().stream().filter(ArgSpec::required).count();
+    facts.add(name + " requires " + required);
+    // A list that may now be empty still takes each list that it took when it needed an element.
+    for (ArgSpec list : command.positionalParameters()) {
+      if (list.arity().toString().equals("0..*")) {
+        facts.add(name + " requires " + (required + 1));
+      }
+    }
     for (OptionSpec option : command.options()) {
       if (command.parent() == null
           || !(option.inherited() || option.usageHelp() || option.versionHelp())) {
@@ -58,6 +65,9 @@ public final class CommandSurface {
 
   private static void describe(String name, ArgSpec argument, Set<String> facts) {
     facts.add(name + " takes " + argument.arity());
+    if (argument.isPositional() && argument.arity().toString().equals("0..*")) {
+      facts.add(name + " takes 1..*");
+    }
     if (argument.isMultiValue()) {
       facts.add(name + " is a list with the separator '" + argument.splitRegex() + "'");
     }
