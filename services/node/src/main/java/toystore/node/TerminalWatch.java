@@ -26,7 +26,7 @@ final class TerminalWatch {
     } catch (IOException _) {
       // The input is gone, which is the same as its end.
     }
-    ProcessExit.print("the command 'toyctl run' of this node was killed");
+    ProcessExit.print("the command that ran it in a terminal was killed");
     Runtime.getRuntime().halt(ProcessExit.FAILED);
   }
 }

@@ -282,6 +282,7 @@ class ProcessesTest {
   @DisplayName("run refuses an unknown node and a port in use, and passes on why a node has ended")
   void runReportsFailures() throws IOException {
     assertThat(cli.run("run", "ordr-1").err()).contains("did you mean order-1?");
+    assertThat(cli.run("run", "frontend", "--empty").err()).contains("try: toyctl run catalog");
     int port = cli.config().httpPort(cli.config().node("order-1"));
     try (FakeServer _ = new FakeServer(port, _ -> FakeServer.Reply.problem(404, "not a store"))) {
       CliHarness.Result taken = cli.run("run", "order-1");

@@ -111,7 +111,9 @@ class FiveTerminalsTest {
     } else {
       TestStore.signal(pid, "KILL");
       assertThat(exitCode(node)).isEqualTo(1);
-      assertThat(terminal(node)).contains(node + " has ended: its process was killed");
+      assertThat(terminal(node))
+          .contains(node + " has ended: its process was killed")
+          .contains(node + " (pid " + pid + ") crashed or was killed");
     }
   }
 

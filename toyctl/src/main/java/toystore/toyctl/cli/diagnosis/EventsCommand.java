@@ -74,7 +74,10 @@ public final class EventsCommand implements Callable<Integer> {
         };
     selection.print(context, names, StoreEvent.class, selector, event -> text(event, names));
     if (leftOut > 0 && !selection.follows()) {
-      tellOfLeftOut(leftOut + " repeated warnings are not shown");
+      tellOfLeftOut(
+          leftOut
+              + (leftOut == 1 ? " repeated warning is" : " repeated warnings are")
+              + " not shown");
     }
     return ExitCode.OK;
   }

@@ -52,11 +52,11 @@ public final class OrderCommand {
   /**
    * Says that a list has stopped at its limit.
    *
-   * @param options what the next command must repeat, with a space before it
+   * @param command the command that continues the list, without {@code --after} and {@code --limit}
    */
-  static void tellOfMore(CommandContext context, String options, long last, int limit) {
+  static void tellOfMore(CommandContext context, String command, long last, int limit) {
     context.output().warn("the list stops after " + limit + " orders, and more orders follow");
-    context.output().hint("toyctl order list" + options + " --after " + last + " --limit " + limit);
+    context.output().hint(command + " --after " + last + " --limit " + limit);
   }
 
   /** Tells somebody who continues after this order that a restore has given its number again. */
@@ -328,7 +328,7 @@ public final class OrderCommand {
       List<Order> listed = orders.subList(0, Math.min(limit, orders.size()));
       context.output().rows(Order.class, listed, () -> table(listed).render());
       if (listed.size() < orders.size()) {
-        tellOfMore(context, "", listed.getLast().number(), limit);
+        tellOfMore(context, "toyctl order list", listed.getLast().number(), limit);
       }
       return ExitCode.OK;
     }

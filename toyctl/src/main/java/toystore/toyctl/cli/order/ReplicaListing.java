@@ -97,7 +97,7 @@ record ReplicaListing(CommandContext context, long after, int limit) {
 
   private void tellOfMore(String replica, long last, long count) {
     if (last < count - 1) {
-      OrderCommand.tellOfMore(context, " --replica " + replica, last, limit);
+      OrderCommand.tellOfMore(context, "toyctl order list --replica " + replica, last, limit);
     }
   }
 }

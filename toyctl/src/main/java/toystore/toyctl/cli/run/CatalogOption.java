@@ -25,6 +25,10 @@ final class CatalogOption {
     return empty;
   }
 
+  boolean isGiven() {
+    return empty || file != null;
+  }
+
   /** The file with the first products, or null for the shipped one. */
   @Nullable Path file(Path data) throws IOException {
     if (empty && file != null) {

@@ -19,6 +19,10 @@ final class FirstProducts {
 
   @Mixin private final ProductFileOptions fileOptions = new ProductFileOptions();
 
+  boolean areGiven() {
+    return catalog.isGiven();
+  }
+
   /**
    * Checks the product file, and returns the file for the catalog, or null for the shipped one. The
    * catalog gets a plain copy: the user's file may have other names for its columns, may be too

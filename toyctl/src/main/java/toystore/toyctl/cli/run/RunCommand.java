@@ -10,11 +10,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import toystore.client.Deadline;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.logs.LogLine;
 import toystore.toyctl.cluster.logs.MergedLog;
 import toystore.toyctl.cluster.process.AttachedNode;
@@ -51,6 +53,13 @@ public final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     StoreConfig config = context.settings(STARTABLE);
     Node node = context.localNodes(config, List.of(name)).getFirst();
+    if (products.areGiven() && node.role() != Role.CATALOG) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          node.name(),
+          "only the catalog reads the first products, so give --catalog or --empty to that node",
+          context.corrected(name, config.nodes(Role.CATALOG).getFirst().name()));
+    }
     Cluster cluster = context.cluster(config);
     context.interruption().awaitEndOfCommand();
     AttachedNode running =

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import toystore.client.Deadline;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.CrashLog;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** A node that runs in the terminal of this process, and ends with it. */
@@ -39,15 +40,18 @@ public final class AttachedNode {
   }
 
   /**
-   * Stops the node as {@code toyctl stop} does, so that no supervisor restarts it. A node that has
-   * crashed keeps its run file, from which {@code status} tells of the crash.
+   * Stops the node as {@code toyctl stop} does, so that no supervisor restarts it. If the node has
+   * crashed, logs that and keeps its run file, from which {@code status} tells of the crash.
    */
   public void stop() throws IOException, InterruptedException {
     Process process = node.process();
     String name = node.node().name();
+    if (!isAlive() && !ORDERLY.contains(process.exitValue())) {
+      new CrashLog(runs).addCrash(name);
+      return;
+    }
     // Ctrl-C also reaches the node, so it may have stopped already.
-    if ((isAlive() || ORDERLY.contains(process.exitValue()))
-        && runs.read(name).filter(run -> run.pid() == process.pid()).isPresent()) {
+    if (runs.read(name).filter(run -> run.pid() == process.pid()).isPresent()) {
       List<String> late = stopper.stop(List.of(name), false, Deadline.in(STOP_TIME)).stillRunning();
       stopper.stop(late, true, Deadline.in(STOP_TIME)).requireGone(true);
     }
