@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -281,10 +282,17 @@ class FaultMatrixTest {
     String node = follower();
     LoopDisk disk = Objects.requireNonNull(store.loopDisks().get(node));
     Fault fullDisk = new FullDiskFault(store, node, disk);
+    AtomicReference<String> reason = new AtomicReference<>();
 
-    experiment.inject(fullDisk, () -> buyUntilHalt(node, fullDisk));
+    experiment.inject(
+        fullDisk,
+        () -> {
+          buyUntilHalt(node, fullDisk);
+          // After the restart, the lines of the missed orders follow the reason in the log.
+          reason.set(store.exitReason(node));
+        });
 
-    assertThat(store.exitReason(node)).containsIgnoringCase("space");
+    assertThat(reason.get()).containsIgnoringCase("space");
   }
 
   /**

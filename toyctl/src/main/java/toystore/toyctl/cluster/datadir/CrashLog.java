@@ -24,8 +24,11 @@ public final class CrashLog {
           "^\\S+ \\S+ INFO (toystore\\.node\\.Node \\S+ stops$|" + SOURCE + " )",
           Pattern.MULTILINE);
 
-  /** The number of bytes at the end of a log in which {@link #END} is searched. */
-  private static final int TAIL = 1 << 16;
+  /**
+   * The number of bytes at the end of a log in which {@link #END} is searched. A stopping node can
+   * still log a whole burst of requests.
+   */
+  private static final int TAIL = 1 << 18;
 
   private final RunFiles runs;
 
