@@ -583,6 +583,24 @@ tests:
       - eval_time: 11m
         alertname: BackupCheckFailed
         exp_alerts: []
+  - name: StoreWentBack fires if one host has found lost sales
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_ahead{node="order-1"}'
+        values: '0x11'
+      - series: 'toystore_backup_ahead{node="order-2"}'
+        values: '0x5 1x5'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: StoreWentBack
+        exp_alerts: []
+      - eval_time: 7m
+        alertname: StoreWentBack
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              help: "Close the shop. toyctl status names the list of these sales, and both ways out"
+              summary: "The store lacks sales that its backup has, and may sell their units again"
   - name: BackupCheckFailed fires
     interval: 1m
     input_series:

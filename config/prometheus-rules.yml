@@ -132,6 +132,13 @@ groups:
           summary: "{{ $labels.product }} {{ $labels.state }} is {{ $value }}"
           help: "toyctl verify"
 
+      - alert: StoreWentBack
+        expr: max(toystore_backup_ahead) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The store lacks sales that its backup has, and may sell their units again"
+          help: "Close the shop. toyctl status names the list of these sales, and both ways out"
+
       # Prometheus cannot connect to a node whose certificate has expired, so the last value counts.
       - alert: CertificateExpires
         expr: last_over_time(toystore_certificate_expiry_seconds[6h]) - time() < 21 * 86400

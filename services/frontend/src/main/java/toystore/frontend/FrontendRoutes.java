@@ -108,6 +108,7 @@ record FrontendRoutes(
         .get(SELL, ApiPaths.DAY_REPORT, report::days)
         .get(SELL, ApiPaths.TAKINGS, takings)
         .get(READ, ApiPaths.RESTORES, orders::restores)
+        .get(ADMIT, ApiPaths.LOST_PERIODS, orders::lostPeriods)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)
         .get(READ, ApiPaths.STREAMS + "/products", streams::products)

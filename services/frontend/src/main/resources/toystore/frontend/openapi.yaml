@@ -1787,6 +1787,37 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
+  /lost-periods:
+    get:
+      operationId: listLostPeriods
+      tags: [orders]
+      summary: Returns for each restore the time whose sales, refunds and admissions are lost, oldest first.
+      description: Needs the role `door`.
+      responses:
+        "200":
+          description: The periods.
+          headers:
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                title: LostPeriodListResponse
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items:
+                      title: LostPeriod
+                      type: object
+                      required: [from_ms, until_ms]
+                      properties:
+                        from_ms: {type: integer, format: int64, description: The time of the last order or other change that the store has kept.}
+                        until_ms: {type: integer, format: int64, description: When the restored store began to run.}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
   /streams/orders:
     get:
       operationId: streamOrders

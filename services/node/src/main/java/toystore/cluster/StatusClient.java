@@ -21,6 +21,7 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.RehearsalState;
+import toystore.protocol.message.ReplicaHistory;
 
 /** Requests the status of individual nodes. */
 public final class StatusClient {
@@ -131,6 +132,11 @@ public final class StatusClient {
   /** Asks an order replica about backups. Empty in the same cases as {@link #settings}. */
   public Optional<BackupState> backups(Node node, Duration limit) {
     return get(config.observeUrl(node), BackupState.PATH, BackupState.class, limit);
+  }
+
+  /** Asks an order replica for its history. Empty in the same cases as {@link #settings}. */
+  public Optional<ReplicaHistory> history(Node node, Duration limit) {
+    return get(config.url(node), ReplicaHistory.PATH, ReplicaHistory.class, limit);
   }
 
   private static <T> Optional<T> get(String url, String path, Class<T> type, Duration limit) {

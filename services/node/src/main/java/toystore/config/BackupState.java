@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.Json;
 
 /**
@@ -19,7 +20,7 @@ import toystore.protocol.codec.Json;
  * nobody has to ask the disk of the backups, which may hang. Each job has its own file, because
  * both can run at once.
  */
-public record BackupState(Job create, Job check, List<FollowerNote> followers) {
+public record BackupState(Job create, Job check, List<FollowerNote> followers, @Added @Nullable LossNote loss) {
   /** The route on the observe port of an order replica. */
   public static final String PATH = "/backups";
 
@@ -68,7 +69,7 @@ public record BackupState(Job create, Job check, List<FollowerNote> followers) {
 
   public static BackupState read(Path data) {
     return new BackupState(
-        Job.read(createFile(data)), Job.read(checkFile(data)), FollowerNote.read(data));
+        Job.read(createFile(data)), Job.read(checkFile(data)), FollowerNote.read(data), LossNote.read(data));
   }
 
   /** For each copy, the note of the host that is least behind. */

@@ -141,7 +141,8 @@ public record Rescues(StoreConfig config, Path data) {
     return path.toAbsolutePath().normalize();
   }
 
-  private static String word(String text) {
+  /** One word of a command that a message puts in single quotes. */
+  public static String word(String text) {
     return text.replaceAll("[^\\p{L}\\p{N}_@%+=:,./-]", "\\\\$0");
   }
 }

@@ -48,6 +48,11 @@ final class BackupMonitor {
         "toystore.backup.check.failed",
         "1 if the last backup check on this host has failed or never finished, otherwise 0.",
         () -> state().checkFailure(System.currentTimeMillis()) == null ? 0 : 1);
+    Meters.gauge(
+        metrics,
+        "toystore.backup.ahead",
+        "1 if this host has found that the store lacks sales which its backups have, otherwise 0.",
+        () -> state().loss() == null ? 0 : 1);
   }
 
   /** Another thread reads, because a node must report its metrics even if its disk hangs. */

@@ -63,6 +63,7 @@ import toystore.order.queue.QueueService;
 import toystore.order.queue.SharedRows;
 import toystore.order.read.OrderHistoryReader;
 import toystore.order.read.OrderRoutes;
+import toystore.order.read.RestoreRoutes;
 import toystore.order.report.RevenuePageRoutes;
 import toystore.order.scan.ScanRoutes;
 import toystore.order.ticket.RefundRules;
@@ -215,7 +216,8 @@ public final class OrderMain {
     new ReplicaCallOffRoutes(
             replica.readGuard(), callOffs, new Payouts(log, proposer, timeout), upgrade, reads)
         .addTo(routes);
-    new OrderFeedRoutes(replica, gaps, reads, upgrade, timeout).addTo(routes);
+    new OrderFeedRoutes(replica, gaps, reads, upgrade).addTo(routes);
+    new RestoreRoutes(replica, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
     new RevenuePageRoutes(replica, upgrade, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);

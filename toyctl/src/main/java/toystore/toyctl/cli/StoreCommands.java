@@ -10,6 +10,7 @@ import java.util.List;
 import picocli.CommandLine;
 import toystore.toyctl.cli.backup.ArchiveCommand;
 import toystore.toyctl.cli.backup.BackupCommand;
+import toystore.toyctl.cli.backup.CompareCommand;
 import toystore.toyctl.cli.backup.FollowCommand;
 import toystore.toyctl.cli.backup.RestoreCommand;
 import toystore.toyctl.cli.backup.VerifyCommand;
@@ -168,6 +169,7 @@ final class StoreCommands {
                     .addSubcommand(new FollowCommand(context))
                     .addSubcommand(new BackupCommand.ListCommand(context))
                     .addSubcommand(new BackupCommand.CheckCommand(context))
+                    .addSubcommand(new CompareCommand(context))
                     .addSubcommand(new RestoreCommand(context))),
         PROTECT.command(
             "archive",

@@ -101,7 +101,7 @@ class BackupAgeTest extends FakeBackupSource {
   void otherHost() throws IOException {
     Files.write(BackupState.createFile(cli.data), Json.toJson(good("/here", 90)));
     var failed = new BackupState.Job(null, null, 1L, "a bad file", List.of());
-    Reply state = Reply.ok(new BackupState(good("/there", 3), failed, List.of()));
+    Reply state = Reply.ok(new BackupState(good("/there", 3), failed, List.of(), null));
     servers.put(
         "observe",
         new FakeServer(cli.config().observePort(cli.config().node("order-2")), _ -> state));

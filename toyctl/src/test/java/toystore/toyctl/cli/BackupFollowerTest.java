@@ -4,267 +4,34 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.client.ApiHttpClient;
-import toystore.config.StoreConfig;
-import toystore.db.log.files.DurableFiles;
-import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.CallOffState;
-import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest.OrderFile;
-import toystore.protocol.backup.ChangesFile;
-import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.calloff.CallOffChoices;
 import toystore.protocol.checkout.RequestKey;
-import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.PaidOut;
 import toystore.protocol.journal.PoolCalledOff;
-import toystore.protocol.message.CatalogEdits;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.message.OrderHead;
-import toystore.protocol.message.Stock;
-import toystore.toyctl.cli.FakeServer.Reply;
-import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.backup.BackupCreator;
-import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.backup.BackupFollower;
-import toystore.toyctl.cluster.backup.BackupNotes;
 import toystore.toyctl.cluster.backup.Moment;
 import toystore.toyctl.cluster.datadir.DataWipe;
-import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** Follows fake replicas into a directory, one round at a time. */
-class BackupFollowerTest extends FakeBackupSource {
-  private final List<AutoCloseable> opened = new ArrayList<>();
-  private final List<Long> prices = new ArrayList<>();
-  private final List<String> paths = new CopyOnWriteArrayList<>();
-  private final List<String> told = new CopyOnWriteArrayList<>();
-  private UUID process = new UUID(1, 1);
-  private String leader = "order-3";
-  private long changedMs = 7;
-  private Runnable afterHead = () -> {};
-
-  String address() {
-    return backups().toString();
-  }
-
-  @Nullable Path credentials() {
-    return null;
-  }
-
-  byte[] load(String file) throws IOException {
-    return Files.readAllBytes(backups().resolve(file));
-  }
-
-  void store(String file, byte[] content) throws IOException {
-    Files.write(backups().resolve(file), content);
-  }
-
-  void delete(String file) throws IOException {
-    DurableFiles.deleteTree(backups().resolve(file));
-  }
-
-  @BeforeEach
-  void beginJournal() {
-    append(new JournalEntry.Begun());
-  }
-
-  @AfterEach
-  void closeAll() throws Exception {
-    for (AutoCloseable each : opened.reversed()) {
-      each.close();
-    }
-    opened.clear();
-  }
-
-  @Override
-  synchronized Reply answer(String node, Request request) {
-    paths.add(request.method() + " " + request.path() + "?" + request.query());
-    boolean glance = request.query().equals(OrderHead.GLANCE);
-    var mark = new CatalogEdits.Mark(process, prices.size(), prices.size());
-    return switch (request.path()) {
-      case OrderHead.PATH -> {
-        if (!node.equals(leader)) {
-          yield Reply.problem(421, "this replica does not lead");
-        }
-        var head =
-            new OrderHead(
-                30,
-                orders.size(),
-                orders.isEmpty() ? RunningHash.START : orders.getLast().hash(),
-                journal.size(),
-                journal.getLast().hash());
-        if (!glance) {
-          afterHead.run();
-        }
-        yield Reply.ok(head);
-      }
-      case CatalogEdits.PATH -> {
-        boolean whole = !request.query().contains(process.toString());
-        List<Stock> rows = List.of(new Stock(product, priceCents, STOCKED, STOCKED, 0, 0, 9));
-        yield Reply.ok(
-            glance
-                ? mark
-                : new CatalogEdits(
-                    mark,
-                    12,
-                    whole,
-                    whole || request.parameter("after", 0) < prices.size() ? rows : List.of()));
-      }
-      case ApiPaths.PRODUCT_CHANGES ->
-          Reply.data(
-              IntStream.range(0, prices.size())
-                  .skip(request.parameter("after", -1) + 1)
-                  .limit(2)
-                  .mapToObj(
-                      n ->
-                          Map.of(
-                              "number",
-                              n,
-                              "time_ms",
-                              changedMs,
-                              "user",
-                              user,
-                              "action",
-                              "price",
-                              "name",
-                              product,
-                              "price",
-                              BigDecimal.valueOf(prices.get(n), 2),
-                              "version",
-                              1))
-                  .toList());
-      default -> super.answer(node, request);
-    };
-  }
-
-  private synchronized void price(long cents) {
-    priceCents = cents;
-    prices.add(cents);
-  }
-
-  private BackupDirectory openPlace() throws IOException {
-    return BackupDirectory.at(address(), credentials(), directory, told::add);
-  }
-
-  private BackupFollower follower() {
-    return follower(1_000);
-  }
-
-  private BackupFollower follower(int pieces) {
-    ApiHttpClient http = new ApiHttpClient();
-    Duration timeout = Duration.ofSeconds(5);
-    var follower =
-        new BackupFollower(
-            new BackupFollower.Surroundings() {
-              @Override
-              public StoreConfig connect() {
-                return cli.config();
-              }
-
-              @Override
-              public NodeClient client(StoreConfig config) {
-                return new NodeClient(http, config);
-              }
-
-              @Override
-              public BackupDirectory open() throws IOException {
-                return openPlace();
-              }
-
-              @Override
-              public BackupFiles create(BackupDirectory place, StoreConfig config)
-                  throws IOException, InterruptedException {
-                return new BackupCreator(config, client(config), timeout, ORDERS_PER_FILE, _ -> {})
-                    .create(place, new BackupDirectory(directory.resolve("archive"), told::add));
-              }
-
-              @Override
-              public void join(BackupDirectory place, BackupNotes.Work<BackupFiles> join)
-                  throws IOException, InterruptedException {
-                var _ = join.run();
-              }
-
-              @Override
-              public void following(BackupDirectory place, Moment moment) {}
-
-              @Override
-              public void warn(String text) {
-                told.add(text);
-              }
-            },
-            timeout,
-            new BackupFollower.Limits(pieces, Duration.ofDays(1), Duration.ZERO, ORDERS_PER_FILE));
-    opened.addAll(List.of(http, follower));
-    return follower;
-  }
-
-  private Moment sell(BackupFollower follower, int count) throws Exception {
-    place(count, "a");
-    Moment moment = follower.copy();
-    while (System.currentTimeMillis() <= moment.state().timeMs()) {
-      Thread.onSpinWait();
-    }
-    return moment;
-  }
-
-  private BackupFiles find(@Nullable String name) throws Exception {
-    BackupDirectory place = openPlace();
-    opened.add(place);
-    return place.find(name);
-  }
-
-  private void assertHasAll(@Nullable String name) throws Exception {
-    BackupFiles files = find(name);
-    assertThat(read(files)).isEqualTo(orders);
-    assertThat(records(files)).isEqualTo(journal);
-    assertThat(files.products())
-        .containsExactly(
-            new Stock(product, priceCents, STOCKED, STOCKED - orders.size(), 0, orders.size(), 9));
-    try (ChangesFile changes = files.changes()) {
-      assertThat(changes.nextPage()).map(ProductChangeLine::priceCents).isEqualTo(prices);
-    }
-  }
-
-  private static String base(Moment moment) {
-    return BackupDirectory.name(moment.backup());
-  }
-
-  private static String file(Moment moment) {
-    return base(moment) + "/pieces/000000/00000000" + moment.piece() + ".jsonl.gz";
-  }
-
-  private static Moment awaitNewBase(BackupFollower follower, Moment old) {
-    return Awaitility.await()
-        .pollInSameThread()
-        .ignoreExceptions()
-        .until(follower::copy, moment -> !base(moment).equals(base(old)));
-  }
-
+class BackupFollowerTest extends FakeFollowedStore {
   @Test
   @DisplayName(
       "Each round adds what is new; an idle one writes nothing, and only glances at the store")

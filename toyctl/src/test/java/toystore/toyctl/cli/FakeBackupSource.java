@@ -202,26 +202,33 @@ abstract class FakeBackupSource {
       int number = orders.size();
       String before = number == 0 ? RunningHash.START : orders.getLast().hash();
       UUID id = new UUID(history.hashCode(), number);
-      orders.add(
-          order(
-              number, id, 1599, order(number, id, 1599, "").hashAfter(new RunningHash(), before)));
+      JournalRecord.Stamp stamp = nextStamp();
+      var order =
+          new LoggedOrder(number, id, id, product, 1, 1599, 1, stamp.wallMs(), stamp.logIndex(), "");
+      orders.add(with(order, 1599, order.hashAfter(new RunningHash(), before)));
     }
     fence = orders.size();
   }
 
-  private LoggedOrder order(long number, UUID id, long price, String hash) {
-    return new LoggedOrder(number, id, id, product, 1, price, 1, 1, 1, hash);
+  /** The entry of the next row. With this one, each history has the same rows whenever it is made. */
+  JournalRecord.Stamp nextStamp() {
+    return new JournalRecord.Stamp(1, 1, 1);
+  }
+
+  private static LoggedOrder with(LoggedOrder o, long price, String hash) {
+    return new LoggedOrder(
+        o.number(), o.orderId(), o.holdId(), o.name(), 1, price, 1, o.placedAtMs(), o.logIndex(), hash);
   }
 
   /** The order with one wrong bit in its price. */
   LoggedOrder flipped(LoggedOrder order) {
-    return order(order.number(), order.orderId(), order.unitPriceCents() ^ 1, order.hash());
+    return with(order, order.unitPriceCents() ^ 1, order.hash());
   }
 
   synchronized void append(JournalEntry entry) {
     String before = journal.isEmpty() ? RunningHash.START : journal.getLast().hash();
     journal.add(
-        new JournalRecord(journal.size(), new JournalRecord.Stamp(1, 1, 1), 0, entry, "")
+        new JournalRecord(journal.size(), nextStamp(), 0, entry, "")
             .after(new RunningHash(), before));
   }
 

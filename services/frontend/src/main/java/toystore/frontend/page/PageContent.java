@@ -39,6 +39,8 @@ final class PageContent {
           "common/events.js",
           "common/format.js",
           "common/icon.svg",
+          "common/lost-notice.js",
+          "common/lost-work.js",
           "common/numbers.js",
           "common/page.css",
           "common/places.js",

@@ -111,6 +111,11 @@ public record OrderQueries(
     ApiResponses.sendData(request, response, restoreReader.all());
   }
 
+  public void lostPeriods(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request);
+    ApiResponses.sendData(request, response, restoreReader.lostPeriods());
+  }
+
   /** Returns the path of the page after a full page of orders, or null if the page is not full. */
   static @Nullable String nextPage(byte[] page, int limit) throws IOException {
     List<Numbered> listed = Json.mapper().readValue(page, Page.class).data();

@@ -7,6 +7,7 @@ import toystore.client.Deadline;
 import toystore.frontend.leader.NodeErrors;
 import toystore.frontend.leader.OrderReader;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.LostPeriod;
 import toystore.protocol.api.Restore;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
@@ -39,5 +40,13 @@ public final class RestoreReader {
       known = last;
     }
     return last.restores();
+  }
+
+  /** A replica of an older version tells none. */
+  public List<LostPeriod> lostPeriods() throws IOException, InterruptedException {
+    NodeReply reply = all().isEmpty() ? null : orders.get(ApiPaths.LOST_PERIODS);
+    return reply == null || reply.status() == 404
+        ? List.of()
+        : List.of(Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.LOST_PERIODS, reply), LostPeriod[].class));
   }
 }

@@ -3,6 +3,7 @@
 import {addressOf} from '../common/address.js';
 import {draw} from '../common/controls.js';
 import {isSignedOut, read} from '../common/api.js';
+import {LOST_PAUSE_MS} from '../common/lost-notice.js';
 import {catalogOf, doorPath, EVENING_MS, readCatalog} from '../common/places.js';
 import {newKey} from '../common/purchase.js';
 import {ask, onWaking, restMs, storeNow} from '../common/requests.js';
@@ -46,7 +47,7 @@ function open({place, sinceMs}, catalog) {
   const gate = new Gate(at, {post, newKey, storeNow, changed, mayAdmit: () => !warning(), save: (state) => remember(saved, JSON.stringify(state))});
   const camera = new Camera((text) => gate.see(text, performance.now()), changed);
   /** @type {import('./screen.js').Door} */
-  const door = {place, catalog: catalog ?? catalogOf([], []), gate, camera, admitAnyway};
+  const door = {place, catalog: catalog ?? catalogOf([], []), gate, camera, admitAnyway, changed};
   let catalogMs = catalog ? Date.now() : 0;
   // The phone's own clock may be wrong, but unlike storeNow() it goes on while the phone sleeps.
   let skewMs = catalog ? storeNow() - Date.now() : 0;
@@ -85,14 +86,14 @@ function open({place, sinceMs}, catalog) {
     save('door', {place: door.place, sinceMs});
   }
 
-  /** @type {(step: () => Promise<void>, failed: () => void) => Promise<void>} */
-  async function repeat(step, failed) {
+  /** @type {(step: () => Promise<void>, failed: () => void, pauseMs?: number) => Promise<void>} */
+  async function repeat(step, failed, pauseMs = PAUSE_MS) {
     while (!isSignedOut()) {
       if (!document.hidden) {
         await step().catch(failed);
         changed();
       }
-      await new Promise((wake) => setTimeout(wake, Math.max(PAUSE_MS, restMs())));
+      await new Promise((wake) => setTimeout(wake, Math.max(pauseMs, restMs())));
     }
   }
 
@@ -134,6 +135,7 @@ function open({place, sinceMs}, catalog) {
   repeat(count, () => { door.offline = true; });
   // While the catalog is down, what the door knew last still counts.
   repeat(readPlace, () => {});
+  repeat(async () => { door.lost = await read('/lost-periods'); }, () => {}, LOST_PAUSE_MS);
 }
 
 const linked = new URLSearchParams(location.search).get('at')?.trim().normalize();

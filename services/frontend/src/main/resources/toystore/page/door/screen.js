@@ -5,6 +5,7 @@ import {isSignedOut} from '../common/api.js';
 import {Button} from '../common/controls.js';
 import {h} from '../common/elements.js';
 import {counted} from '../common/format.js';
+import {LostNotice} from '../common/lost-notice.js';
 import {doorPath} from '../common/places.js';
 import {labelOf, wordsOf} from '../common/season.js';
 import {numbersOf, people} from './answers.js';
@@ -20,6 +21,8 @@ import {inGroups} from './codes.js';
  * @property {import('./camera.js').Camera} camera
  * @property {{tickets: number, places: number}} [count]
  * @property {boolean} [offline]
+ * @property {import('../common/lost-work.js').LostPeriod[]} [lost]
+ * @property {() => void} changed
  */
 
 /** Lines in a square of 24, because not everybody can tell the colours apart. */
@@ -76,13 +79,14 @@ function FullScreen(door) {
 }
 
 /** @param {Door} door */
-const Head = ({place, catalog, count, offline}) => h('header', {},
+const Head = ({place, catalog, count, offline, lost, changed}) => h('header', {},
   h('h1', {}, Object.values(wordsOf(place, catalog.pools)).map((words) => words && h('bdi', {}, words, ' '))),
   h('a', {href: addressOf(doorPath(''))}, 'Change'),
   h('p', {class: 'count number'}, count ? [h('strong', {}, people(count.places)), ' in', count.tickets !== count.places && `, with ${counted(count.tickets, 'ticket')}`] : 'Counting…'),
   h('p', {class: 'trouble', role: 'status'},
     isSignedOut() ? ['You are signed out. ', h(Button, {onPress: () => location.reload()}, 'Sign in')]
-      : offline && 'No connection to the store. Trying again…'));
+      : offline && 'No connection to the store. Trying again…'),
+  h(LostNotice, {periods: lost, changed, advice: 'Tickets bought then are unknown, and tickets scanned then get in again. Send these guests to the box office.'}));
 
 /** @param {Door} door */
 const Finder = ({camera}) => h('div', {class: 'finder', 'data-camera': camera.state},

@@ -2,6 +2,7 @@
 
 import {h, PageHead} from '../common/elements.js';
 import {isSignedOut} from '../common/api.js';
+import {LOST_PAUSE_MS, LostNotice} from '../common/lost-notice.js';
 import {CallOff} from './call-off.js';
 import {Describe} from './describe.js';
 import {Door} from './door.js';
@@ -19,10 +20,13 @@ import {Report} from './report.js';
 import {Sale, Sell} from './sell.js';
 import {ShowForm} from './show-form.js';
 import {Takings} from './till.js';
-import {linkTo, route, start} from './view.js';
+import {linkTo, route, show, start} from './view.js';
 import {isWriting, Outcome, resume} from './writes.js';
 
 const ACCESS_PAUSE_MS = 15_000;
+
+const AFTER_RESTORE = 'The takings lack them, and an order number on a receipt from that time may now belong to somebody else. '
+  + 'Before you refund or sell again, ask who runs the store for the list.';
 
 /** @typedef {{query: Record<string, string | undefined>, user: import('../common/api.js').Access, mayChange: boolean}} ViewProps */
 
@@ -78,6 +82,7 @@ function Page() {
       h('nav', {'aria-label': 'Box office'}, TABS.map(([name, title]) => h('a', {href: linkTo(name), 'aria-current': name === tab ? 'true' : undefined}, title))),
       user?.name && h('p', {class: 'note'}, 'Signed in as ', userText(user.name))),
     h('main', {class: 'office'},
+      user && h(LostNotice, {periods: liveAt('/lost-periods', {}, {pause: () => LOST_PAUSE_MS}).data, advice: AFTER_RESTORE, changed: show}),
       h(Outcome),
       h(DraftNotice, {hidden: isWriting() || isSignedOut()}),
       isSignedOut() ? h(SignedOut)

@@ -1,37 +1,30 @@
 package toystore.order.feed;
 
 import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
-import java.time.Duration;
 import java.util.List;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.replica.Replica;
-import toystore.order.journal.JournalBook;
 import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.LevelUpgrade;
-import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.FeatureLevel;
 
-/** The endpoints of an order replica for the feed, and for the restores that can interrupt it. */
+/** The endpoints of an order replica for the feed. */
 public record OrderFeedRoutes(
     Replica<OrderLog> replica,
     FeedGaps gaps,
     JournalReads reads,
-    LevelUpgrade upgrade,
-    Duration timeout) {
+    LevelUpgrade upgrade) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .get(ApiPaths.EVENTS, reads.handler(request -> events(request, FeedView.PLAIN)))
         .get(CheckoutPaths.FULL + ApiPaths.EVENTS, reads.handler(this::fullEvents))
-        .get(CheckoutPaths.ALL + ApiPaths.EVENTS, reads.handler(this::allEvents))
-        .get(ApiPaths.RESTORES, this::restores);
+        .get(CheckoutPaths.ALL + ApiPaths.EVENTS, reads.handler(this::allEvents));
   }
 
   /** During an upgrade all replicas refuse, so the answer does not depend on which one is asked. */
@@ -54,13 +47,4 @@ public record OrderFeedRoutes(
     return new JournalReads.Found(events, feed.id());
   }
 
-  private void restores(ServerRequest request, ServerResponse response) throws Exception {
-    replica.readGuard().awaitAllCommitted(timeout);
-    JournalBook journal = replica.state().journal();
-    if (journal.endsWithRestore()) {
-      throw ApiException.unavailable("the restored store is starting");
-    }
-
-    ApiResponses.sendJson(request, response, journal.restores());
-  }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Restore;
@@ -63,16 +64,29 @@ public interface JournalBook {
     return last != null && last.entry().fromRestore();
   }
 
+  /** The records of all restores, oldest first. */
+  default List<JournalRecord> restoreRecords() {
+    return list(JournalRows.RESTORED, -1, Integer.MAX_VALUE).stream()
+        .map(number -> requireNonNull(record(number)))
+        .filter(record -> record.entry() instanceof JournalEntry.Restored)
+        .toList();
+  }
+
   /** The restores whose time is known, oldest first. */
   default List<Restore> restores() {
-    List<Restore> restores = new ArrayList<>();
+    return restores((restored, begunMs) -> new Restore(restored.orders(), begunMs));
+  }
+
+  /** Describes each of {@link #restores()}, given its record and its time. */
+  default <T> List<T> restores(BiFunction<JournalRecord, Long, T> view) {
+    List<T> restores = new ArrayList<>();
     JournalRecord restored = null;
     for (long number : list(JournalRows.RESTORED, -1, Integer.MAX_VALUE)) {
       JournalRecord record = requireNonNull(record(number));
       if (record.entry() instanceof JournalEntry.Restored) {
         restored = restored == null ? record : restored;
       } else if (restored != null) {
-        restores.add(new Restore(restored.orders(), record.stamp().wallMs()));
+        restores.add(view.apply(restored, record.stamp().wallMs()));
         restored = null;
       }
     }

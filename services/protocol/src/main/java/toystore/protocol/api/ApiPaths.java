@@ -26,6 +26,7 @@ public final class ApiPaths {
   public static final String ACCESS = "/access";
   public static final String SELLER = "/seller";
   public static final String RESTORES = "/restores";
+  public static final String LOST_PERIODS = "/lost-periods";
   public static final String SALES_REPORT = "/reports/sales";
 
   /** Follows the path of an order. */

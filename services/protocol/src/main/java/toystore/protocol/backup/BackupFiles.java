@@ -55,6 +55,11 @@ public final class BackupFiles {
     return new BackupFiles(directory, Json.fromJson(bytes, BackupManifest.class));
   }
 
+  /** A backup whose own manifest is damaged. */
+  public static BackupFiles assuming(Path directory, BackupManifest manifest) {
+    return new BackupFiles(directory, manifest);
+  }
+
   /** Whether a directory contains a backup, or a part of one. */
   public static boolean exist(Path directory) {
     return Stream.of(MANIFEST, ChangesFile.NAME, OrderFileWriter.name(0))

@@ -108,6 +108,8 @@ class ApiContractTest {
       GET /access 400 | /access?x=1
       GET /restores 200 | /restores
       GET /restores 400 | /restores?x=1
+      GET /lost-periods 200 | /lost-periods
+      GET /lost-periods 400 | /lost-periods?x=1
       GET /cluster 200 | /cluster
       GET /status 200 | /status
       GET /streams 200 | /streams?topics=orders

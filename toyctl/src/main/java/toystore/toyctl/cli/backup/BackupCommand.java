@@ -32,8 +32,8 @@ import toystore.toyctl.cluster.verify.VerifyReport;
 /** {@code toyctl backup …} */
 @Command(
     name = "backup",
-    description = "Creates, continues, lists, checks and restores backups of a store.",
-    synopsisSubcommandLabel = "(create | follow | list | check | restore)")
+    description = "Creates, continues, lists, checks, compares and restores backups of a store.",
+    synopsisSubcommandLabel = "(create | follow | list | check | compare | restore)")
 public final class BackupCommand {
   /**
    * The JSON output for one backup.
@@ -156,6 +156,9 @@ public final class BackupCommand {
                       + backup.content()
                       + " in "
                       + secondsSince(begin));
+      if (!stopped) {
+        var _ = new LossWatch(context, place).warn(context.output()::warn);
+      }
       making.deleteOld(context, place, files);
       if (config.security().encrypted()) {
         context
@@ -263,7 +266,7 @@ public final class BackupCommand {
                 () ->
                     check(place, new MomentChoice(place).newestOrOwn(notes(context), "checking"))));
       } else {
-        var _ = check(place, which.choose(place, all -> all).files());
+        var _ = check(place, which.choose(context, place, all -> all).files());
       }
       return ExitCode.OK;
     }

@@ -4,6 +4,7 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,7 @@ import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.backup.BackupFollower;
@@ -33,7 +35,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
     description = {
       "Keeps a backup up to date until it is stopped.",
       "Makes a backup if there is none, and then adds a piece with what has changed. No sale waits"
-          + " for it. If the store or the directory does not answer, it warns and tries again.",
+          + " for it. If the store or the directory does not answer, it warns and tries again. When it is stopped, it copies once more, and the exit code is 1 if that fails.",
       "Keep the backups secret, because the codes of all tickets can be computed from them."
     })
 public final class FollowCommand implements Callable<Integer>, BackupFollower.Surroundings {
@@ -84,22 +86,30 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
 
   private void follow(BackupFollower follower, FollowerNote first) throws InterruptedException {
     FollowerNote known = first;
-    boolean current = false;
     try {
       while (!context.interruption().isRequested()) {
         Deadline next = Deadline.in(every);
-        known = round(follower, known);
-        current = known.failure() == null;
-        Thread.sleep(current ? next.left() : RETRY);
+        known = round(follower::copy, known);
+        Thread.sleep(known.failure() == null ? next.left() : RETRY);
       }
     } catch (InterruptedException _) {
       // This is how the command ends.
     }
-    if (current) {
-      // Whoever stops the follower after the last sale expects that sale in the copy.
-      var _ = Thread.interrupted();
-      var _ = round(follower, known);
+    // Whoever stops the follower after the last sale expects that sale in the copy.
+    var _ = Thread.interrupted();
+    context.interruption().endWith(ExitCode.FAILED);
+    known = round(follower::copyLast, known);
+    if (known.failure() != null) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "the last copy to " + known.place(),
+          known.failure()
+              + (known.currentMs() == null
+                  ? "; there is no copy"
+                  : "; the copy may lack sales after " + Instant.ofEpochMilli(known.currentMs())),
+          "toyctl backup follow --dir " + ShellWord.quoted(known.place()));
     }
+    context.interruption().endWith(null);
   }
 
   private String usable(BackupDirectory place) throws IOException {
@@ -108,12 +118,12 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
     return place.target().address();
   }
 
-  private FollowerNote round(BackupFollower follower, FollowerNote before)
+  private FollowerNote round(BackupNotes.Work<Moment> copy, FollowerNote before)
       throws InterruptedException {
     FollowerNote after;
     long begunMs = System.currentTimeMillis();
     try {
-      long orders = follower.copy().head().orders();
+      long orders = copy.run().head().orders();
       if (before.failure() != null) {
         context.output().progress("the copy is up to date again");
         warned.clear();
@@ -194,6 +204,11 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
       notes().succeeded(place, moment.backup());
     }
     context.output().progress("following the store in " + place.shown(moment.backup().directory()));
+  }
+
+  @Override
+  public boolean compare(BackupDirectory place) throws InterruptedException {
+    return new LossWatch(context, place).warn(this::warn);
   }
 
   @Override

@@ -1,13 +1,22 @@
 package toystore.toyctl.cli.backup;
 
+import java.io.IOException;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.toyctl.cli.terms.TimeOptions;
+import toystore.productfile.TimeText;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupDirectory;
+import toystore.toyctl.cluster.backup.BackupSettings;
 import toystore.toyctl.cluster.backup.MomentChoice;
 
 /** The arguments that select a moment of the backups. */
@@ -23,36 +32,72 @@ final class MomentOption {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = PastTime.class,
+      converter = TimeForm.class,
       description =
-          "Take the last moment up to this time, such as 2030-01-31T10:00:05; with NAME, among the"
-              + " moments of that backup. A time without an offset is local.")
-  private @Nullable Long atMs;
+          "Take the store as it was at this time, such as 2030-01-31T10:00:05, with all of that"
+              + " second; with NAME, from that backup. A time without an offset is in the store's"
+              + " zone, as on its pages, or else local.")
+  private @Nullable String at;
 
-  /** A time in the future is more likely in the wrong zone than a wish for the newest moment. */
-  static final class PastTime implements CommandLine.ITypeConverter<Long> {
+  private long untilMs = Long.MAX_VALUE;
+
+  /** Refuses a wrong time before the backups are read. Only they know the zone. */
+  static final class TimeForm implements CommandLine.ITypeConverter<String> {
     @Override
-    public Long convert(String text) {
+    public String convert(String text) {
       if (!text.strip().matches("(?i)now|[0-9]{4}-[0-9]{2}-[0-9]{2}.+:.*")) {
         throw new CommandLine.TypeConversionException(
             "'" + TextTable.printable(text) + "' is not a time such as 2030-01-31T10:00:05");
       }
-      long ms = new TimeOptions.Converter().convert(text);
-      if (ms > System.currentTimeMillis()) {
-        throw new CommandLine.TypeConversionException(
-            Instant.ofEpochMilli(ms)
-                + " is in the future; leave the option out for the newest moment");
-      }
-      return ms;
+      return text.strip();
     }
   }
 
   boolean isNewest() {
-    return name == null && atMs == null;
+    return name == null && at == null;
   }
 
-  MomentChoice.Chosen choose(BackupDirectory place, MomentChoice.Candidates candidates)
-      throws InterruptedException {
-    return new MomentChoice(place).choose(name, atMs, candidates);
+  /** The last millisecond that the user wants to keep, once the moment is chosen with a time. */
+  OptionalLong untilMs() {
+    return at == null ? OptionalLong.empty() : OptionalLong.of(untilMs);
+  }
+
+  MomentChoice.Chosen choose(CommandContext context, BackupDirectory place, MomentChoice.Candidates candidates)
+      throws IOException, InterruptedException {
+    if (at == null) {
+      return new MomentChoice(place).choose(name, null, candidates);
+    }
+    untilMs = at.equalsIgnoreCase("now") ? System.currentTimeMillis() : endOf(at, context, place);
+    return new MomentChoice(place).choose(name, untilMs, candidates);
+  }
+
+  private static long endOf(String text, CommandContext context, BackupDirectory place) throws IOException {
+    ZoneId zone =
+        text.matches(".*:[0-9.]*") && !text.matches(".*:.*[-+].*")
+            ? BackupSettings.zone(place, context.configFile())
+            : ZoneOffset.UTC;
+    TimeText time;
+    try {
+      time = TimeText.parse(text, zone);
+    } catch (IllegalArgumentException e) {
+      throw refusal(TextTable.printable(ErrorText.reason(e)));
+    }
+    String meant = TimeText.format(time.ms(), zone);
+    // Such a time is more likely in the wrong zone than a wish for the newest moment.
+    if (time.ms() > System.currentTimeMillis()) {
+      throw refusal(meant + " is in the future; leave the option out for the newest moment");
+    }
+    Instant instant = Instant.ofEpochMilli(time.ms());
+    if (time.isLocal()
+        && !zone.getRules().getOffset(instant).equals(ZoneId.systemDefault().getRules().getOffset(instant))) {
+      context.output().warn(
+          "--at is " + meant + " in the store's zone, " + zone + "; add an offset if you mean another time");
+    }
+    // Pages and lists cut the fraction off, so what they show with this second lies within it.
+    return time.ms() + (text.matches("[^:]*:[0-9]{2}:[0-9]{2}([^.].*)?") ? 999 : 0);
+  }
+
+  private static ToyctlException refusal(String why) {
+    return new ToyctlException(ExitCode.USAGE, "--at", why, "toyctl backup restore --help");
   }
 }

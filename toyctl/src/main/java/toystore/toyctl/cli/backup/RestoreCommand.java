@@ -4,10 +4,8 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -19,17 +17,17 @@ import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cli.backup.BackupCommand.Backup;
 import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.backup.BackupHistory;
 import toystore.toyctl.cluster.backup.BackupRestorer;
 import toystore.toyctl.cluster.backup.BackupSettings;
 import toystore.toyctl.cluster.backup.DroppedSales;
-import toystore.toyctl.cluster.backup.MomentChoice;
+import toystore.toyctl.cluster.backup.LeftBehind;
+import toystore.toyctl.cluster.backup.Moment;
+import toystore.toyctl.cluster.backup.MoneyRows;
 import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -47,7 +45,6 @@ public final class RestoreCommand implements Callable<Integer> {
   private static final String CHANGES_LOST =
       "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never, and changes of pools and sale times";
 
-  private static final int SHOWN = 20;
 
   private final CommandContext context;
 
@@ -74,7 +71,7 @@ public final class RestoreCommand implements Callable<Integer> {
       List<RestoreEffects.Reservation> closedCheckouts,
       List<String> tokens,
       long endedWaiting,
-      List<DroppedSales.Row> dropped) {}
+      List<MoneyRows.Row> dropped) {}
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -88,21 +85,21 @@ public final class RestoreCommand implements Callable<Integer> {
     BackupFiles files;
     List<String> replicas;
     RestoreReport report;
-    List<DroppedSales.Row> dropped = List.of();
+    DroppedSales dropped = DroppedSales.NONE;
     if (catalogOnly) {
       StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS);
       BackupRestorer restorer =
           new BackupRestorer(config, context.configFile(), context.distribution());
       NodeClient client = context.nodeClient(config);
-      files = which.choose(place, restorer.ownBackups(client, context.timeout())).files();
+      files = which.choose(context, place, restorer.ownBackups(client, context.timeout())).files();
       announce(files);
       replicas = restorer.restoreCatalog(files, data, client, context.timeout());
       report = new RestoreReport(List.of(), 0, List.of(), List.of(CHANGES_LOST));
     } else {
-      MomentChoice.Chosen chosen = which.choose(place, all -> all);
-      files = chosen.files();
+      files = which.choose(context, place, all -> all).files();
       announce(files);
-      dropped = which.isNewest() ? dropped : DroppedSales.after(place, chosen.moment());
+      List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
+      dropped = DroppedSales.byRestoring(files, place, ends);
       Path settings =
           BackupSettings.forRestore(files, context.configFile(), context.output()::warn);
       StoreConfig config = context.newStore(settings);
@@ -114,7 +111,8 @@ public final class RestoreCommand implements Callable<Integer> {
               "after the backup");
       replicas = new BackupRestorer(config, settings, context.distribution()).restore(files, data);
       BackupCommand.notes(context).succeeded(place, files);
-      tell(dropped, data.resolve(DataWipe.DROPPED_SALES));
+      context.output().warn("the store has no sales after " + Moment.of(files).time());
+      tell(new LossList(context, dropped), ends, place, data);
     }
     report.print(context.output());
     Backup backup = Backup.of(place, files);
@@ -128,7 +126,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 report.closed(),
                 report.tokens(),
                 report.waiting(),
-                dropped),
+                dropped.rows()),
             () ->
                 "restored "
                     + (catalogOnly ? "the catalog with " : backup.orders() + " orders and ")
@@ -143,59 +141,30 @@ public final class RestoreCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void tell(List<DroppedSales.Row> dropped, Path file) throws IOException {
-    if (dropped.isEmpty()) {
-      return;
+  /** Lists what the restore drops, and notes that the operator has got this list. */
+  private void tell(LossList list, List<Moment> ends, BackupDirectory place, Path data) {
+    if (!list.sales().isEmpty()) {
+      context.output().warn(
+          "the restore drops " + list.summary() + list.save(data.resolve(DataWipe.DROPPED_SALES)));
+      list.warnings().forEach(place.warnings());
+      context.output().warn(
+          "the list ends at " + BackupHistory.describe(LossList.last(ends)) + "; later sales are in no backup");
     }
-    Files.createFile(
-        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(file, DataText.csv(dropped, true, context.output().csvForm()) + "\n");
-    context
-        .output()
-        .warn(
-            "the restore drops "
-                + sum(dropped, "sale")
-                + " and "
-                + sum(dropped, "refund")
-                + "; "
-                + file
-                + " lists them all");
-    if (dropped.stream().anyMatch(row -> row.kind().equals("payout"))) {
-      context
-          .output()
-          .warn(
-              "it also drops "
-                  + sum(dropped, "payout")
-                  + "; record each again with 'toyctl order payout', or the counter pays twice");
+    long untilMs = which.untilMs().orElse(Long.MIN_VALUE);
+    long early =
+        list.sales().rows().stream().filter(row -> Instant.parse(row.time()).toEpochMilli() <= untilMs).count();
+    if (early > 0) {
+      context.output().warn(
+          "the list has " + Plural.of(early, "line", "lines")
+              + " from before --at, because the backups have no moment with just these. To keep them,"
+              + " restore a later moment, and undo its changes of products by hand");
     }
-    if (context.output().isVerbose()) {
-      TextTable table =
-          new TextTable("DROPPED", "ORDER", "TIME", "PRODUCT", "QUANTITY", "AMOUNT", "CUSTOMER");
-      dropped.stream()
-          .limit(SHOWN)
-          .forEach(
-              row ->
-                  table.row(
-                      row.kind(),
-                      row.order(),
-                      row.time(),
-                      row.name(),
-                      row.quantity(),
-                      row.amount(),
-                      row.customer()));
-      context.output().data(dropped, table::render);
+    if (!list.sales().rows().isEmpty() && context.output().isVerbose()) {
+      context.output().data(list.sales().rows(), list::table);
     }
-  }
-
-  private static String sum(List<DroppedSales.Row> dropped, String kind) {
-    List<BigDecimal> amounts =
-        dropped.stream()
-            .filter(row -> row.kind().equals(kind))
-            .map(DroppedSales.Row::amount)
-            .toList();
-    return Plural.of(amounts.size(), kind, kind + "s")
-        + " for "
-        + amounts.stream().reduce(BigDecimal.valueOf(0, 2), BigDecimal::add);
+    if (!ends.isEmpty()) {
+      BackupCommand.notes(context).noteListed(ends);
+    }
   }
 
   private void announce(BackupFiles files) {

@@ -20,6 +20,7 @@ public final class Interruption implements AutoCloseable {
   private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile Runnable listener = () -> {};
+  private volatile @Nullable Integer exitCode;
   private @Nullable Thread hook;
 
   /**
@@ -53,6 +54,15 @@ public final class Interruption implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+    Integer code = exitCode;
+    if (code != null) {
+      Runtime.getRuntime().halt(code);
+    }
+  }
+
+  /** Sets the exit code after a signal, or with null the usual one, which counts as a good stop. */
+  public void endWith(@Nullable Integer code) {
+    exitCode = code;
   }
 
   /** Whether the user wants the command to end early. */

@@ -177,11 +177,14 @@ public final class BackupDirectory implements Closeable {
         try {
           backups.add(BackupFiles.open(backup));
         } catch (IOException e) {
-          unreadable.accept(
+          BackupFiles assumed =
+              backups.isEmpty() ? null : BaseRepair.withoutManifest(this, backup, backups.getLast());
+          (assumed == null ? unreadable : warnings()).accept(
               "the backup "
                   + backup.getFileName()
                   + " cannot be read: "
                   + FailureText.reasonWithPath(e));
+          Optional.ofNullable(assumed).ifPresent(backups::add);
         }
       }
     }

@@ -1,7 +1,5 @@
 package toystore.toyctl.cluster.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,6 +12,7 @@ import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.backup.place.BackupTarget;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
@@ -41,6 +40,9 @@ public final class BackupFollower implements Closeable {
 
     /** The follower continues a backup from now on. */
     void following(BackupDirectory directory, Moment moment);
+
+    /** Looks whether the store lacks sales of the backups, and returns whether all is well. */
+    boolean compare(BackupDirectory directory) throws InterruptedException;
 
     void warn(String text);
   }
@@ -70,14 +72,32 @@ public final class BackupFollower implements Closeable {
   /** The backups that this process must not continue. It makes a new one in their place. */
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
 
+  private State state = new Disconnected();
   private volatile Deadline nextInspection = Deadline.in(Duration.ZERO);
-
   private Deadline nextBase = Deadline.in(Duration.ZERO);
-  private List<String> seen = List.of();
+
+  /** The backup that was last announced. */
   private String followed = "";
-  private @Nullable PieceWriter writer;
-  private @Nullable BackupDirectory directory;
-  private @Nullable Moment last;
+
+  private sealed interface State {}
+
+  /** Before the first round, and after each failure. */
+  private record Disconnected() implements State {}
+
+  /** Looks for the backup that the store continues. */
+  private record Searching(PieceWriter store) implements State {}
+
+  /**
+   * Adds pieces after a moment.
+   *
+   * @param seen the names in the directory when this backup was chosen
+   */
+  private record Following(PieceWriter store, BackupDirectory place, List<String> seen, Moment last)
+      implements State {
+    Following at(Moment moment) {
+      return new Following(store, place, seen, moment);
+    }
+  }
 
   /**
    * @param timeout the time limit of each step
@@ -93,79 +113,118 @@ public final class BackupFollower implements Closeable {
 
   /** Copies all that the store has acknowledged before this call. Call it again after a failure. */
   public Moment copy() throws IOException, InterruptedException {
+    Moment reached = copyNow();
+    upkeep.beginIfDue(reached);
+    return reached;
+  }
+
+  /** Like {@link #copy}, before the follower ends. It sits out no pause, and begins no upkeep. */
+  public Moment copyLast() throws IOException, InterruptedException {
+    nextBase = Deadline.in(Duration.ZERO);
+    return copyNow();
+  }
+
+  private Moment copyNow() throws IOException, InterruptedException {
     try {
-      if (writer == null) {
-        StoreConfig config = surroundings.connect();
-        NodeClient client = surroundings.client(config);
-        writer =
-            new PieceWriter(config, client, timeout, new MomentReader(config, client, timeout));
+      if (state instanceof Following now && isOutdated(now)) {
+        become(new Searching(now.store()));
       }
-      Moment reached = catchUp(writer);
-      upkeep.beginIfDue(reached);
-      return reached;
-    } catch (IOException | RuntimeException e) {
-      writer = null;
-      last = null;
+      for (int conflicts = 0; conflicts <= MAX_CONFLICTS; conflicts++) {
+        Following now = following();
+        Moment reached = now.store().store().hasMoreThan(now.last()) ? append(now, conflicts) : now.last();
+        if (reached != null) {
+          return reached;
+        }
+      }
+      throw new IOException("another follower always writes first");
+    } catch (IOException | RuntimeException | InterruptedException e) {
+      become(new Disconnected());
       throw e;
     }
   }
 
-  private Moment catchUp(PieceWriter store) throws IOException, InterruptedException {
-    if (last != null && (ended.contains(followed) || hasChanged(last))) {
-      last = null;
+  private void become(State next) throws IOException {
+    State left = state;
+    state = next;
+    if (left instanceof Following old && !(next instanceof Following)) {
+      old.place().close();
     }
-    for (int conflicts = 0; store.store().hasMoreThan(last); conflicts++) {
-      if (conflicts > MAX_CONFLICTS) {
-        throw new IOException("another follower always writes first");
-      }
-      Moment before = last == null ? findPlace(store) : last;
-      BackupDirectory place = requireNonNull(directory);
-      if (last == null && !store.store().hasMoreThan(before)) {
-        last = before;
-        break;
-      }
-      try {
-        last = store.append(place, before);
-        if (last != null) {
-          break;
-        }
-        // Mostly the other follower is one piece ahead, which spares the listings.
-        last =
-            conflicts == 0
-                ? new Pieces(place, before.backup()).newestUpTo(before.piece() + 1)
-                : intactEnd(place, before.backup());
-      } catch (PieceWriter.OtherHistoryException e) {
-        end(followed, ErrorText.reason(e));
-        last = null;
-      }
-    }
-    return requireNonNull(last);
   }
 
-  private boolean hasChanged(Moment moment) throws IOException {
+  private Following following() throws IOException, InterruptedException {
+    Following now =
+        switch (state) {
+          case Disconnected _ -> {
+            StoreConfig config = surroundings.connect();
+            NodeClient client = surroundings.client(config);
+            yield findPlace(
+                new PieceWriter(config, client, timeout, new MomentReader(config, client, timeout)));
+          }
+          case Searching searching -> findPlace(searching.store());
+          case Following following -> following;
+        };
+    become(now);
+    String name = BackupDirectory.name(now.last().backup());
+    if (!followed.equals(name)) {
+      surroundings.following(now.place(), now.last());
+      followed = name;
+      upkeep.makeDue();
+    }
+    return now;
+  }
+
+  /** Returns null if another follower was faster, or if the store does not continue the backup. */
+  private @Nullable Moment append(Following now, int conflicts) throws IOException, InterruptedException {
+    Moment before = now.last();
+    Moment added;
+    try {
+      added = now.store().append(now.place(), before);
+    } catch (PieceWriter.OtherHistoryException e) {
+      end(followed, ErrorText.reason(e));
+      become(new Searching(now.store()));
+      return null;
+    }
+    Moment end = added;
+    if (end == null) {
+      // Mostly the other follower is one piece ahead, which spares the listings.
+      end =
+          conflicts == 0
+              ? new Pieces(now.place(), before.backup()).newestUpTo(before.piece() + 1)
+              : intactEnd(now.place(), before.backup());
+    }
+    become(end == null ? new Searching(now.store()) : now.at(end));
+    return added;
+  }
+
+  private boolean isOutdated(Following now) throws IOException {
+    if (ended.contains(followed)) {
+      return true;
+    }
     if (!nextInspection.passed()) {
       return false;
     }
     nextInspection = Deadline.in(limits.inspection());
-    BackupDirectory place = requireNonNull(directory);
-    if (!place
-            .target()
-            .list(moment.backup().directory())
-            .containsAll(BackupDirectory.fileNames(moment.backup()))
-        || new Pieces(place, moment.backup()).last() < moment.piece()) {
+    BackupTarget target = now.place().target();
+    BackupFiles backup = now.last().backup();
+    if (!target.list(backup.directory()).containsAll(BackupDirectory.fileNames(backup))
+        || new Pieces(now.place(), backup).last() < now.last().piece()) {
       end(followed, "files of the backup " + followed + " are gone");
       return true;
     }
-    return !seen.equals(place.target().list(place.path()));
+    return !now.seen().equals(target.list(now.place().path()));
   }
 
   /** Finds the most advanced backup that the store continues, or makes one. */
-  private Moment findPlace(PieceWriter store) throws IOException, InterruptedException {
-    Moment found = search(store);
+  private Following findPlace(PieceWriter store) throws IOException, InterruptedException {
+    // A store that does not answer causes no requests to a bucket.
+    var _ = store.store().hasMoreThan(null);
+    Following found = search(store);
     if (found == null) {
       nextBase.pause(nextBase.length());
       long begun = System.nanoTime();
       try (BackupDirectory place = surroundings.open()) {
+        // This comes first, because a store that has gone back sells its stock again meanwhile.
+        var _ = surroundings.compare(place);
         upkeep.trust(surroundings.create(place, store.config()));
         found = search(store);
       } finally {
@@ -179,19 +238,25 @@ public final class BackupFollower implements Closeable {
     if (found == null) {
       throw new IOException("the store does not continue the backup that was just made");
     }
-    if (!followed.equals(BackupDirectory.name(found.backup()))) {
-      surroundings.following(requireNonNull(directory), found);
-      followed = BackupDirectory.name(found.backup());
-      upkeep.makeDue();
-    }
     return found;
   }
 
-  private @Nullable Moment search(PieceWriter store) throws IOException, InterruptedException {
-    closeDirectory();
+  private @Nullable Following search(PieceWriter store) throws IOException, InterruptedException {
     BackupDirectory place = surroundings.open();
-    directory = place;
-    seen = place.target().list(place.path());
+    Moment end = null;
+    try {
+      List<String> seen = place.target().list(place.path());
+      end = continued(store, place);
+      return end == null ? null : new Following(store, place, seen, end);
+    } finally {
+      if (end == null) {
+        place.close();
+      }
+    }
+  }
+
+  private @Nullable Moment continued(PieceWriter store, BackupDirectory place)
+      throws IOException, InterruptedException {
     // Older releases would restore a backup of their own format without its pieces.
     List<BackupFiles> backups =
         place.all().stream()
@@ -223,16 +288,9 @@ public final class BackupFollower implements Closeable {
     ended.add(backup);
   }
 
-  private void closeDirectory() throws IOException {
-    if (directory != null) {
-      directory.close();
-      directory = null;
-    }
-  }
-
   @Override
   public void close() throws IOException {
     upkeep.close();
-    closeDirectory();
+    become(new Disconnected());
   }
 }

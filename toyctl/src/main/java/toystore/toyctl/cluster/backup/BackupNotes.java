@@ -1,6 +1,8 @@
 package toystore.toyctl.cluster.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,17 +22,21 @@ import org.jspecify.annotations.Nullable;
 import toystore.config.BackupState;
 import toystore.config.BackupState.Job;
 import toystore.config.FollowerNote;
+import toystore.config.LossNote;
 import toystore.config.RecordedSettings;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.codec.Json;
+import toystore.protocol.message.OrderHead;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.place.BackupTarget;
 
 /** Writes one file of the {@link BackupState}. A note that cannot be written fails no backup. */
 public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
+  private static final String LISTED = "dropped-by-restore.json";
+
   /** Creates or checks a backup. */
   @FunctionalInterface
   public interface Work<T> {
@@ -149,33 +155,62 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     write(data.resolve(note.fileName()), note, false);
   }
 
+  /** The ends of the backups whose later rows the restore of this store has listed. */
+  public List<OrderHead> listed() {
+    try {
+      return List.of(Json.fromJson(Files.readAllBytes(data.resolve(LISTED)), OrderHead[].class));
+    } catch (IOException _) {
+      // Without the note, the operator gets the list once more.
+      return List.of();
+    }
+  }
+
+  public void noteListed(List<Moment> ends) {
+    write(data.resolve(LISTED), ends.stream().map(Moment::head).toList(), true);
+  }
+
+  public void note(LossNote loss) {
+    write(LossNote.file(data), loss, true);
+  }
+
+  /** Saves a list with the names of buyers for this user alone. Returns whether it is there. */
+  public boolean savePrivately(Path file, String text) {
+    return write(file, text.getBytes(UTF_8), "rw-------", true);
+  }
+
   private void write(Job job) {
     write(file, job, true);
   }
 
-  /** Without a store, the data directory must stay empty for a restore. */
+  /** The service's jobs run as root with a strict umask, and its nodes as another user. */
   private void write(Path file, Object note, boolean durably) {
+    var _ = write(file, Json.toJson(note), "rw-r--r--", durably);
+  }
+
+  /** Without a store, the data directory must stay empty for a restore. */
+  private boolean write(Path file, byte[] content, String permissions, boolean durably) {
     if (!Files.exists(RecordedSettings.file(data))) {
-      return;
+      return false;
     }
     Path temporary =
         file.resolveSibling(file.getFileName() + ".tmp" + ProcessHandle.current().pid());
     try {
       Files.deleteIfExists(temporary);
-      // The service's jobs run as root with a strict umask, and its nodes as another user.
       Files.getFileAttributeView(
               Files.createFile(temporary), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-          .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+          .setPermissions(PosixFilePermissions.fromString(permissions));
       if (durably) {
-        DurableFiles.replace(file, Json.toJson(note), temporary);
+        DurableFiles.replace(file, content, temporary);
       } else {
         Files.write(
-            temporary, Json.toJson(note), StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+            temporary, content, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
       }
+      return true;
     } catch (IOException e) {
       warnings.accept(
           "status and the alerts will not know of this run: " + FailureText.reasonWithPath(e));
+      return false;
     }
   }
 }

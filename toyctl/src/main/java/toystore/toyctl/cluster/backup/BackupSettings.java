@@ -3,7 +3,9 @@ package toystore.toyctl.cluster.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.cluster.NodeSettings;
 import toystore.cluster.StatusClient;
+import toystore.config.ConfigException;
 import toystore.config.Role;
 import toystore.config.SavedSettings;
 import toystore.config.StoreConfig;
@@ -124,6 +127,22 @@ public final class BackupSettings {
     if (!omitted.isEmpty()) {
       warnings.accept(lacks + ", so they get their defaults");
     }
+  }
+
+  /** The zone of the store's pages, by a given settings file or the newest backup, or else the local one. */
+  public static ZoneId zone(BackupDirectory directory, @Nullable Path given) throws IOException {
+    String zone = given == null ? null : StoreConfig.load(given).zone();
+    for (Iterator<BackupFiles> all = directory.all(_ -> {}).reversed().iterator(); zone == null && all.hasNext(); ) {
+      BackupFiles backup = all.next();
+      try {
+        directory.target().fetch(backup.directory().resolve("settings.yaml"));
+        Path saved = backup.settings();
+        zone = saved == null ? "" : StoreConfig.load(saved).zone();
+      } catch (IOException | ConfigException _) {
+        // An older backup most likely has the same zone.
+      }
+    }
+    return zone == null || zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone);
   }
 
   /** Whether a file is a part of a backup, which may be deleted while the store needs the file. */

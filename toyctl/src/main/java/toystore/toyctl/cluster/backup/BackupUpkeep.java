@@ -15,11 +15,15 @@ import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 
 /**
- * Reads a followed backup back, and joins its pieces. Both take far longer than a round of the
- * follower, so they have a thread of their own. Not thread-safe.
+ * Compares the store with the other backups, reads the followed one back, and joins its pieces. All
+ * this takes far longer than a round of the follower, so it has a thread of its own. Not
+ * thread-safe.
  */
 final class BackupUpkeep implements AutoCloseable {
   private static final Duration BETWEEN_JOINS = Duration.ofMinutes(5);
+
+  /** A host that was given up can return, and add its sales to its old backup. */
+  private static final Duration BETWEEN_COMPARISONS = Duration.ofHours(1);
 
   private final BackupFollower.Surroundings surroundings;
   private final BackupFollower.Limits limits;
@@ -34,6 +38,7 @@ final class BackupUpkeep implements AutoCloseable {
 
   private Future<?> running = CompletableFuture.completedFuture(null);
   private Deadline next = Deadline.in(Duration.ZERO);
+  private volatile Deadline nextComparison = Deadline.in(Duration.ZERO);
 
   /**
    * @param onDamage gets the name of a backup, and what is wrong with it
@@ -55,6 +60,7 @@ final class BackupUpkeep implements AutoCloseable {
   }
 
   void makeDue() {
+    nextComparison = Deadline.in(Duration.ZERO);
     next = Deadline.in(Duration.ZERO);
   }
 
@@ -74,6 +80,12 @@ final class BackupUpkeep implements AutoCloseable {
 
   private void keepUp(String name, long piece, boolean joins) {
     try (BackupDirectory place = surroundings.open()) {
+      if (nextComparison.passed()) {
+        nextComparison = Deadline.in(BETWEEN_COMPARISONS);
+        if (!surroundings.compare(place)) {
+          nextComparison = Deadline.in(Duration.ZERO);
+        }
+      }
       Moment moment;
       try {
         place.target().fetch(place.path().resolve(name).resolve(BackupFiles.MANIFEST));

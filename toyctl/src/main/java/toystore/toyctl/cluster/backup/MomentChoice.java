@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,9 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /** Finds the moment that a command means, and refuses to guess between two histories. */
 public record MomentChoice(BackupDirectory directory) {
-  private static final Pattern WITH_PIECE = Pattern.compile("(?s)(.*)\\+([0-9]{1,9})");
+  /** A backup, a number of pieces, and perhaps the time of a {@link MomentCut} after them. */
+  private static final Pattern WITH_PIECE =
+      Pattern.compile("(?s)(.*)\\+([0-9]{1,9})(?:@([0-9]{1,15}))?");
 
   /** Within this time, the content tells which of two moments is later, and not the clocks. */
   private static final long CLOSE_MS = 60_000;
@@ -34,7 +37,7 @@ public record MomentChoice(BackupDirectory directory) {
     List<Moment> among(List<Moment> all) throws InterruptedException;
   }
 
-  /** A moment, and a plain backup with its content. */
+  /** A moment, and a plain backup with its content, or with that of a time soon after it. */
   public record Chosen(Moment moment, BackupFiles files) {}
 
   /**
@@ -50,7 +53,13 @@ public record MomentChoice(BackupDirectory directory) {
     try {
       if (name != null) {
         Moment named = named(name);
-        return atMs == null ? open(named) : newest(List.of(named.backup()), atMs, candidates);
+        Matcher parts = WITH_PIECE.matcher(name);
+        if (atMs != null) {
+          return newest(List.of(named.backup()), atMs, candidates);
+        }
+        return parts.matches() && parts.group(3) != null
+            ? cut(open(named), directory.all(), Long.parseLong(parts.group(3)))
+            : open(named);
       }
       List<String> unreadable = new ArrayList<>();
       List<BackupFiles> all = directory.all(unreadable::add);
@@ -99,8 +108,35 @@ public record MomentChoice(BackupDirectory directory) {
     }
   }
 
-  private Chosen open(Moment moment) throws IOException {
+  private Chosen open(Moment moment) throws IOException, InterruptedException {
     return new Chosen(moment, PieceJoin.open(directory, moment));
+  }
+
+  /** Adds to a moment what the next piece, or else the next backup, has from before a time. */
+  private Chosen cut(Chosen chosen, List<BackupFiles> backups, long untilMs)
+      throws IOException, InterruptedException {
+    Moment moment = chosen.moment();
+    Pieces pieces = new Pieces(directory, moment.backup());
+    Optional<Moment> next =
+        moment.piece() < pieces.last()
+            ? Optional.of(pieces.replay(moment, moment.piece() + 1, Long.MAX_VALUE, PieceFile.Sink.NONE))
+            : backups.stream().map(Moment::of).filter(one -> one.state().timeMs() > untilMs).findFirst();
+    if (next.isEmpty()) {
+      return chosen;
+    }
+    try {
+      BackupFiles later = PieceJoin.open(directory, next.get());
+      BackupProof.requireUnchanged(later);
+      if (!BackupHistory.notContainedIn(later, List.of(moment)).isEmpty()) {
+        return chosen;
+      }
+      String name = BackupDirectory.name(moment.backup()) + "+" + moment.piece() + "@" + untilMs;
+      return new Chosen(moment, new MomentCut(chosen.files(), later).at(untilMs, directory, name));
+    } catch (IOException e) {
+      directory.warnings().accept(
+          "what happened after " + moment.time() + " cannot be restored: " + FailureText.reasonWithPath(e));
+      return chosen;
+    }
   }
 
   private Moment named(String name) throws IOException {
@@ -109,7 +145,9 @@ public record MomentChoice(BackupDirectory directory) {
     boolean hasPiece = !BackupFiles.exist(locate(name)) && parts.matches();
     Path backup = locate(hasPiece ? parts.group(1) : name);
     if (BackupFiles.exist(backup) && !BackupDirectory.isIncomplete(backup)) {
-      Pieces pieces = new Pieces(directory, BackupFiles.open(backup));
+      BackupFiles files =
+          directory.all(_ -> {}).stream().filter(one -> one.directory().equals(backup)).findFirst().orElse(null);
+      Pieces pieces = new Pieces(directory, files == null ? BackupFiles.open(backup) : files);
       long piece = hasPiece ? Long.parseLong(parts.group(2)) : 0;
       if (piece == 0 || piece <= pieces.last()) {
         Moment moment = pieces.newestUpTo(piece);
@@ -169,12 +207,12 @@ public record MomentChoice(BackupDirectory directory) {
       }
     }
     others.remove(newest);
-    return containingAll(
-        untilMs == Long.MAX_VALUE
-            ? newest
-            : new Pieces(directory, newest.backup())
-                .replay(newest.piece(), untilMs, PieceFile.Sink.NONE),
-        others);
+    if (untilMs == Long.MAX_VALUE) {
+      return containingAll(newest, others);
+    }
+    Moment last =
+        new Pieces(directory, newest.backup()).replay(newest.piece(), untilMs, PieceFile.Sink.NONE);
+    return cut(containingAll(last, others), backups, untilMs);
   }
 
   private static Moment latest(List<Moment> moments) {
@@ -189,7 +227,8 @@ public record MomentChoice(BackupDirectory directory) {
         .getLast();
   }
 
-  private Chosen containingAll(Moment newest, List<Moment> others) throws IOException {
+  private Chosen containingAll(Moment newest, List<Moment> others)
+      throws IOException, InterruptedException {
     String named = "the newest backup, " + BackupHistory.describe(newest) + ", ";
     Chosen chosen = open(newest);
     List<Moment> lacking;

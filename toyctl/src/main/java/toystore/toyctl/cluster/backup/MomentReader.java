@@ -82,7 +82,7 @@ final class MomentReader {
     Deadline patience = Deadline.in(PATIENCE);
     for (int tries = 1; ; tries++) {
       CatalogEdits.Mark before = edits.mark();
-      OrderHead head = ask(orders, OrderHead.PATH, OrderHead.class, timeout);
+      OrderHead head = head();
       edits =
           edits.then(
               ask(
@@ -96,10 +96,14 @@ final class MomentReader {
     }
   }
 
+  /** Where the store's rows end. A new leader has applied all entries once it has answered. */
+  OrderHead head() throws IOException, InterruptedException {
+    return ask(orders, OrderHead.PATH, OrderHead.class, timeout);
+  }
+
   /** Whether the store has everything of a moment, and can give all later rows. */
   boolean continues(Moment moment) throws IOException, InterruptedException {
-    // A new leader has applied all entries once it has answered this.
-    var _ = ask(orders, OrderHead.PATH, OrderHead.class, timeout);
+    var _ = head();
     return new StoreHistory(client, timeout).continues(moment.head(), orders.getFirst())
         && changes().lastOf(moment.state().changes()).equals(moment.state().lastChange());
   }

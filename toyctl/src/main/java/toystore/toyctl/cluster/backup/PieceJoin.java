@@ -24,6 +24,7 @@ import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.journal.JournalChain.Units;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.CatalogEdits;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.Stock;
@@ -57,8 +58,15 @@ final class PieceJoin implements PieceFile.Sink {
   }
 
   /** The files of a moment, which last until the directory is closed. */
-  static BackupFiles open(BackupDirectory directory, Moment moment) throws IOException {
+  static BackupFiles open(BackupDirectory directory, Moment moment)
+      throws IOException, InterruptedException {
     BackupFiles base = directory.fetch(moment.backup());
+    return moment.piece() == 0 ? base : join(directory, BaseRepair.intact(directory, base), moment);
+  }
+
+  /** Adds the pieces of a moment to its backup, or to a copy of that. */
+  static BackupFiles join(BackupDirectory directory, BackupFiles base, Moment moment)
+      throws IOException {
     if (moment.piece() == 0) {
       return base;
     }
@@ -69,7 +77,13 @@ final class PieceJoin implements PieceFile.Sink {
     try (var orders = new OrderFileWriter(target, head.orders());
         var records = new JournalFileWriter(target, head.records())) {
       PieceJoin join = new PieceJoin(base, orders, records);
-      Moment reached = new Pieces(directory, base).replay(moment.piece(), Long.MAX_VALUE, join);
+      Moment reached = 
+          new Pieces(directory, moment.backup())
+              .replay(
+                  new Moment(moment.backup(), 0, Moment.of(base).state(), CatalogEdits.Mark.NONE),
+                  moment.piece(),
+                  Long.MAX_VALUE,
+                  join);
       join.finish(base, reached.state(), target);
     }
     return BackupFiles.open(target);

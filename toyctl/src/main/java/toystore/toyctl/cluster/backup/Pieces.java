@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.State;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -124,7 +125,7 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
     return replay(Moment.of(backup), last, untilMs, sink);
   }
 
-  private Moment replay(Moment from, long last, long untilMs, PieceFile.Sink sink)
+  Moment replay(Moment from, long last, long untilMs, PieceFile.Sink sink)
       throws IOException {
     Moment reached = from;
     try {

@@ -53,15 +53,14 @@ record StoreHistory(NodeClient client, Duration timeout) {
   /** The backups of this store. The journal alone decides for those that end in archived orders. */
   List<BackupFiles> ancestors(List<BackupFiles> backups, List<Node> replicas)
       throws InterruptedException {
-    return select(
-        backups,
-        backup -> backup.manifest().head(),
-        replicas,
-        (backup, replica) ->
-            journalBeginsWith(backup, replica)
-                && (beginsWith(backup, replica)
-                    || (backup.records() > 0
-                        && backup.orders() < client.archived(replica, timeout).count())));
+    return select(backups, backup -> backup.manifest().head(), replicas, this::isAncestor);
+  }
+
+  boolean isAncestor(OrderHead backup, Node replica) throws IOException, InterruptedException {
+    return journalBeginsWith(backup, replica)
+        && (beginsWith(backup, replica)
+            || (backup.records() > 0
+                && backup.orders() < client.archived(replica, timeout).count()));
   }
 
   private interface Match {

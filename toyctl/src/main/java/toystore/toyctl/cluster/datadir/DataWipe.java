@@ -36,7 +36,8 @@ public final class DataWipe {
   public static final String DROPPED_SALES = "dropped-by-restore.csv";
 
   private static final Pattern MADE_BY_BACKUPS =
-      Pattern.compile("following-\\p{XDigit}{8}\\.json.*|" + Pattern.quote(DROPPED_SALES));
+      Pattern.compile(
+          "following-\\p{XDigit}{8}\\.json.*|dropped-by-restore\\.(csv|json)|missing-sales(\\.json|-.*\\.csv)");
 
   private static final Pattern MADE_BY_MONITORING =
       Pattern.compile("prometheus|prometheus\\.yml|targets\\.json.*|grafana|provisioning");

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.BackupState;
 import toystore.config.FollowerNote;
+import toystore.config.LossNote;
 
 /**
  * What all hosts together know about the store's backups.
@@ -22,6 +23,8 @@ import toystore.config.FollowerNote;
  * @param overdue whether the store has been without a new backup for too long
  * @param failures a sentence for each host's last backup or check that has failed, and for each
  *     copy that is late
+ * @param losses a sentence for each host that has found sales in the backups which the store lacks.
+ *     They are also among the failures
  * @param following the places that a follower keeps up to date
  */
 public record BackupStatus(
@@ -30,7 +33,8 @@ public record BackupStatus(
     @Nullable Long ageS,
     boolean overdue,
     List<String> failures,
-    List<String> following) {
+    List<String> following,
+    List<String> losses) {
   /**
    * Null for a store that has just started, and in which nobody has set up backups.
    *
@@ -45,7 +49,9 @@ public record BackupStatus(
                 .thenComparingDouble(host -> host.ageSeconds(nowMs)));
     double age = best.ageSeconds(nowMs);
     boolean overdue = (Double.isFinite(age) ? age : uptimeS) > BackupState.MAX_AGE.toSeconds();
-    Set<String> failures = new LinkedHashSet<>();
+    List<String> losses =
+        hosts.stream().flatMap(host -> Stream.ofNullable(host.loss())).map(LossNote::sentence).distinct().toList();
+    Set<String> failures = new LinkedHashSet<>(losses);
     for (BackupState host : hosts) {
       if (host.create().failure() != null) {
         failures.add("the last backup failed: " + host.create().failure());
@@ -68,14 +74,15 @@ public record BackupStatus(
     }
     Long goodMs = best.savedMs(nowMs);
     return goodMs == null
-        ? new BackupStatus(null, null, null, overdue, List.copyOf(failures), following)
+        ? new BackupStatus(null, null, null, overdue, List.copyOf(failures), following, losses)
         : new BackupStatus(
             best.create().backup(),
             Instant.ofEpochMilli(goodMs).toString(),
             (nowMs - goodMs) / 1000,
             overdue,
             List.copyOf(failures),
-            following);
+            following,
+            losses);
   }
 
   /** The age, and then the failures. */

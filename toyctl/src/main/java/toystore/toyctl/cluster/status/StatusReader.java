@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.cluster.ClusterState;
@@ -23,6 +24,7 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.RehearsalState;
+import toystore.protocol.message.ReplicaHistory;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -75,9 +77,10 @@ public final class StatusReader {
    *
    * @param running the settings of the nodes that have answered
    * @param certificates the warnings and problems of certificates
+   * @param histories the warning if replicas were restored from different moments
    */
   public record Inspection(
-      StatusReport report, Map<Node, NodeSettings> running, List<Finding> certificates) {}
+      StatusReport report, Map<Node, NodeSettings> running, List<Finding> certificates, List<String> histories) {}
 
   /** Does the same as {@link #read}, and also checks the settings and certificates of the nodes. */
   public Inspection inspect() throws InterruptedException {
@@ -98,6 +101,8 @@ public final class StatusReader {
     List<Finding> certificates = CertificateChecks.run(config, probes, running);
     List<String> warnings = new ArrayList<>(SettingsChecks.differences(config, running));
     certificates.forEach(finding -> warnings.add(finding.details()));
+    List<String> histories = MixedHistories.among(histories(answering));
+    warnings.addAll(histories);
     foreign.find(TIMEOUT).ifPresent(problem -> warnings.add(problem.why()));
     if (observed.values().stream().anyMatch(NodeObservation::stopped)) {
       new StartObstacles(data).find().ifPresent(warnings::add);
@@ -107,7 +112,16 @@ public final class StatusReader {
             .withWarnings(warnings)
             .withActivities(rehearsals(answering), backups(answering, report)),
         running,
-        certificates);
+        certificates,
+        histories);
+  }
+
+  private Map<String, ReplicaHistory> histories(List<Node> nodes) throws InterruptedException {
+    List<Node> replicas = nodes.stream().filter(node -> node.role() == Role.ORDER).toList();
+    Map<String, ReplicaHistory> histories = new TreeMap<>();
+    ParallelTasks.forEach(replicas, node -> client.history(node, TIMEOUT))
+        .forEach((node, answer) -> answer.ifPresent(history -> histories.put(node.name(), history)));
+    return histories;
   }
 
   private @Nullable BackupStatus backups(List<Node> nodes, StatusReport report)

@@ -1,0 +1,57 @@
+package toystore.order.read;
+
+import java.time.Duration;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.replica.Replica;
+import toystore.order.journal.JournalBook;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.LostPeriod;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.ReplicaHistory;
+
+/** The endpoints with which an order replica tells of the restores in its history. */
+public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .get(ApiPaths.RESTORES, (request, response) -> ApiResponses.sendJson(request, response, begun().restores()))
+        .get(
+            ApiPaths.LOST_PERIODS,
+            (request, response) -> ApiResponses.sendJson(request, response, begun().restores(this::period)))
+        .get(ReplicaHistory.PATH, (request, response) -> ApiResponses.sendJson(request, response, history()));
+  }
+
+  /** The journal, once it has the time of each restore. */
+  private JournalBook begun() throws Exception {
+    replica.readGuard().awaitAllCommitted(timeout);
+    JournalBook journal = replica.state().journal();
+    if (journal.endsWithRestore()) {
+      throw ApiException.unavailable("the restored store is starting");
+    }
+    return journal;
+  }
+
+  /** The record of a restore has the time of the record before it. The last order may be archived. */
+  private LostPeriod period(JournalRecord restored, long begunMs) {
+    long lastOrderMs =
+        replica.state().lookup().after(Math.max(-1, restored.orders() - 2), 1).stream()
+            .filter(order -> order.number() < restored.orders())
+            .mapToLong(LoggedOrder::placedAtMs)
+            .sum();
+    return new LostPeriod(Math.max(restored.stamp().wallMs(), lastOrderMs), begunMs);
+  }
+
+  /** Needs no leader, because replicas of two histories may never agree on one. */
+  private ReplicaHistory history() {
+    OrderLog log = replica.state();
+    return new ReplicaHistory(
+        log.head().orders(),
+        log.journal().count(),
+        log.journal().restoreRecords().stream()
+            .map(record -> new ReplicaHistory.Start(record.hash(), record.orders(), record.number()))
+            .toList());
+  }
+}
