@@ -129,12 +129,22 @@ public final class ApiHttpClient implements AutoCloseable {
    */
   public Response post(String url, byte[] json, @Nullable String key, Duration limit)
       throws IOException, InterruptedException {
+    return post(url, json, key, null, limit);
+  }
+
+  /** Also sends the proof of an order, unless it is null. */
+  Response post(
+      String url, byte[] json, @Nullable String key, @Nullable String proof, Duration limit)
+      throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url))
             .POST(HttpRequest.BodyPublishers.ofByteArray(json))
             .header("Content-Type", "application/json");
     if (key != null) {
       request.header(ApiPaths.IDEMPOTENCY_KEY, HeaderText.exact("an Idempotency-Key", key));
+    }
+    if (proof != null) {
+      request.header(ApiPaths.ORDER_PROOF, HeaderText.exact("the proof of an order", proof));
     }
     return send(request, limit, false, expectsDrops ? RequestCopy.ofPost(url, json) : null);
   }

@@ -147,11 +147,12 @@ public final class Sales {
         ApiPaths.checkout(id) + "/confirm",
         Map.of("if_expired", retryIfExpired ? "retry" : "refuse"),
         null,
+        null,
         one(Checkout.class));
   }
 
   public Checkout release(String id) throws InterruptedException {
-    return send(ApiPaths.checkout(id) + "/release", Map.of(), null, one(Checkout.class));
+    return send(ApiPaths.checkout(id) + "/release", Map.of(), null, null, one(Checkout.class));
   }
 
   /**
@@ -160,7 +161,7 @@ public final class Sales {
    */
   public CallOff callOff(String pool, CallOffRequest request) throws InterruptedException {
     return send(
-        ApiPaths.pool(pool) + ApiPaths.CALL_OFF, requireNonNull(request), null, one(CallOff.class));
+        ApiPaths.pool(pool) + ApiPaths.CALL_OFF, requireNonNull(request), null, null, one(CallOff.class));
   }
 
   /** Keeps a reservation for at least this many seconds from now, within 24 hours in all. */
@@ -229,10 +230,28 @@ public final class Sales {
   public Cancellation cancel(
       long order, int quantity, boolean restock, @Nullable String reason, String key)
       throws InterruptedException {
+    return cancel(order, null, quantity, restock, reason, key);
+  }
+
+  /**
+   * Cancels only if the order has this proof, and otherwise fails with {@link
+   * Refusal.Reason#WRONG_ORDER}. After a restore, the number alone can name another buyer's order.
+   *
+   * @param proof from the answer to the sale or from {@link #order}, or null for no check
+   */
+  public Cancellation cancel(
+      long order,
+      @Nullable String proof,
+      int quantity,
+      boolean restock,
+      @Nullable String reason,
+      String key)
+      throws InterruptedException {
     return write(
         ApiPaths.ORDERS + "/" + order + ApiPaths.CANCELLATIONS,
         given("quantity", quantity, "restock", restock, "reason", reason),
         key,
+        proof,
         one(Cancellation.class));
   }
 
@@ -476,28 +495,43 @@ public final class Sales {
   }
 
   <T> T get(String path, FrontEndSelector.Decode<T> content) throws InterruptedException {
-    return send(path, null, null, content);
+    return send(path, null, null, null, content);
   }
 
   /** Sends a write that needs a key. Without a body, {@link #send} would make a read of it. */
   <T> T write(String path, @Nullable Object body, String key, FrontEndSelector.Decode<T> content)
       throws InterruptedException {
+    return write(path, body, key, null, content);
+  }
+
+  <T> T write(
+      String path,
+      @Nullable Object body,
+      String key,
+      @Nullable String proof,
+      FrontEndSelector.Decode<T> content)
+      throws InterruptedException {
     HeaderText.requireKey(key);
     if (body == null) {
       throw new IllegalArgumentException("the content of a request must not be null");
     }
-    return send(path, body, key, content);
+    return send(path, body, key, proof, content);
   }
 
   private <T> T send(
-      String path, @Nullable Object body, @Nullable String key, FrontEndSelector.Decode<T> content)
+      String path,
+      @Nullable Object body,
+      @Nullable String key,
+      @Nullable String proof,
+      FrontEndSelector.Decode<T> content)
       throws InterruptedException {
     byte[] json = body == null ? null : Json.toJson(body);
     AtomicReference<@Nullable Refusal> refusal = new AtomicReference<>();
     AtomicBoolean lost = new AtomicBoolean();
     StoreClient.Request<T> request =
         (store, deadline) -> {
-          StoreResult<T> attempt = store.exchange(path, json, key, deadline, content, refusal::set);
+          StoreResult<T> attempt =
+              store.exchange(path, json, key, proof, deadline, content, refusal::set);
           if (attempt instanceof StoreResult.Unanswered<T> unanswered
               && unanswered.reason() != StoreResult.Reason.UNREACHABLE) {
             lost.set(true);
@@ -517,7 +551,8 @@ public final class Sales {
     // A front end that did not answer may still buy the basket, if units return in the meantime.
     if (key != null
         && lost.get()
-        && refusal.get() != null
+        && refusal.get() instanceof Refusal refused
+        && refused.reason() != Refusal.Reason.WRONG_ORDER
         && (body instanceof Basket basket
             ? basket.confirm()
             : body instanceof ExchangeRequest || path.equals(ApiPaths.ORDERS))) {

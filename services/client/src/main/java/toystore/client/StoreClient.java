@@ -77,8 +77,14 @@ public final class StoreClient {
    * @param productVersion the version of the product after the purchase, or null if the response
    *     contains no version
    * @param replayed whether an earlier request with the same Idempotency-Key placed the order
+   * @param proof says which order a later write means, or null if an older release has answered
    */
-  public record Purchase(long orderNumber, @Nullable Long productVersion, boolean replayed) {}
+  public record Purchase(
+      long orderNumber, @Nullable Long productVersion, boolean replayed, @Nullable String proof) {
+    public Purchase(long orderNumber, @Nullable Long productVersion, boolean replayed) {
+      this(orderNumber, productVersion, replayed, null);
+    }
+  }
 
   /** The path of a product in the API. Special characters of the name are percent-encoded. */
   public static String productPath(String name) {
@@ -171,7 +177,8 @@ public final class StoreClient {
     return new Purchase(
         data(response, new TypeReference<Data<PurchaseAnswer>>() {}).orderNumber,
         version(response.header(ApiPaths.PRODUCT_VERSION)),
-        "true".equals(response.header(ApiPaths.REPLAYED)));
+        "true".equals(response.header(ApiPaths.REPLAYED)),
+        response.header(ApiPaths.ORDER_PROOF));
   }
 
   /**
@@ -309,7 +316,13 @@ public final class StoreClient {
     for (int attempt = 1; ; attempt++) {
       StoreResult<Purchase> result =
           exchange(
-              ApiPaths.ORDERS, body, key, retries.nextAttempt(), StoreClient::purchase, onConflict);
+              ApiPaths.ORDERS,
+              body,
+              key,
+              null,
+              retries.nextAttempt(),
+              StoreClient::purchase,
+              onConflict);
       if (result instanceof StoreResult.Answered<Purchase> answered) {
         return new PurchaseOutcome.Placed(answered.value(), attempt);
       }
@@ -347,6 +360,7 @@ public final class StoreClient {
       String path,
       byte @Nullable [] body,
       @Nullable String key,
+      @Nullable String proof,
       Deadline deadline,
       FrontEndSelector.Decode<T> content,
       Consumer<@Nullable Refusal> onConflict)
@@ -356,7 +370,7 @@ public final class StoreClient {
           ApiHttpClient.Response response =
               body == null
                   ? http.get(frontEnd + path, deadline.timeLimit())
-                  : http.post(frontEnd + path, body, key, deadline.timeLimit());
+                  : http.post(frontEnd + path, body, key, proof, deadline.timeLimit());
           if (response.status() == 409) {
             onConflict.accept(refusalIn(response));
           }

@@ -16,6 +16,10 @@ import toystore.protocol.api.Ticket;
 /**
  * Tickets, the door and refunds; see {@link Sales#tickets}. The methods repeat and fail like those
  * of {@link Sales}. A refusal at the door has the ticket in {@link Refusal#ticket}. Thread-safe.
+ *
+ * <p>After a restore, a number can name another buyer's order. So give a write the proof from the
+ * answer to the sale, or from {@link Sales#order}. Another order then refuses it with {@link
+ * Refusal.Reason#WRONG_ORDER}. A proof that is null is not checked.
  */
 public final class Tickets {
   private final Sales requests;
@@ -79,10 +83,17 @@ public final class Tickets {
 
   /** Gives a ticket a new code, once for each key. The old one no longer gets in. */
   public Ticket replace(long order, int unit, String key) throws InterruptedException {
+    return replace(order, null, unit, key);
+  }
+
+  /** Like {@link #replace(long, int, String)}, but only if the order has this proof. */
+  public Ticket replace(long order, @Nullable String proof, int unit, String key)
+      throws InterruptedException {
     return requests.write(
         order(order) + ApiPaths.TICKETS + "/" + unit + "/replace",
         Map.of(),
         key,
+        proof,
         Sales.one(Ticket.class));
   }
 
@@ -94,8 +105,14 @@ public final class Tickets {
 
   /** Cancels tickets of an order, or gives money back, once for each key. */
   public Refund refund(long order, RefundRequest request, String key) throws InterruptedException {
+    return refund(order, null, request, key);
+  }
+
+  /** Like {@link #refund(long, RefundRequest, String)}, but only if the order has this proof. */
+  public Refund refund(long order, @Nullable String proof, RefundRequest request, String key)
+      throws InterruptedException {
     return requests.write(
-        order(order) + ApiPaths.CANCELLATIONS, request, key, Sales.one(Refund.class));
+        order(order) + ApiPaths.CANCELLATIONS, request, key, proof, Sales.one(Refund.class));
   }
 
   /**
@@ -104,8 +121,14 @@ public final class Tickets {
    */
   public Exchange exchange(long order, ExchangeRequest request, String key)
       throws InterruptedException {
+    return exchange(order, null, request, key);
+  }
+
+  /** Like the exchange without a proof, but only if the order has this one. */
+  public Exchange exchange(long order, @Nullable String proof, ExchangeRequest request, String key)
+      throws InterruptedException {
     return requests.write(
-        order(order) + ApiPaths.EXCHANGES, request, key, Sales.one(Exchange.class));
+        order(order) + ApiPaths.EXCHANGES, request, key, proof, Sales.one(Exchange.class));
   }
 
   /** All cancellations of an order with all their fields, oldest first. */
@@ -131,8 +154,18 @@ public final class Tickets {
 
   /** Records that an order got all that it is owed, once for each key. */
   public Payout payOut(long order, String paidBy, String key) throws InterruptedException {
+    return payOut(order, null, paidBy, key);
+  }
+
+  /** Like {@link #payOut(long, String, String)}, but only if the order has this proof. */
+  public Payout payOut(long order, @Nullable String proof, String paidBy, String key)
+      throws InterruptedException {
     return requests.write(
-        order(order) + ApiPaths.PAYOUTS, Map.of("paid_by", paidBy), key, Sales.one(Payout.class));
+        order(order) + ApiPaths.PAYOUTS,
+        Map.of("paid_by", paidBy),
+        key,
+        proof,
+        Sales.one(Payout.class));
   }
 
   private static String order(long number) {

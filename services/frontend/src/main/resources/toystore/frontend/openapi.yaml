@@ -496,6 +496,9 @@ paths:
                 its `ETag` is older than the purchase.
               required: true
               schema: {type: integer, minimum: 0}
+            Order-Proof:
+              description: The proof of the order. Older nodes leave it out during an upgrade.
+              schema: {$ref: "#/components/schemas/Proof"}
             Idempotent-Replayed:
               description: Present if an earlier request with the same key placed the order.
               schema: {const: "true"}
@@ -670,6 +673,7 @@ paths:
         Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
+        - {$ref: "#/components/parameters/OrderProof"}
       requestBody:
         required: true
         content:
@@ -788,6 +792,7 @@ paths:
         archived order. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
+        - {$ref: "#/components/parameters/OrderProof"}
       requestBody:
         required: true
         content:
@@ -1160,6 +1165,7 @@ paths:
         and checkouts, and change nothing. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
+        - {$ref: "#/components/parameters/OrderProof"}
       requestBody:
         required: true
         content:
@@ -1252,6 +1258,7 @@ paths:
         `cancelled` or `too_many`. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
+        - {$ref: "#/components/parameters/OrderProof"}
       requestBody:
         content:
           application/json:
@@ -1966,6 +1973,13 @@ components:
         success. A repeat with the same body changes nothing, and returns the current state. Keys
         are compared as sent, quotes included.
       schema: {type: string, minLength: 1, maxLength: 255, pattern: "^[ -~]*$"}
+    OrderProof:
+      name: Order-Proof
+      in: header
+      description: |
+        The proof of the order that is meant. If the number names another order or none, the request
+        is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+      schema: {$ref: "#/components/schemas/Proof"}
     View:
       name: view
       in: query
@@ -2627,6 +2641,15 @@ components:
           type: integer
           format: int64
           minimum: 0
+        proof:
+          description: Events and streams lack this field, and so do the answers of older nodes.
+          $ref: "#/components/schemas/Proof"
+    Proof:
+      description: |
+        Tells an order from another one that gets its number after a restore. It never changes, and
+        is no secret. Keep it with the number, and send it as `Order-Proof`.
+      type: string
+      pattern: "^[0-9a-f]{16}$"
     Day: {type: string, format: date, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"}
     SalesRow:
       description: Only a report by day has `day`. Money is exact, with two decimal places.
@@ -2744,6 +2767,9 @@ components:
               order_number:
                 description: Present if the checkout is confirmed.
                 $ref: "#/components/schemas/OrderNumber"
+              proof:
+                description: Comes with `order_number`, except in events and from older nodes.
+                $ref: "#/components/schemas/Proof"
     Cancellation:
       description: |
         The full view of the feed adds `name`, `unit_price`, `checkout` and `customer`, which describe
@@ -3187,11 +3213,13 @@ components:
         - `too_much`: the order has only `remaining_amount` left to refund.
         - `already_refunded`: the order has a cancellation with this label in `once`, or a payout
           finds that nothing is owed.
+        - `wrong_order`: the order with this `Order-Proof` does not have this number. A restore may
+          have lost it.
       type: string
       enum: [out_of_stock, limit_exceeded, price_changed, confirmed, released, expired, too_many,
         below_zero, version_changed, not_open, closed, others_waiting, already_waiting, queue_full,
         waiting, in_use, replaced, cancelled, wrong_place, already_admitted, not_admitted, too_much,
-        already_refunded]
+        already_refunded, wrong_order]
     Cause:
       description: With the reason `expired`, why a late payment could not take the units again.
       type: string

@@ -47,6 +47,7 @@ import toystore.order.log.leader.BatchDecider;
 import toystore.order.log.leader.LeaderTasks;
 import toystore.order.log.leader.LevelUpgrade;
 import toystore.order.log.leader.OrderProposer;
+import toystore.order.log.leader.ProofCheck;
 import toystore.order.log.leader.TombstonePruning;
 import toystore.order.log.recovery.CatchUpReport;
 import toystore.order.log.recovery.OrderCatchUp;
@@ -199,13 +200,21 @@ public final class OrderMain {
     gaps.start();
     JournalReads reads = new JournalReads(replica, timeout);
     CheckoutBook book = log.feature(CheckoutFeature.class).book();
+    ProofCheck proofs = new ProofCheck(log.lookup(), proposer, timeout);
     new OrderRoutes(replica, proposer, histories, book::cancelled, timeout).addTo(routes);
     new PurchaseRoutes(replica, buying, proposer).addTo(routes);
     new LeaderCheckoutRoutes(
-            replica, selling, log.feature(QueueFeature.class).room(), upgrade, reads, timeout)
+            replica,
+            selling,
+            log.feature(QueueFeature.class).room(),
+            upgrade,
+            proofs,
+            reads,
+            timeout)
         .addTo(routes);
     new CancellationRoutes(log, upgrade, reads).addTo(routes);
-    new ReplicaTicketRoutes(replica, tickets, book::checkout, upgrade, timeout).addTo(routes);
+    new ReplicaTicketRoutes(replica, tickets, book::checkout, upgrade, proofs, timeout)
+        .addTo(routes);
     CallOffService callOffs =
         new CallOffService(
             log,
@@ -214,7 +223,12 @@ public final class OrderMain {
             baskets::update,
             log.feature(QueueFeature.class).room()::length);
     new ReplicaCallOffRoutes(
-            replica.readGuard(), callOffs, new Payouts(log, proposer, timeout), upgrade, reads)
+            replica.readGuard(),
+            callOffs,
+            new Payouts(log, proposer, timeout),
+            upgrade,
+            proofs,
+            reads)
         .addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads, upgrade).addTo(routes);
     new RestoreRoutes(replica, timeout).addTo(routes);

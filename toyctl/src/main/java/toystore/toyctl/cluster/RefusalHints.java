@@ -49,6 +49,7 @@ final class RefusalHints {
       case WRONG_PLACE -> "toyctl product list -o wide   # has the pools of each product";
       case TOO_MUCH, ALREADY_REFUNDED ->
           "toyctl order get --help   # --cancellations shows what was refunded";
+      case WRONG_ORDER -> "toyctl checkout list --help   # finds a sale by customer or reference";
       default -> otherwise;
     };
   }

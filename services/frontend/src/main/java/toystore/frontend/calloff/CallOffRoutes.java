@@ -12,6 +12,7 @@ import toystore.config.HttpSettings;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.http.JournalQueries;
+import toystore.frontend.http.ProofHeader;
 import toystore.frontend.http.RefundOptions;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.access.IdentifiedClient;
@@ -29,6 +30,7 @@ import toystore.protocol.calloff.CallOffMessage;
 import toystore.protocol.calloff.PayoutMessage;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.OrderProof;
 
 /** Passes call-offs and payouts on to the order leader. They are rare, so they need no batches. */
 public record CallOffRoutes(
@@ -114,10 +116,11 @@ public record CallOffRoutes(
             order,
             paidBy,
             IdentifiedClient.currentName());
+    OrderProof proof = ProofHeader.of(request);
     PayoutMessage.Answer answer =
         ask(
-            ApiPaths.PAYOUTS,
-            message,
+            (proof == null ? "" : OrderProof.PREFIX) + ApiPaths.PAYOUTS,
+            proof == null ? message : new PayoutMessage.Proven(message, proof),
             PayoutMessage.Answer.class,
             Deadline.in(http.requestDeadline()));
     var _ = IdempotencyKey.reportReplay(request, response, answer.replayed());

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
 import toystore.node.admission.LongBodies;
 import toystore.node.http.ApiResponses;
 import toystore.protocol.api.ApiException;
@@ -142,7 +143,8 @@ public record CheckoutRoutes(
   }
 
   public void cancel(ServerRequest request, ServerResponse response) throws InterruptedException {
-    answer(request, response, CancellationBody.read(request, maxBodyBytes));
+    CheckoutRequest cancel = CancellationBody.read(request, maxBodyBytes);
+    answer(request, response, cancel, leader.decide(cancel, ProofHeader.of(request)));
   }
 
   static UUID checkout(ServerRequest request) {

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
 import toystore.frontend.leader.NodeErrors;
+import toystore.frontend.leader.ProvenWrite;
 import toystore.node.admission.Cost;
 import toystore.node.admission.KnownSizes;
 import toystore.node.admission.MemoryBudget;
@@ -32,6 +34,7 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.OrderProof;
 
 /** Lets the order leader decide what the journal records: checkouts and cancellations. */
 public final class CheckoutSender implements AutoCloseable {
@@ -46,15 +49,15 @@ public final class CheckoutSender implements AutoCloseable {
 
   private final LeaderClient orders;
   private final Duration timeout;
-  private final Forwarder<CheckoutRequest, CheckoutAnswer> newCheckouts;
+  private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> newCheckouts;
 
   /** A payment is confirmed even while the catalog is down, so it never waits behind a basket. */
-  private final Forwarder<CheckoutRequest, CheckoutAnswer> logOnly;
+  private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> logOnly;
 
   /**
    * Returns and late payments need the catalog, but do not wait behind the crowd of new baskets.
    */
-  private final Forwarder<CheckoutRequest, CheckoutAnswer> followUps;
+  private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> followUps;
 
   /** The bytes that waiting requests may have. The queues limit only their number. */
   private final MemoryBudget memory = new MemoryBudget();
@@ -83,25 +86,32 @@ public final class CheckoutSender implements AutoCloseable {
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
   CheckoutAnswer decide(CheckoutRequest request) throws InterruptedException {
+    return decide(request, null);
+  }
+
+  /** Like {@link #decide(CheckoutRequest)}, for a request that names an order. */
+  CheckoutAnswer decide(CheckoutRequest request, @Nullable OrderProof proof)
+      throws InterruptedException {
     int bytes = request.bytes();
     if (!memory.tryReserve(bytes)) {
       throw new OverloadedException("too many large baskets wait");
     }
     try {
       Deadline deadline = Visit.current().deadline(timeout);
-      CheckoutAnswer answer = forward(request, deadline);
+      CheckoutAnswer answer = forward(request, proof, deadline);
       return answer instanceof CheckoutAnswer.Lapsed
               && request instanceof CheckoutRequest.Confirm confirm
-          ? forward(new CheckoutRequest.Retake(confirm.checkout()), deadline)
+          ? forward(new CheckoutRequest.Retake(confirm.checkout()), null, deadline)
           : answer;
     } finally {
       memory.release(bytes);
     }
   }
 
-  private CheckoutAnswer forward(CheckoutRequest request, Deadline deadline)
+  private CheckoutAnswer forward(
+      CheckoutRequest request, @Nullable OrderProof proof, Deadline deadline)
       throws InterruptedException {
-    Forwarder<CheckoutRequest, CheckoutAnswer> lane =
+    Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> lane =
         switch (request) {
           case CheckoutRequest.Create _, CheckoutRequest.Purchase _ -> newCheckouts;
           case CheckoutRequest.Confirm _, CheckoutRequest.Extend _ -> logOnly;
@@ -110,7 +120,9 @@ public final class CheckoutSender implements AutoCloseable {
               followUps;
         };
     return lane.decide(
-        request, request instanceof CheckoutRequest.Keyed keyed ? keyed.keyId() : null, deadline);
+        new ProvenWrite<>(request, proof),
+        request instanceof CheckoutRequest.Keyed keyed ? keyed.keyId() : null,
+        deadline);
   }
 
   /**
@@ -118,7 +130,7 @@ public final class CheckoutSender implements AutoCloseable {
    * which it has no room goes to the back of the queue as a larger one, and at last travels alone.
    */
   private final class Batches
-      implements Batcher.Send<DeadlineItem<CheckoutRequest>, Attempt<CheckoutAnswer>> {
+      implements Batcher.Send<DeadlineItem<ProvenWrite<CheckoutRequest>>, Attempt<CheckoutAnswer>> {
     private final boolean servesOldest;
 
     Batches(boolean servesOldest) {
@@ -131,8 +143,8 @@ public final class CheckoutSender implements AutoCloseable {
     }
 
     @Override
-    public Cost cost(DeadlineItem<CheckoutRequest> waiting) {
-      CheckoutRequest request = waiting.item();
+    public Cost cost(DeadlineItem<ProvenWrite<CheckoutRequest>> waiting) {
+      CheckoutRequest request = waiting.item().request();
       UUID subject =
           request instanceof CheckoutRequest.ToCheckout to
               ? to.checkout()
@@ -141,11 +153,11 @@ public final class CheckoutSender implements AutoCloseable {
     }
 
     @Override
-    public List<Attempt<CheckoutAnswer>> send(List<DeadlineItem<CheckoutRequest>> batch)
+    public List<Attempt<CheckoutAnswer>> send(List<DeadlineItem<ProvenWrite<CheckoutRequest>>> batch)
         throws IOException {
       List<Attempt<CheckoutAnswer>> attempts =
-          Arrivals.of(batch, CheckoutRequest::repetitionId)
-              .sendWith(() -> call(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
+          Arrivals.of(batch, write -> write.request().repetitionId())
+              .sendWith(() -> callWithProofs(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
       Set<Cost> tooLow = new HashSet<>();
       List<CheckoutRow> seen = new ArrayList<>();
       for (int i = 0; i < attempts.size(); i++) {
@@ -161,6 +173,21 @@ public final class CheckoutSender implements AutoCloseable {
       seen.forEach(checkout -> sizes.measured(checkout.id(), checkout.bytes()));
       return attempts;
     }
+  }
+
+  private List<Attempt<CheckoutAnswer>> callWithProofs(
+      List<ProvenWrite<CheckoutRequest>> writes, Deadline deadline) throws IOException {
+    return ProvenWrite.send(
+        writes,
+        requests -> call(requests, deadline),
+        (requests, proofs) -> {
+          var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests);
+          return orders.call(
+              OrderProof.PREFIX + CheckoutPaths.SEASON_REQUESTS,
+              MessageCodec.toCbor(new CheckoutRequest.ProvenBatch(batch, proofs)),
+              deadline);
+        },
+        reply -> attempts(reply.body()));
   }
 
   /** Any answer may have a field that only the newest path gives, so every batch tries it first. */
@@ -263,10 +290,7 @@ public final class CheckoutSender implements AutoCloseable {
       throw new IOException("the order leader answered " + reply.status());
     }
     try {
-      byte[] body = NodeErrors.bodyOfMessage(reply);
-      return MessageCodec.fromCbor(body, CheckoutAnswer.Batch.class).answers().stream()
-          .map(CheckoutSender::attempt)
-          .toList();
+      return attempts(NodeErrors.bodyOfMessage(reply));
     } catch (ApiException e) {
       if (e.status() != 503) {
         throw e;
@@ -274,6 +298,12 @@ public final class CheckoutSender implements AutoCloseable {
       // An upgrade takes longer than a client should wait.
       return Collections.nCopies(part.size(), new Attempt.Refused<>(e.problem()));
     }
+  }
+
+  private static List<Attempt<CheckoutAnswer>> attempts(byte[] answers) throws IOException {
+    return MessageCodec.fromCbor(answers, CheckoutAnswer.Batch.class).answers().stream()
+        .map(CheckoutSender::attempt)
+        .toList();
   }
 
   private static Attempt<CheckoutAnswer> attempt(CheckoutAnswer answer) {

@@ -8,6 +8,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
 import toystore.frontend.http.RefundOptions;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.RequestParameters;
@@ -27,7 +28,7 @@ public record ExchangeRoute(CheckoutRoutes sales, RefundOptions options) impleme
     byte[] body = BodyFields.receive(request, CheckoutRoutes.MAX_BASKET_BYTES);
     CheckoutRequest swap = sales.baskets().inTurn(body, 1, () -> read(request, body));
     options.requireAmounts("an exchange");
-    CheckoutAnswer answer = sales.leader().decide(swap);
+    CheckoutAnswer answer = sales.leader().decide(swap, ProofHeader.of(request));
     if (!(answer instanceof CheckoutAnswer.Done done)) {
       throw sales.refusals().error(answer);
     }

@@ -4,7 +4,6 @@ import toystore.frontend.purchase.CustomerPurchases;
 import toystore.protocol.api.Basket;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
-import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.message.PurchaseRequest;
 
 /** Decides a purchase with a customer like a checkout of one line that is confirmed at once. */
@@ -17,9 +16,8 @@ public record JournalPurchases(CheckoutSender leader, CheckoutRefusals refusals)
     CheckoutAnswer answer =
         leader.decide(
             new CheckoutRequest.Purchase(purchase.orderId(), line, customer, purchase.client()));
-    if (answer instanceof CheckoutAnswer.Done(CheckoutRow bought, _, boolean replayed, _, _)) {
-      return new PurchaseRequest.Placed(
-          bought.firstOrder(), bought.lines().getFirst().productVersion(), replayed);
+    if (answer instanceof CheckoutAnswer.Done done) {
+      return done.placed();
     }
     throw refusals.error(answer);
   }

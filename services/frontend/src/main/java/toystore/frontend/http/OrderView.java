@@ -29,7 +29,7 @@ public enum OrderView {
     };
   }
 
-  /** Like {@link #path}, but a full order also has its cancelled units, which no event has. */
+  /** Like {@link #path}, but a full order has its cancelled units and proof, unlike an event. */
   public String pathWithCancelled(String rest) {
     String path = path(rest);
     return this == PLAIN

@@ -1,11 +1,15 @@
 package toystore.frontend.leader;
 
+import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 
 /** What one attempt has found out about a request. */
 public sealed interface Attempt<A> {
   /** The final answer of the leader. It also decides all earlier attempts. */
   record Decided<A>(A answer) implements Attempt<A> {}
+
+  /** Like {@link Decided}, if the answer is an error. */
+  record Rejected<A>(ApiException error) implements Attempt<A> {}
 
   /** The attempt may or may not have had an effect. */
   record Undecided<A>(String why) implements Attempt<A> {}

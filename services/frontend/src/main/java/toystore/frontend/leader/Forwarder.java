@@ -83,6 +83,7 @@ public final class Forwarder<R, A> implements AutoCloseable {
             case Attempt.Decided<A>(A answer) -> {
               return answer;
             }
+            case Attempt.Rejected<A>(ApiException error) -> throw error;
             case Attempt.Undecided<A> undecided -> why = undecided.why();
             case Attempt.Refused<A>(ApiProblem problem) -> {
               if (unknown == null) {

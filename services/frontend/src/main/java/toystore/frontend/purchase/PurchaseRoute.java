@@ -6,6 +6,7 @@ import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
 import toystore.frontend.product.UnknownProducts;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestBody;
@@ -35,6 +36,10 @@ public record PurchaseRoute(
     try {
       PurchaseRequest.Placed placed = buy(request);
       response.header(VERSION, Long.toString(placed.productVersion()));
+      String proof = placed.proof();
+      if (proof != null) {
+        response.header(ProofHeader.NAME, proof);
+      }
       boolean repeated = IdempotencyKey.reportReplay(request, response, placed.replayed());
       ApiResponses.sendData(request, response, new OrderPlaced(placed.number()));
       metrics.succeeded(placed.number(), repeated, System.nanoTime() - begun);

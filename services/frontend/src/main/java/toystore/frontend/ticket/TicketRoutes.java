@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
@@ -24,7 +25,7 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
     metrics.measure(
         () -> {
           TicketRequest.Scan scan = scan(request);
-          boolean repeated = answer(request, response, scan, scan.at());
+          boolean repeated = answer(request, response, leader.decide(scan, null), scan.at());
           return repeated ? "repeated" : scan.undo() ? "undone" : "admitted";
         });
   }
@@ -58,14 +59,13 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
     UUID keyId = IdempotencyKey.id(request, order + ApiPaths.TICKETS + "/" + unit);
     var replace =
         new TicketRequest.Replace(keyId, order, (int) unit, IdentifiedClient.currentName());
-    var _ = answer(request, response, replace, null);
+    var _ = answer(request, response, leader.decide(replace, ProofHeader.of(request)), null);
   }
 
   /** Returns whether the client has sent this request before. */
   private boolean answer(
-      ServerRequest request, ServerResponse response, TicketRequest change, @Nullable String at)
-      throws InterruptedException {
-    return switch (leader.decide(change)) {
+      ServerRequest request, ServerResponse response, TicketAnswer answer, @Nullable String at) {
+    return switch (answer) {
       case TicketAnswer.Done(Ticket ticket, boolean replayed) -> {
         boolean repeated = IdempotencyKey.reportReplay(request, response, replayed);
         ApiResponses.sendData(request, response, ticket);

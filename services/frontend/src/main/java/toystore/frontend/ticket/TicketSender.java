@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
 import toystore.frontend.leader.NodeErrors;
+import toystore.frontend.leader.ProvenWrite;
 import toystore.node.admission.Cost;
 import toystore.node.admission.Visit;
 import toystore.node.rpc.Arrivals;
@@ -18,6 +20,7 @@ import toystore.node.rpc.LeaderClient;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.OrderProof;
 import toystore.protocol.ticket.TicketAnswer;
 import toystore.protocol.ticket.TicketRequest;
 
@@ -27,7 +30,7 @@ public final class TicketSender implements AutoCloseable {
 
   private final LeaderClient orders;
   private final Duration timeout;
-  private final Forwarder<TicketRequest, TicketAnswer> batches;
+  private final Forwarder<ProvenWrite<TicketRequest>, TicketAnswer> batches;
 
   /** Whether a leader has accepted a batch, which proves that all replicas know tickets. */
   private volatile boolean accepted;
@@ -39,45 +42,69 @@ public final class TicketSender implements AutoCloseable {
   }
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
-  TicketAnswer decide(TicketRequest request) throws InterruptedException {
-    return batches.decide(request, request.keyId(), Visit.current().deadline(timeout));
+  TicketAnswer decide(TicketRequest request, @Nullable OrderProof proof)
+      throws InterruptedException {
+    return batches.decide(
+        new ProvenWrite<>(request, proof), request.keyId(), Visit.current().deadline(timeout));
   }
 
   private final class Batches
-      implements Batcher.Send<DeadlineItem<TicketRequest>, Attempt<TicketAnswer>> {
+      implements Batcher.Send<DeadlineItem<ProvenWrite<TicketRequest>>, Attempt<TicketAnswer>> {
     @Override
     public boolean servesOldest() {
       return true;
     }
 
     @Override
-    public Cost cost(DeadlineItem<TicketRequest> waiting) {
-      return new Cost(waiting.item().keyId(), 3 * ByteBudget.FIXED);
+    public Cost cost(DeadlineItem<ProvenWrite<TicketRequest>> waiting) {
+      return new Cost(waiting.item().request().keyId(), 3 * ByteBudget.FIXED);
     }
 
     @Override
-    public List<Attempt<TicketAnswer>> send(List<DeadlineItem<TicketRequest>> batch)
+    public List<Attempt<TicketAnswer>> send(List<DeadlineItem<ProvenWrite<TicketRequest>>> batch)
         throws IOException {
       Deadline deadline = DeadlineItem.latest(batch);
-      var requests = new TicketRequest.Batch(deadline.left().toMillis(), DeadlineItem.items(batch));
-      NodeReply reply =
-          Arrivals.of(batch, TicketRequest::keyId)
-              .sendWith(
-                  () -> orders.call(TicketRequest.PATH, MessageCodec.toCbor(requests), deadline));
-      if (reply.ok()) {
-        accepted = true;
-        return MessageCodec.fromCbor(reply.body(), TicketAnswer.Batch.class).answers().stream()
-            .map(TicketSender::attempt)
-            .toList();
-      }
-      if (accepted || !NodeErrors.isNotUpgraded(reply)) {
-        // The same call may have reached an earlier leader, with effect.
-        throw new IOException("the order leader answered " + reply.status());
-      }
-      // An upgrade takes longer than a client should wait.
-      return Collections.nCopies(
-          batch.size(), new Attempt.Refused<>(NodeErrors.ofMessage(reply).problem()));
+      return Arrivals.of(batch, write -> write.request().keyId())
+          .sendWith(
+              () ->
+                  ProvenWrite.send(
+                      DeadlineItem.items(batch),
+                      requests -> call(requests, deadline),
+                      (requests, proofs) -> callWithProofs(requests, proofs, deadline),
+                      TicketSender::attempts));
     }
+  }
+
+  private List<Attempt<TicketAnswer>> call(List<TicketRequest> requests, Deadline deadline)
+      throws IOException {
+    var batch = new TicketRequest.Batch(deadline.left().toMillis(), requests);
+    NodeReply reply = orders.call(TicketRequest.PATH, MessageCodec.toCbor(batch), deadline);
+    if (reply.ok()) {
+      accepted = true;
+      return attempts(reply);
+    }
+    if (accepted || !NodeErrors.isNotUpgraded(reply)) {
+      // The same call may have reached an earlier leader, with effect.
+      throw new IOException("the order leader answered " + reply.status());
+    }
+    // An upgrade takes longer than a client should wait.
+    return Collections.nCopies(
+        requests.size(), new Attempt.Refused<>(NodeErrors.ofMessage(reply).problem()));
+  }
+
+  private NodeReply callWithProofs(
+      List<TicketRequest> requests, List<OrderProof> proofs, Deadline deadline) {
+    var batch = new TicketRequest.Batch(deadline.left().toMillis(), requests);
+    return orders.call(
+        OrderProof.PREFIX + TicketRequest.PATH,
+        MessageCodec.toCbor(new TicketRequest.ProvenBatch(batch, proofs)),
+        deadline);
+  }
+
+  private static List<Attempt<TicketAnswer>> attempts(NodeReply reply) throws IOException {
+    return MessageCodec.fromCbor(reply.body(), TicketAnswer.Batch.class).answers().stream()
+        .map(TicketSender::attempt)
+        .toList();
   }
 
   private static Attempt<TicketAnswer> attempt(TicketAnswer answer) {

@@ -23,6 +23,7 @@ import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.BatchDecider;
 import toystore.order.log.leader.LevelUpgrade;
+import toystore.order.log.leader.ProofCheck;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Checkout;
@@ -38,6 +39,7 @@ import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.OrderProof;
 import toystore.tls.PeerRole;
 
 /** The endpoints of an order replica for checkouts and cancellations. */
@@ -52,6 +54,7 @@ public final class LeaderCheckoutRoutes {
   private final BatchDecider<CheckoutRequest, CheckoutAnswer> service;
   private final WaitingList waiting;
   private final LevelUpgrade upgrade;
+  private final ProofCheck proofs;
   private final JournalReads reads;
   private final Duration timeout;
   private final RecentRefusals<CheckoutRequest, CheckoutAnswer> refusals =
@@ -65,6 +68,7 @@ public final class LeaderCheckoutRoutes {
       BatchDecider<CheckoutRequest, CheckoutAnswer> service,
       WaitingList waiting,
       LevelUpgrade upgrade,
+      ProofCheck proofs,
       JournalReads reads,
       Duration timeout) {
     this.waiting = waiting;
@@ -74,6 +78,7 @@ public final class LeaderCheckoutRoutes {
     this.book = log.feature(CheckoutFeature.class).forClients();
     this.service = service;
     this.upgrade = upgrade;
+    this.proofs = proofs;
     this.reads = reads;
     this.timeout = timeout;
   }
@@ -100,6 +105,11 @@ public final class LeaderCheckoutRoutes {
             CheckoutRequest.Batch.class,
             Set.of(PeerRole.FRONTEND),
             guard.leaderOnly(this::decideSeasons))
+        .message(
+            OrderProof.PREFIX + CheckoutPaths.SEASON_REQUESTS,
+            CheckoutRequest.ProvenBatch.class,
+            Set.of(PeerRole.FRONTEND),
+            guard.leaderOnly(this::decideProven))
         .message(
             CheckoutPaths.MOVES,
             StockMove.Since.class,
@@ -133,6 +143,12 @@ public final class LeaderCheckoutRoutes {
     }
     upgrade.require(FeatureLevel.SEASONS);
     return decide(batch);
+  }
+
+  private CheckoutAnswer.Batch decideProven(CheckoutRequest.ProvenBatch proven) throws Exception {
+    upgrade.require(FeatureLevel.SEASONS);
+    proofs.require(proven.proofs());
+    return decide(proven.batch());
   }
 
   /** The front end needs a checkout's place, but not its pools, which could fill the message. */

@@ -84,7 +84,7 @@ public final class OrderNumbering {
   /** The answer to a purchase whose order id the log already contains. */
   public static PurchaseRequest.Answer replay(PlacedOrder row, PurchaseRequest purchase) {
     return row.matches(purchase)
-        ? new PurchaseRequest.Placed(row.number(), row.productVersion(), true)
+        ? new PurchaseRequest.Placed(row.number(), row.productVersion(), true, row.proof())
         : new PurchaseRequest.OrderIdReused(row.number());
   }
 }

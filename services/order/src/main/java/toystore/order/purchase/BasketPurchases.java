@@ -34,11 +34,7 @@ record BasketPurchases(BatchDecider<CheckoutRequest, CheckoutAnswer> baskets) {
 
   private static PurchaseRequest.Answer answer(PurchaseRequest purchase, CheckoutAnswer answer) {
     return switch (answer) {
-      case CheckoutAnswer.Done done ->
-          new PurchaseRequest.Placed(
-              done.checkout().firstOrder(),
-              done.checkout().lines().getFirst().productVersion(),
-              done.replayed());
+      case CheckoutAnswer.Done done -> done.placed();
       case CheckoutAnswer.Undecided(String why) -> new PurchaseRequest.Undecided(why);
       case CheckoutAnswer.NoRoom _ -> new PurchaseRequest.Undecided("too many purchases wait");
       case CheckoutAnswer.NoProduct _ -> new PurchaseRequest.UnknownProduct();

@@ -11,6 +11,7 @@ import toystore.order.log.OrderLogCommand;
 import toystore.order.log.OrderNumbering;
 import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.OrderProof;
 import toystore.protocol.message.PurchaseRequest;
 
 /**
@@ -125,7 +126,8 @@ final class OrderPlacement {
     return switch (outcome) {
       case OrderLogCommand.Numbered numbered -> {
         placed.increment();
-        yield new PurchaseRequest.Placed(numbered.number(), held.granted().version(), false);
+        yield new PurchaseRequest.Placed(
+            numbered.number(), held.granted().version(), false, OrderProof.ofHold(held.holdId()));
       }
       case OrderLogCommand.Duplicate duplicate ->
           OrderNumbering.replay(duplicate.row(), held.pending().purchase());

@@ -40,7 +40,8 @@ final class PendingPurchase {
   private PurchaseRequest.Answer answerTo(PurchaseRequest joining, PurchaseRequest.Answer first) {
     if (purchase.equals(joining)) {
       return first instanceof PurchaseRequest.Placed placed
-          ? new PurchaseRequest.Placed(placed.number(), placed.productVersion(), true)
+          ? new PurchaseRequest.Placed(
+              placed.number(), placed.productVersion(), true, placed.proof())
           : first;
     }
     return first instanceof PurchaseRequest.Placed placed

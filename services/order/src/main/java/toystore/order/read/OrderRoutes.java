@@ -98,9 +98,13 @@ public final class OrderRoutes {
         request.query().contains("buyers")
             ? new FullOrders(log.journal())::withBuyer
             : FullOrders::withoutBuyer;
-    return withCancelled
-        ? row -> full.apply(row).withCancelled(cancelledUnits.applyAsInt(row.number()))
-        : full::apply;
+    if (!request.query().contains(CheckoutPaths.WITH_CANCELLED)) {
+      return full::apply;
+    }
+    return row -> {
+      FullOrder order = full.apply(row).withProof(row.proof());
+      return withCancelled ? order.withCancelled(cancelledUnits.applyAsInt(row.number())) : order;
+    };
   }
 
   /** Committed orders, sorted by number, so that the catalog can check its stock. */

@@ -65,7 +65,10 @@ public final class ScanRoutes {
           if ((product == null || product.equals(ProductName.canonical(order.name())))
               && (pool == null || views.hasTakenFrom(pool, order))) {
             found.add(
-                views.withBuyer(order).withCancelled(cancelledUnits.applyAsInt(order.number())));
+                views
+                    .withBuyer(order)
+                    .withCancelled(cancelledUnits.applyAsInt(order.number()))
+                    .withProof(order.proof()));
           }
           return found.size() < limit;
         });

@@ -24,6 +24,7 @@ import toystore.order.log.JournalReads;
 import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.LevelUpgrade;
+import toystore.order.log.leader.ProofCheck;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Checkout;
@@ -35,6 +36,7 @@ import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderProof;
 import toystore.protocol.ticket.TicketAnswer;
 import toystore.protocol.ticket.TicketCode;
 import toystore.protocol.ticket.TicketRequest;
@@ -47,6 +49,7 @@ public final class ReplicaTicketRoutes {
   private final TicketService service;
   private final Function<UUID, @Nullable CheckoutRow> checkouts;
   private final LevelUpgrade upgrade;
+  private final ProofCheck proofs;
   private final UpgradeGate secret = new UpgradeGate();
   private final JournalReads lists;
   private final JournalReads door;
@@ -64,12 +67,14 @@ public final class ReplicaTicketRoutes {
       TicketService service,
       Function<UUID, @Nullable CheckoutRow> checkouts,
       LevelUpgrade upgrade,
+      ProofCheck proofs,
       Duration timeout) {
     this.guard = replica.readGuard();
     this.log = replica.state();
     this.service = service;
     this.checkouts = checkouts;
     this.upgrade = upgrade;
+    this.proofs = proofs;
     // Each has limits of its own, so that the door waits for no buyer's list.
     this.lists = new JournalReads(replica, timeout);
     this.door = new JournalReads(replica, timeout);
@@ -82,6 +87,11 @@ public final class ReplicaTicketRoutes {
             TicketRequest.Batch.class,
             Set.of(PeerRole.FRONTEND),
             guard.leaderOnly(this::decide))
+        .message(
+            OrderProof.PREFIX + TicketRequest.PATH,
+            TicketRequest.ProvenBatch.class,
+            Set.of(PeerRole.FRONTEND),
+            guard.leaderOnly(this::decideProven))
         .get(ApiPaths.CHECKOUTS + "/{id}" + ApiPaths.TICKETS, read(lists, this::ofCheckout))
         .get(ApiPaths.ORDERS + "/{number}" + ApiPaths.TICKETS, read(lists, this::ofOrder))
         .get(ApiPaths.TICKETS + "/{code}", read(door, this::ticket))
@@ -99,6 +109,11 @@ public final class ReplicaTicketRoutes {
           requireSecret();
           return query.run(request);
         });
+  }
+
+  private TicketAnswer.Batch decideProven(TicketRequest.ProvenBatch proven) throws Exception {
+    proofs.require(proven.proofs());
+    return decide(proven.batch());
   }
 
   private TicketAnswer.Batch decide(TicketRequest.Batch batch) throws Exception {

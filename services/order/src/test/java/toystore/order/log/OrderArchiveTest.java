@@ -38,6 +38,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderProof;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
@@ -172,8 +173,12 @@ class OrderArchiveTest {
           Objects.requireNonNull(
               copy.log.lookup().existing(List.of(entry.orderId())).get(entry.orderId()),
               "order " + number);
+      String proof = OrderProof.ofHold(entry.holdId());
       assertThat(replay(order, entry, "Tux", number + 1))
-          .isEqualTo(new PurchaseRequest.Placed(number, number + 7, true));
+          .isEqualTo(new PurchaseRequest.Placed(number, number + 7, true, proof));
+      assertThat(copy.log.lookup().keptOrArchived(number))
+          .extracting(PlacedOrder::proof)
+          .isEqualTo(proof);
       assertThat(List.of(replay(order, entry, "Tux", 999), replay(order, entry, "Fox", number + 1)))
           .containsOnly(new PurchaseRequest.OrderIdReused(number));
     }

@@ -26,7 +26,7 @@ class OrderNumberingTest {
   @DisplayName("A repeated purchase gets the number and product version of its order")
   void replaysTheSamePurchase() {
     assertThat(OrderNumbering.replay(ROW, new PurchaseRequest(ORDER, "Tux", 10)))
-        .isEqualTo(new PurchaseRequest.Placed(4, 17, true));
+        .isEqualTo(new PurchaseRequest.Placed(4, 17, true, ROW.proof()));
   }
 
   @Test
@@ -37,7 +37,7 @@ class OrderNumberingTest {
         new LoggedOrder(4, ORDER, HOLD, "Ba\u0308r ", 10, 1599, 17, 0, 9, RunningHash.START);
 
     assertThat(OrderNumbering.replay(old, new PurchaseRequest(ORDER, "Bär", 10)))
-        .isEqualTo(new PurchaseRequest.Placed(4, 17, true));
+        .isEqualTo(new PurchaseRequest.Placed(4, 17, true, ROW.proof()));
     assertThat(old.sale().name()).as("for the catalog").isEqualTo("Bär");
     assertThat(old.name()).as("under the hash").isEqualTo("Ba\u0308r ");
   }

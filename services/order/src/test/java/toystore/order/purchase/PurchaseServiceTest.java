@@ -230,6 +230,12 @@ class PurchaseServiceTest {
     return CompletableFuture.supplyAsync(() -> buy(purchase, Duration.ofSeconds(30)));
   }
 
+  /** The answer for an order that the log has by now. */
+  private PurchaseRequest.Placed placed(long number, long version, boolean replayed) {
+    String proof = Objects.requireNonNull(gated().log.lookup().byNumber(number)).proof();
+    return new PurchaseRequest.Placed(number, version, replayed, proof);
+  }
+
   private long committed() {
     return replicated().status().commitIndex();
   }
@@ -278,9 +284,9 @@ class PurchaseServiceTest {
     leaveAPendingEntry(TUX);
     answer = new Hold.InsufficientStock(3);
 
-    assertThat(buyWhileAnEntryIsPending(TUX)).isEqualTo(new PurchaseRequest.Placed(0, 7, true));
+    assertThat(buyWhileAnEntryIsPending(TUX)).isEqualTo(placed(0, 7, true));
     // Later repetitions get the same answer.
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 7, true));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, true));
   }
 
   @Test
@@ -290,7 +296,7 @@ class PurchaseServiceTest {
     leaveAPendingEntry(TUX);
     answer = new Hold.NoSuchProduct();
 
-    assertThat(buyWhileAnEntryIsPending(TUX)).isEqualTo(new PurchaseRequest.Placed(0, 7, true));
+    assertThat(buyWhileAnEntryIsPending(TUX)).isEqualTo(placed(0, 7, true));
   }
 
   @Test
@@ -317,7 +323,7 @@ class PurchaseServiceTest {
     assertThat(committed()).isEqualTo(before);
     // A refused purchase leaves nothing in the log, so a retry with the same id can place an order.
     answer = new Hold.Granted(1599, 8);
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 8, false));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 8, false));
   }
 
   @Test
@@ -330,7 +336,7 @@ class PurchaseServiceTest {
     assertThat(committed()).isEqualTo(before);
 
     answer = new Hold.Granted(1599, 8);
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 8, false));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 8, false));
   }
 
   @Test
@@ -354,10 +360,10 @@ class PurchaseServiceTest {
   @DisplayName(
       "The key that bought the last units gets its order again, and another key is refused")
   void replaysWhenSoldOut() {
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 7, false));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, false));
     answer = new Hold.InsufficientStock(0);
 
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 7, true));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, true));
     assertThat(buy(new PurchaseRequest(Uuids.fresh(), "Tux", 10), Duration.ofSeconds(30)))
         .isEqualTo(new PurchaseRequest.OutOfStock(0));
   }
@@ -375,7 +381,7 @@ class PurchaseServiceTest {
   @Test
   @DisplayName("Even the id of a leader's first hold contains the time of the catalog's log")
   void theFirstHoldHasTheTimeOfTheCatalog() throws InterruptedException {
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 7, false));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, false));
     assertThat(catalog.next().holds()).isEmpty();
     UUID first = catalog.next().holds().getFirst().holdId();
     // The time of this catalog's log is one millisecond after the beginning of 1970.
@@ -388,7 +394,7 @@ class PurchaseServiceTest {
     answer = null;
     assertThat(buy(TUX, Duration.ofMillis(300))).isInstanceOf(PurchaseRequest.Undecided.class);
     answer = new Hold.Granted(1599, 7);
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 7, false));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, false));
   }
 
   /** Without pauses there would be thousands of attempts. */
@@ -420,9 +426,9 @@ class PurchaseServiceTest {
             Objects.requireNonNull(service)
                 .buy(List.of(TUX, soldOut, more), Deadline.in(Duration.ofSeconds(30))))
         .containsExactly(
-            new PurchaseRequest.Placed(0, 7, false),
+            placed(0, 7, false),
             new PurchaseRequest.OutOfStock(0),
-            new PurchaseRequest.Placed(1, 7, false));
+            placed(1, 7, false));
   }
 
   /** If the repetition were refused, the pending entry could become an order after the refusal. */
@@ -443,7 +449,7 @@ class PurchaseServiceTest {
     CompletableFuture<PurchaseRequest.Answer> repeated = buyAsync(TUX);
     gated().open();
 
-    assertThat(repeated.join()).isEqualTo(new PurchaseRequest.Placed(2, 7, true));
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(2, 7, true));
+    assertThat(repeated.join()).isEqualTo(placed(2, 7, true));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(2, 7, true));
   }
 }

@@ -173,6 +173,9 @@ public final class ApiPaths {
   public static final String REPLAYED = "Idempotent-Replayed";
   public static final String PRODUCT_VERSION = "Product-Version";
 
+  /** The header that tells an order from another one that has its number after a restore. */
+  public static final String ORDER_PROOF = "Order-Proof";
+
   /** The header with the id of a request ({@link RequestIds}). */
   public static final String REQUEST_ID = "X-Request-Id";
 

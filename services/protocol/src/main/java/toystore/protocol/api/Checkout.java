@@ -90,7 +90,18 @@ public record Checkout(
    * The units of one product.
    *
    * @param orderNumber null unless the checkout is confirmed
+   * @param proof says which order a later write means; null without an order, in an event, and if a
+   *     node of an older release has answered
    */
   public record Line(
-      String name, int quantity, Price unitPrice, @Added @Nullable Long orderNumber) {}
+      String name,
+      int quantity,
+      Price unitPrice,
+      @Added @Nullable Long orderNumber,
+      @Added @Nullable String proof) {
+    /** A line as events show it. */
+    public Line(String name, int quantity, Price unitPrice, @Nullable Long orderNumber) {
+      this(name, quantity, unitPrice, orderNumber, null);
+    }
+  }
 }

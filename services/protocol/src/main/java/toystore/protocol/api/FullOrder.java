@@ -10,6 +10,8 @@ import toystore.protocol.codec.Added;
  * @param placedAt in UTC, for example {@code 2026-12-23T04:10:05.120Z}
  * @param cancelled the units that are cancelled by now; null in an event, and if a node of an older
  *     release has answered
+ * @param proof says which order a later write means; null in an event, and if a node of an older
+ *     release has answered
  */
 public record FullOrder(
     long number,
@@ -20,7 +22,23 @@ public record FullOrder(
     @Added @Nullable String checkout,
     @Added @Nullable String customer,
     @Added @Nullable String reference,
-    @Added @Nullable Integer cancelled) {
+    @Added @Nullable Integer cancelled,
+    @Added @Nullable String proof) {
+
+  /** An order without its proof. */
+  public FullOrder(
+      long number,
+      String name,
+      int quantity,
+      Price unitPrice,
+      String placedAt,
+      @Nullable String checkout,
+      @Nullable String customer,
+      @Nullable String reference,
+      @Nullable Integer cancelled) {
+    this(
+        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, cancelled, null);
+  }
   /** An order as events show it. */
   public FullOrder(
       long number,
@@ -37,6 +55,12 @@ public record FullOrder(
   /** This order with the units that are cancelled. */
   public FullOrder withCancelled(int units) {
     return new FullOrder(
-        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, units);
+        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, units, proof);
+  }
+
+  /** This order with its proof. */
+  public FullOrder withProof(String text) {
+    return new FullOrder(
+        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, cancelled, text);
   }
 }

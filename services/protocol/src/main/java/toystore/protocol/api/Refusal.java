@@ -99,7 +99,10 @@ public record Refusal(
     ALREADY_ADMITTED,
     NOT_ADMITTED,
     TOO_MUCH,
-    ALREADY_REFUNDED;
+    ALREADY_REFUNDED,
+
+    /** The proof of the request is not that of the order which has this number now. */
+    WRONG_ORDER;
 
     @Override
     @SuppressWarnings("EnumOrdinal") // new constants are appended

@@ -42,6 +42,13 @@ public sealed interface CheckoutAnswer extends CborRecord {
     public Checkout view() {
       return checkout.view(nowMs, ahead);
     }
+
+    /** The answer to a purchase that was decided as a checkout of one line. */
+    public PurchaseRequest.Placed placed() {
+      long version = checkout.lines().getFirst().productVersion();
+      return new PurchaseRequest.Placed(
+          checkout.firstOrder(), version, replayed, checkout.proof(0));
+    }
   }
 
   @CborTag(1)

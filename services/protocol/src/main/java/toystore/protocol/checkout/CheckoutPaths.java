@@ -47,7 +47,7 @@ public final class CheckoutPaths {
   /** Like {@link #FULL}, for the view {@code all}. */
   public static final String ALL = "/all";
 
-  /** The parameter that adds the cancelled units to full orders. Older replicas ignore it. */
+  /** The parameter that adds cancelled units and proofs to full orders. Old replicas ignore it. */
   public static final String WITH_CANCELLED = "cancelled";
 
   /** Comes before the path of a list of products or pools with a filter, for the same reason. */

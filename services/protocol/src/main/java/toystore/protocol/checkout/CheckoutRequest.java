@@ -10,6 +10,7 @@ import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborValue;
 import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.OrderProof;
 
 /** A write that a front end passes to the order leader. Each can be repeated safely. */
 public sealed interface CheckoutRequest extends CborRecord {
@@ -226,4 +227,7 @@ public sealed interface CheckoutRequest extends CborRecord {
    * @param budgetMs how long the front end waits for the answers
    */
   record Batch(long budgetMs, List<CheckoutRequest> requests) implements CborRecord {}
+
+  /** A batch that the leader executes only if all these proofs are right. */
+  record ProvenBatch(Batch batch, List<OrderProof> proofs) implements CborRecord {}
 }

@@ -13,6 +13,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal.Reason;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
+import toystore.protocol.message.OrderProof;
 
 /**
  * A checkout at one moment. The times are those of the order log, in milliseconds.
@@ -236,18 +237,28 @@ public record CheckoutRow(
         id, holdId, state, closed, customer, reference, createdMs, deadlineMs, firstOrder, lines);
   }
 
-  /** What clients see at a time of the log. */
-  public Checkout view(long nowMs) {
-    return view(nowMs, null);
+  /** The proof of the order of a line, once this checkout is confirmed. */
+  public String proof(int line) {
+    return OrderProof.ofHold(CheckoutIds.inOrder(CheckoutIds.line(holdId, line)));
   }
 
-  /** Like {@link #view(long)}, with the number of checkouts before a waiting one. */
+  /** What an event shows at a time of the log. It is the same at replicas of all releases. */
+  public Checkout view(long nowMs) {
+    return view(nowMs, null, false);
+  }
+
+  /** What an answer shows: also the number of checkouts before a waiting one, and the proofs. */
   public Checkout view(long nowMs, @Nullable Long ahead) {
+    return view(nowMs, ahead, firstOrder >= 0);
+  }
+
+  private Checkout view(long nowMs, @Nullable Long ahead, boolean withProofs) {
     List<Checkout.Line> shown = new ArrayList<>(lines.size());
     for (Line line : lines) {
       Long order = firstOrder < 0 ? null : firstOrder + shown.size();
-      shown.add(
-          new Checkout.Line(line.name(), line.quantity(), new Price(line.unitPriceCents()), order));
+      String proof = withProofs ? proof(shown.size()) : null;
+      Price price = new Price(line.unitPriceCents());
+      shown.add(new Checkout.Line(line.name(), line.quantity(), price, order, proof));
     }
     Long left = state == Checkout.State.RESERVED ? Math.max(0, deadlineMs - nowMs) / 1000 : null;
     return new Checkout(

@@ -63,6 +63,11 @@ public record LoggedOrder(
   }
 
   @Override
+  public String proof() {
+    return OrderProof.ofHold(holdId);
+  }
+
+  @Override
   public boolean refersTo(UUID hold) {
     return holdId.equals(hold);
   }

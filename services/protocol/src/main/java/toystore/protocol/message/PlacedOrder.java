@@ -11,6 +11,9 @@ public interface PlacedOrder {
   /** The version of the product after the hold of this order. */
   long productVersion();
 
+  /** See {@link OrderProof}. */
+  String proof();
+
   /** Whether this order refers to the hold. */
   boolean refersTo(UUID hold);
 

@@ -81,9 +81,16 @@ public record PurchaseRequest(
    * @param productVersion the version of the product after the catalog reserved stock for this
    *     order
    * @param replayed whether an earlier request with the same order id placed the order
+   * @param proof see {@link OrderProof}; null from an older leader
    */
   @CborTag(0)
-  public record Placed(long number, long productVersion, boolean replayed) implements Answer {}
+  public record Placed(
+      long number, long productVersion, boolean replayed, @Added @Nullable String proof)
+      implements Answer {
+    public Placed(long number, long productVersion, boolean replayed) {
+      this(number, productVersion, replayed, null);
+    }
+  }
 
   /**
    * There was not enough stock, so nothing was bought.

@@ -7,6 +7,7 @@ import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
+import toystore.protocol.message.OrderProof;
 
 /** A change of a ticket that a front end passes to the order leader. It can be repeated safely. */
 public sealed interface TicketRequest extends CborRecord {
@@ -51,4 +52,7 @@ public sealed interface TicketRequest extends CborRecord {
    * @param budgetMs how long the front end waits for the answers
    */
   record Batch(long budgetMs, List<TicketRequest> requests) implements CborRecord {}
+
+  /** A batch that the leader executes only if all these proofs are right. */
+  record ProvenBatch(Batch batch, List<OrderProof> proofs) implements CborRecord {}
 }

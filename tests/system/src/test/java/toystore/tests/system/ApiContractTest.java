@@ -201,6 +201,8 @@ class ApiContractTest {
       {"quantity":1,"restock":false}
       POST /orders/{number}/cancellations 409 too_many | /orders/$ORDER/cancellations | | \
       {"quantity":2,"restock":false}
+      POST /orders/{number}/cancellations 409 wrong_order | /orders/$ORDER/cancellations | \
+      Order-Proof: 0123456789abcdef | {"quantity":1,"restock":true}
       GET /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations?limit=1
       POST /orders/{number}/cancellations 404 | /orders/987654321/cancellations | | \
       {"quantity":1,"restock":false}

@@ -63,7 +63,8 @@ class RecordedCasesTest {
             placed -> {
               assertThat(again)
                   .isEqualTo(
-                      new PurchaseRequest.Placed(placed.number(), placed.productVersion(), true));
+                      new PurchaseRequest.Placed(
+                          placed.number(), placed.productVersion(), true, placed.proof()));
             });
   }
 

@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static toystore.tests.system.RandomCheckoutsTest.expect;
@@ -11,9 +12,12 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -22,12 +26,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.client.Sales;
 import toystore.client.Tickets;
 import toystore.client.ToyStore;
 import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.ExchangeRequest;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.RefundRequest;
@@ -123,6 +131,71 @@ class TicketApiTest {
 
   private static List<Integer> numbers(int count) {
     return IntStream.range(0, count).boxed().toList();
+  }
+
+  @Test
+  @DisplayName("Each kind of sale gives the proof that a read of its order shows")
+  void salesGiveProofs() throws InterruptedException {
+    Map<Long, String> proofs = new HashMap<>();
+    for (String product : List.of(poster, pass)) {
+      var bought = client.buy(product, 1, product);
+      assertThat(client.buy(product, 1, product).proof()).isEqualTo(bought.proof());
+      proofs.put(bought.orderNumber(), bought.proof());
+    }
+    var named = sales.buy(pass, 1, "ada", run);
+    proofs.put(named.orderNumber(), named.proof());
+    Basket.Line[] lines = {new Basket.Line(poster, 1), new Basket.Line(pass, 1)};
+    Checkout reserved = sales.create(Basket.of(lines), run);
+    assertThat(reserved.lines()).extracting(Checkout.Line::proof).containsOnlyNulls();
+    Checkout confirmed = sales.confirm(reserved.id(), false);
+    assertThat(sales.checkout(reserved.id())).isEqualTo(confirmed);
+    var wish = ExchangeRequest.of(List.of(1), lines).withPaidBy("cash");
+    Checkout exchanged = tickets.exchange(named.orderNumber(), named.proof(), wish, run).checkout();
+    for (Checkout checkout : List.of(confirmed, exchanged)) {
+      checkout.lines().forEach(line -> proofs.put(line.orderNumber(), line.proof()));
+    }
+
+    assertThat(proofs.values()).hasSize(7).doesNotContainNull().doesNotHaveDuplicates();
+    for (var proof : proofs.entrySet()) {
+      assertThat(sales.order(proof.getKey()).proof()).isEqualTo(proof.getValue());
+    }
+  }
+
+  @ParameterizedTest
+  @DisplayName("A write with another order's proof is refused, and a proof is no part of the body")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          cancellations     | done | {'quantity':1,'restock':true}
+          cancellations     | done | {'quantity':0,'amount':1}
+          exchanges         | done | {'units':[1],'lines':[{'name':'%s','quantity':1}]}
+          tickets/1/replace | done | {}
+          payouts           | already_refunded | {'paid_by':'cash'}
+          """)
+  void writesCheckProofs(String write, String withItsProof, String fields)
+      throws InterruptedException {
+    var meant = client.buy(pass, 1);
+    String own = requireNonNull(meant.proof());
+    String other = requireNonNull(client.buy(pass, 1).proof());
+    String path = "/orders/" + meant.orderNumber() + "/" + write;
+    String body = fields.formatted(pass);
+    Function<String, TestStore.Answer> send =
+        proof -> post(path, body, "Idempotency-Key", run, "Order-Proof", proof);
+    List<Ticket> before = tickets.ofOrder(meant.orderNumber());
+
+    assertThat(outcome(send.apply(other))).isEqualTo("wrong_order");
+    assertThat(outcome(post("/orders/987654321/" + write, body, "Order-Proof", own)))
+        .isEqualTo("wrong_order");
+    assertThat(List.of("", "null", own + "," + own))
+        .allSatisfy(proof -> assertThat(send.apply(proof).status()).isEqualTo(400));
+    assertThat(tickets.ofOrder(meant.orderNumber())).isEqualTo(before);
+
+    assertThat(outcome(send.apply(own))).isEqualTo(withItsProof);
+    assertThat(outcome(post(path, body, "Idempotency-Key", run)))
+        .isEqualTo(withItsProof.replace("done", "repeated"));
+    assertThat(outcome(send.apply(other))).isEqualTo("wrong_order");
   }
 
   @Test

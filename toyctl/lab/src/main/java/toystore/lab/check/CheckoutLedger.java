@@ -278,7 +278,7 @@ public final class CheckoutLedger {
               now,
               "is " + now.state() + ", but its shopper was told " + entry.told);
           require(
-              answer.state() != Checkout.State.CONFIRMED || answer.equals(now),
+              answer.state() != Checkout.State.CONFIRMED || asInFeed(answer).equals(now),
               now,
               "has other orders than its shopper was told");
         }
@@ -296,6 +296,23 @@ public final class CheckoutLedger {
               + cancellationsTold.size()
               + " that were answered");
     }
+  }
+
+  /** The checkout of an answer without its proofs, which no event has. */
+  static Checkout asInFeed(Checkout told) {
+    return new Checkout(
+        told.id(),
+        told.state(),
+        told.customer(),
+        told.reference(),
+        told.expiresIn(),
+        told.total(),
+        told.lines().stream()
+            .map(l -> new Checkout.Line(l.name(), l.quantity(), l.unitPrice(), l.orderNumber()))
+            .toList(),
+        told.ahead(),
+        told.paidBy(),
+        told.exchangeOf());
   }
 
   private void require(boolean holds, Checkout checkout, String otherwise) {

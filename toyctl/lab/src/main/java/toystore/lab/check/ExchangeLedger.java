@@ -233,7 +233,7 @@ public final class ExchangeLedger {
       require(undecided.contains(wish), old.order(), "a refused exchange has taken effect");
     } else {
       require(
-          answer.checkout().equals(made.checkout())
+          CheckoutLedger.asInFeed(answer.checkout()).equals(made.checkout())
               && answer.difference().compareTo(made.difference()) == 0,
           old.order(),
           "wrong money or tickets: the answer was " + answer + ", but the feed has " + made);

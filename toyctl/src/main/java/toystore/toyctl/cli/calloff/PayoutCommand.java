@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 import toystore.protocol.api.Payout;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.order.KeyOption;
+import toystore.toyctl.cli.order.ProofOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 
@@ -33,6 +34,7 @@ public final class PayoutCommand implements Callable<Integer> {
   private @Nullable String paidBy;
 
   @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final ProofOption proof = new ProofOption();
 
   public PayoutCommand(CommandContext context) {
     this.context = context;
@@ -43,9 +45,12 @@ public final class PayoutCommand implements Callable<Integer> {
     String what = "order " + number;
     String label = paidBy;
     if (label != null) {
+      ProofOption.Meant meant = proof.of(context, number, key);
       Payout made =
           context.sales(
-              what, key.howToRepeat(), sales -> sales.tickets().payOut(number, label, key.value()));
+              what,
+              meant.howToRepeat(),
+              sales -> sales.tickets().payOut(number, meant.proof(), label, key.value()));
       context.output().outcome(made, () -> what + ": " + text(made));
     } else {
       Payout.Account account = context.sales(what, null, sales -> sales.tickets().payouts(number));

@@ -41,7 +41,8 @@ public final class BuyCommand implements Callable<Integer> {
       long quantity,
       @Nullable Long productVersion,
       boolean replayed,
-      String key) {}
+      String key,
+      @Nullable String proof) {}
 
   @Override
   public Integer call() throws InterruptedException {
@@ -70,7 +71,8 @@ public final class BuyCommand implements Callable<Integer> {
                 quantity,
                 bought.productVersion(),
                 bought.replayed(),
-                idempotencyKey),
+                idempotencyKey,
+                bought.proof()),
             () ->
                 context.output().isQuiet()
                     ? Long.toString(bought.orderNumber())

@@ -87,6 +87,7 @@ public final class CancelCommand implements Callable<Integer> {
   private @Nullable String once;
 
   @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final ProofOption proof = new ProofOption();
 
   public CancelCommand(CommandContext context) {
     this.context = context;
@@ -102,13 +103,13 @@ public final class CancelCommand implements Callable<Integer> {
           "give either --restock or --no-restock",
           "toyctl order cancel --help");
     }
-    String howToRepeat = key.howToRepeat();
+    ProofOption.Meant meant = proof.of(context, number, key);
     ValueWarning values =
         amount != null ? null : ifKnown(sales -> ValueWarning.prepare(sales.tickets(), number));
     if (units != null || ifUnused || once != null || optionForMoney() != null) {
-      refund(howToRepeat);
+      refund(meant);
     } else {
-      cancel(howToRepeat);
+      cancel(meant);
     }
     String warning = values == null ? null : ifKnown(sales -> values.text(sales.tickets()));
     if (warning != null && !warning.isEmpty()) {
@@ -129,18 +130,18 @@ public final class CancelCommand implements Callable<Integer> {
         : paidBy != null ? "--paid-by" : noPayBack ? "--no-pay-back" : null;
   }
 
-  private void cancel(String howToRepeat) throws InterruptedException {
+  private void cancel(ProofOption.Meant meant) throws InterruptedException {
     Cancellation made =
         context.sales(
             "order " + number,
-            howToRepeat,
-            sales -> sales.cancel(number, quantity, restock, reason, key.value()));
+            meant.howToRepeat(),
+            sales -> sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
     context
         .output()
         .outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
   }
 
-  private void refund(String howToRepeat) throws InterruptedException {
+  private void refund(ProofOption.Meant meant) throws InterruptedException {
     String what = "order " + number;
     if (optionForMoney() != null) {
       var _ =
@@ -165,7 +166,9 @@ public final class CancelCommand implements Callable<Integer> {
             paidBy);
     Refund made =
         context.sales(
-            what, howToRepeat, sales -> sales.tickets().refund(number, request, key.value()));
+            what,
+            meant.howToRepeat(),
+            sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
     context.output().outcome(made, () -> what + ": " + RefundText.inWords(made));
   }
 }

@@ -62,6 +62,7 @@ public final class ExchangeCommand implements Callable<Integer> {
   private boolean evenIfUsed;
 
   @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final ProofOption proof = new ProofOption();
 
   public ExchangeCommand(CommandContext context) {
     this.context = context;
@@ -73,11 +74,12 @@ public final class ExchangeCommand implements Callable<Integer> {
         new ExchangeRequest(
             units, CheckoutCommand.lines(words, "order exchange"), difference, paidBy, !evenIfUsed);
     String what = "order " + number;
+    ProofOption.Meant meant = proof.of(context, number, key);
     Exchange made =
         context.sales(
             what,
-            key.howToRepeat(),
-            sales -> sales.tickets().exchange(number, request, key.value()));
+            meant.howToRepeat(),
+            sales -> sales.tickets().exchange(number, meant.proof(), request, key.value()));
     context.output().outcome(made, () -> what + ": " + inWords(made));
     return ExitCode.OK;
   }

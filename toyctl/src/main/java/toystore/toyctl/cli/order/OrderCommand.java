@@ -118,7 +118,8 @@ public final class OrderCommand {
                     "PLACED AT",
                     "CUSTOMER",
                     "REFERENCE",
-                    "CANCELLED")
+                    "CANCELLED",
+                    "PROOF")
                 .row(
                     number,
                     full.name(),
@@ -127,7 +128,8 @@ public final class OrderCommand {
                     full.placedAt(),
                     full.customer(),
                     full.reference(),
-                    full.cancelled());
+                    full.cancelled(),
+                    full.proof());
         context.output().data(full, table::render);
         return ExitCode.OK;
       }

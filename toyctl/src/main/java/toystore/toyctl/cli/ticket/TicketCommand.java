@@ -15,6 +15,7 @@ import toystore.protocol.api.Ticket;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.order.KeyOption;
+import toystore.toyctl.cli.order.ProofOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.TicketText;
@@ -164,6 +165,7 @@ public final class TicketCommand {
     private int unit;
 
     @Mixin private final KeyOption key = new KeyOption();
+    @Mixin private final ProofOption proof = new ProofOption();
 
     ReplaceCommand(CommandContext context) {
       this.context = context;
@@ -171,9 +173,12 @@ public final class TicketCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+      ProofOption.Meant meant = proof.of(context, order, key);
       Ticket ticket =
           context.sales(
-              WHAT, key.howToRepeat(), sales -> sales.tickets().replace(order, unit, key.value()));
+              WHAT,
+              meant.howToRepeat(),
+              sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
       CommandOutput output = context.output();
       output.data(ticket, () -> output.isQuiet() ? ticket.code() : table(List.of(ticket)));
       return ExitCode.OK;

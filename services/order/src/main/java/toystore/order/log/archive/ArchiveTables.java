@@ -18,6 +18,7 @@ import toystore.node.replica.RecordTable;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.message.ArchivedOrders;
+import toystore.protocol.message.OrderProof;
 
 /** The SQL of archived orders. The tables exist only after the first orders were archived. */
 public final class ArchiveTables {
@@ -67,7 +68,7 @@ public final class ArchiveTables {
   public static Set<UUID> holdsWithOrder(Connection connection, Set<UUID> holds)
       throws SQLException {
     Map<Long, UUID> byDigest = new HashMap<>();
-    holds.forEach(hold -> byDigest.put(ArchivedOrder.digestOfHold(hold), hold));
+    holds.forEach(hold -> byDigest.put(OrderProof.digestOfHold(hold), hold));
     Object digests = byDigest.keySet().toArray(Long[]::new);
     Set<UUID> named = new HashSet<>();
     for (ArchivedOrder order : ORDERS.select(connection, "WHERE hold_digest = ANY(?)", digests)) {

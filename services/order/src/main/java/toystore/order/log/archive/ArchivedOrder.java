@@ -8,6 +8,7 @@ import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderProof;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
@@ -36,22 +37,23 @@ public record ArchivedOrder(
         order.number(),
         order.orderId(),
         order.productVersion(),
-        digestOfHold(order.holdId()),
+        OrderProof.digestOfHold(order.holdId()),
         digestOfPurchase(order.purchase()));
   }
 
   @Override
+  public String proof() {
+    return OrderProof.ofDigest(holdDigest);
+  }
+
+  @Override
   public boolean refersTo(UUID hold) {
-    return holdDigest == digestOfHold(hold);
+    return holdDigest == OrderProof.digestOfHold(hold);
   }
 
   @Override
   public boolean matches(PurchaseRequest purchase) {
     return purchaseDigest == digestOfPurchase(purchase);
-  }
-
-  static long digestOfHold(UUID hold) {
-    return digest(out -> out.id(hold));
   }
 
   private static long digestOfPurchase(PurchaseRequest purchase) {

@@ -72,6 +72,14 @@ public final class OrderLookup {
     return row;
   }
 
+  /** Returns null if the order does not exist. */
+  public @Nullable PlacedOrder keptOrArchived(long number) {
+    LoggedOrder row = byNumber(number);
+    return row != null || number >= archived.getAsLong()
+        ? row
+        : database.read(c -> Optional.ofNullable(ArchiveTables.byNumber(c, number))).orElse(null);
+  }
+
   /**
    * Like {@link #byNumber}, on the connection that is reserved for the log. A change of the leader
    * interrupts the thread that installs orders, and this would end a wait for the pool with an

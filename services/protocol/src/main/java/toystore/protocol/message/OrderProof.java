@@ -1,0 +1,54 @@
+package toystore.protocol.message;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.UUID;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RunningHash;
+
+/**
+ * Says which order a write means, because a restore gives the numbers of lost orders to new ones.
+ *
+ * <p>The text is a digest of the order's hold. Each sale has a new hold with random bits, also one
+ * that repeats a lost sale with the same key. An archived order keeps this digest, and it tells
+ * nothing about a key or a checkout. Stored data and clients depend on the formula.
+ */
+public record OrderProof(long order, String text) implements CborRecord {
+  /**
+   * Comes before the path of a message that has proofs. An older leader lacks such a path, so it
+   * cannot execute the message without checking them.
+   */
+  public static final String PREFIX = "/proven";
+
+  /**
+   * The proof that a client has sent for an order.
+   *
+   * @throws ApiException with status 400 if the text cannot be a proof
+   */
+  public static OrderProof parse(long order, String text) {
+    if (!text.matches("[0-9a-f]{16}")) {
+      throw ApiException.badRequest(
+          ApiPaths.ORDER_PROOF
+              + " must be one proof as the store gave it: 16 characters from 0-9 and a-f");
+    }
+    return new OrderProof(order, text);
+  }
+
+  /** The text for the order that names this hold. */
+  public static String ofHold(UUID hold) {
+    return ofDigest(digestOfHold(hold));
+  }
+
+  public static String ofDigest(long holdDigest) {
+    return HexFormat.of().toHexDigits(holdDigest);
+  }
+
+  /** The first 64 bits of a SHA-256 hash. */
+  public static long digestOfHold(UUID hold) {
+    ByteBuffer id = ByteBuffer.wrap(CborWriter.bytes(out -> out.id(hold)));
+    return ByteBuffer.wrap(new RunningHash().next(RunningHash.initial(), id)).getLong();
+  }
+}
