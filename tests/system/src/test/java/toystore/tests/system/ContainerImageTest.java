@@ -24,7 +24,7 @@ class ContainerImageTest {
 
   /**
    * Starts the image as its configuration says, with a process id space and a network of its own.
-   * Then buys, checks the store, and stops the container like a container engine.
+   * Then buys, checks and saves the store, and stops the container like a container engine.
    */
   private static final String CONTAINER =
       """
@@ -42,6 +42,14 @@ class ContainerImageTest {
       until $inside toyctl --data /data buy Tux 1 --key first; do [[ $(jobs -r) ]]; sleep 1; done
       $inside toyctl --data /data --timeout 60 verify
       $inside toyctl --data /data doctor | grep 'start-up caches'
+      $inside toyctl --data /data --timeout 60 backup create
+      $inside toyctl --data /data buy Tux 1
+      $inside toyctl --data /data --timeout 60 archive create --keep 1
+      $inside toyctl --data /data --timeout 60 backup follow &
+      follower=$!
+      until compgen -G 'root/data-backups/*/pieces/*/*'; do kill -0 $follower; sleep 1; done
+      kill $follower
+      wait $follower || true
       kill $store
       wait $store
       echo stopped
@@ -85,6 +93,9 @@ class ContainerImageTest {
     JsonNode manifest = json(blob(json("index.json").get("manifests").get(0)));
     assertThat(json(blob(manifest.get("config"))).at("/config/Entrypoint/0").asText())
         .isEqualTo("run-store");
+    assertThat(json(blob(manifest.get("config"))).at("/config/Volumes").fieldNames())
+        .toIterable()
+        .containsExactly("/data", "/data-archive", "/data-backups");
     JsonNode forDocker = json("manifest.json").get(0);
     assertThat(forDocker.get("Config").asText()).isEqualTo(blob(manifest.get("config")));
     assertThat(forDocker.at("/Layers/0").asText()).isEqualTo(blob(manifest.at("/layers/0")));
@@ -107,6 +118,7 @@ class ContainerImageTest {
 
     assertThat(printed)
         .contains("order 0: 1 Tux", "equal at index", "trained under load")
+        .contains("created the backup /data-backups/", "in /data-archive")
         .endsWith("stopped\n");
   }
 }
