@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +75,23 @@ class BackupRetentionTest extends FakeBackupSource {
     assertThat(backup("list", "-o", "json").json()).hasSize(3);
     backup("create", "--keep-for=0s", "--keep-at-least=1");
     assertThat(backup("list", "-o", "json").json()).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("An age that can mean minutes or months deletes only what both would delete")
+  void minutesOrMonths() throws Exception {
+    Path ancient = madeIn(2001);
+    String day =
+        LocalDate.now(ZoneOffset.UTC).minusDays(20).format(DateTimeFormatter.BASIC_ISO_DATE);
+    Path recent = Files.move(madeIn(2002), backups().resolve(day + "-000000-000"));
+
+    CliHarness.Result result = backup("create", "--keep-for=6m", "--keep-at-least=1");
+
+    assertThat(List.of(ancient, recent)).map(Files::exists).containsExactly(false, true);
+    assertThat(result.err()).contains("6 minutes or 6 months", "360s", "186d");
+    assertThat(result.exitCode()).isZero();
+    assertThat(backup("create", "--keep-for=1440m").err()).doesNotContain("months");
+    assertThat(recent).doesNotExist();
   }
 
   @Test

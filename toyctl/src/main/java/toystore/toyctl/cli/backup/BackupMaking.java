@@ -3,14 +3,12 @@ package toystore.toyctl.cli.backup;
 import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.config.StoreConfig;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -27,11 +25,12 @@ final class BackupMaking {
   @Option(
       names = "--keep-for",
       paramLabel = "DURATION",
-      converter = DurationConverter.class,
+      converter = KeepFor.Converter.class,
       description =
           "Delete the backups whose newest moment is older than this, such as 30d: after a new one, or first if the"
-              + " disk is full. Those stay that you have renamed, or that have orders which the new one lacks.")
-  private @Nullable Duration keepFor;
+              + " disk is full. Those stay that you have renamed, or that have orders which the new one lacks."
+              + " 1m to 120m can mean minutes or months, so they count as months, with a warning.")
+  private @Nullable KeepFor keepFor;
 
   @Option(
       names = "--keep-at-least",
@@ -53,13 +52,17 @@ final class BackupMaking {
   }
 
   private @Nullable BackupRetention retention(CommandContext context, BackupDirectory place) {
-    return keepFor == null
-        ? null
-        : new BackupRetention(
-            place,
-            keepFor,
-            requireNonNullElse(minimum, BackupRetention.MINIMUM),
-            context.output()::progress);
+    if (keepFor == null) {
+      return null;
+    }
+    if (keepFor.doubt() != null) {
+      place.warnings().accept(keepFor.doubt());
+    }
+    return new BackupRetention(
+        place,
+        keepFor.age(),
+        requireNonNullElse(minimum, BackupRetention.MINIMUM),
+        context.output()::progress);
   }
 
   /** Makes a backup, and tells {@code status} and the alerts how that went. */
