@@ -15,7 +15,6 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.Archiver;
 import toystore.toyctl.cluster.backup.BackupDirectory;
-import toystore.toyctl.cluster.backup.place.BackupTarget;
 
 /** {@code toyctl archive …} */
 @Command(
@@ -34,13 +33,6 @@ public final class ArchiveCommand {
     private @Nullable Path path;
 
     BackupDirectory open(CommandContext context) {
-      if (path != null && BackupTarget.isBucket(path.toString())) {
-        throw new ToyctlException(
-            ExitCode.USAGE,
-            "--archive",
-            "an archive needs a directory, not a bucket",
-            "toyctl archive create --help");
-      }
       Path data = context.dataDirectory().toAbsolutePath().normalize();
       return new BackupDirectory(
           path == null ? data.resolveSibling(data.getFileName() + "-archive") : path,

@@ -27,7 +27,9 @@ public final class BackupPlace {
       paramLabel = "FILE",
       description =
           "A file with lines NAME=VALUE that give access to the bucket: AWS_ACCESS_KEY_ID,"
-              + " AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL (default: the environment variables).")
+              + " AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL and AWS_CA_BUNDLE. For a server"
+              + " without conditional writes, add BUCKET_SINGLE_WRITER=true, and run only one follower"
+              + " (default: the environment variables).")
   private @Nullable Path credentials;
 
   @Option(

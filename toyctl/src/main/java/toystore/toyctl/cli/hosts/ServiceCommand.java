@@ -22,6 +22,7 @@ import toystore.db.log.files.DurableFiles;
 import toystore.tls.CertificateFiles;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.LocalPath;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupDirectory;
@@ -140,7 +141,7 @@ public final class ServiceCommand {
     public Integer call() throws IOException {
       requireUser();
       BackupShare bucket = bucket();
-      Path backups = place == null || bucket != null ? null : Path.of(place);
+      Path backups = place == null || bucket != null ? null : LocalPath.of("--backups", place);
       requireBackupDirectory(backups);
       StoreConfig config = context.settings();
       // The program find, which changes the owner of the files, does not follow symbolic links.

@@ -1,9 +1,12 @@
 package toystore.toyctl.cli.usage;
 
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import picocli.CommandLine;
+import picocli.CommandLine.TypeConversionException;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Invocation;
+import toystore.toyctl.cluster.LocalPath;
 
 /** Sets how all commands run, report errors and print help. */
 public final class CommandSetup {
@@ -14,6 +17,7 @@ public final class CommandSetup {
     ErrorHandler errors = new ErrorHandler(context);
     return commands
         .registerConverter(BigDecimal.class, new AmountConverter())
+        .registerConverter(Path.class, CommandSetup::localPath)
         .setOut(invocation.out())
         .setErr(invocation.err())
         .setCaseInsensitiveEnumValuesAllowed(true)
@@ -24,5 +28,13 @@ public final class CommandSetup {
         .setExecutionStrategy(new CheckedExecution(context))
         .setParameterExceptionHandler(errors)
         .setExecutionExceptionHandler(errors);
+  }
+
+  private static Path localPath(String text) {
+    String refusal = LocalPath.refusal(text);
+    if (refusal != null) {
+      throw new TypeConversionException(refusal);
+    }
+    return Path.of(text);
   }
 }

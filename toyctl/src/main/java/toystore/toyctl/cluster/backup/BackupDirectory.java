@@ -29,6 +29,7 @@ import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.LocalPath;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.place.BackupTarget;
@@ -86,13 +87,19 @@ public final class BackupDirectory implements Closeable {
       String place, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
       throws IOException {
     if (!BackupTarget.isBucket(place)) {
-      return new BackupDirectory(new FolderTarget(Path.of(place)), temporary, null, warnings);
+      FolderTarget folder = new FolderTarget(LocalPath.of("the place of the backups", place));
+      String doubt = LocalPath.doubt(place);
+      if (doubt != null) {
+        warnings.accept(place + " " + doubt + ", but is " + folder.address() + " on this host");
+      }
+      return new BackupDirectory(folder, temporary, null, warnings);
     }
     BucketAccess access = new BucketAccess(System.getenv(), credentials);
     Path scratch = CheckDirectory.scratch(temporary);
     try {
       return new BackupDirectory(
-          new BucketTarget(place, access, Files.createDirectory(scratch.resolve("bucket"))),
+          new BucketTarget(
+              place, access, Files.createDirectory(scratch.resolve("bucket")), warnings),
           temporary,
           scratch,
           warnings);
@@ -188,6 +195,16 @@ public final class BackupDirectory implements Closeable {
         }
       }
     }
+    for (String cold : target.coldBackups()) {
+      Instant made = timeInName(cold);
+      if (made != null
+          && !BackupFiles.exist(path.resolve(cold))
+          && backups.stream()
+              .map(BackupDirectory::timeInName)
+              .noneMatch(other -> other != null && other.isAfter(made))) {
+        unreadable.accept("the backup " + cold + " cannot be read, because it is in cold storage");
+      }
+    }
     backups.sort(OLDEST_FIRST);
     return backups;
   }
@@ -201,8 +218,26 @@ public final class BackupDirectory implements Closeable {
     }
   }
 
+  /**
+   * A copy of a bucket has the marker of an unfinished upload beside the backup. A repeated copy can
+   * complete the backup and leave the marker, so that counts only while files are missing.
+   */
   static boolean isIncomplete(Path backup) {
-    return BackupTarget.isIncomplete(String.valueOf(backup.getFileName()));
+    return hasIncompleteName(backup)
+        || (Files.isRegularFile(Path.of(backup + BackupTarget.INCOMPLETE)) && !isWhole(backup));
+  }
+
+  private static boolean hasIncompleteName(Path entry) {
+    return BackupTarget.isIncomplete(String.valueOf(entry.getFileName()));
+  }
+
+  private static boolean isWhole(Path backup) {
+    try {
+      return fileNames(BackupFiles.open(backup)).stream()
+          .allMatch(name -> Files.exists(backup.resolve(name)));
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** The files of the named moment, or of the newest one; see {@link MomentChoice}. */
@@ -261,9 +296,11 @@ public final class BackupDirectory implements Closeable {
   private BackupFiles write(Instant time, Writer writer) throws IOException, InterruptedException {
     requireWritable();
     try (Closeable _ = lock()) {
-      // A process that ended in the middle has left these files.
+      // A process that ended in the middle has left these files. A marker stays while it hides one.
       for (Path entry : entries()) {
-        if (isIncomplete(entry)) {
+        if (hasIncompleteName(entry)
+            && (Files.isDirectory(entry)
+                || isWhole(Path.of(entry.toString().replaceFirst("\\.[a-z]+$", ""))))) {
           DurableFiles.deleteTree(entry);
         }
       }
@@ -311,8 +348,12 @@ public final class BackupDirectory implements Closeable {
 
   /** The time in the name of a backup, or null if somebody has renamed it. */
   public static @Nullable Instant timeInName(BackupFiles backup) {
+    return timeInName(name(backup));
+  }
+
+  private static @Nullable Instant timeInName(String name) {
     try {
-      return Instant.from(NAME.parse(name(backup)));
+      return Instant.from(NAME.parse(name));
     } catch (DateTimeException _) {
       return null;
     }

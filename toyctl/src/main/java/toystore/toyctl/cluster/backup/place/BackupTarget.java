@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -54,6 +55,11 @@ public interface BackupTarget extends AutoCloseable {
 
   /** Makes the manifests of all backups readable. */
   default void fetchManifests() throws IOException {}
+
+  /** The names of the backups of which a file could not be fetched, because it is in cold storage. */
+  default Set<String> coldBackups() {
+    return Set.of();
+  }
 
   /**
    * Takes over a backup that was completed at its path.

@@ -1,16 +1,21 @@
 package toystore.toyctl.cluster.backup.place;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -19,12 +24,15 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.TlsTrustManagersProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import toystore.protocol.api.FailureText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -35,17 +43,30 @@ import toystore.toyctl.cluster.ToyctlException;
 public final class BucketAccess {
   private static final Pattern LINE =
       Pattern.compile("(?:export\\s+)?(\\w+)\\s*=\\s*(['\"]?)(.*?)\\2(?:\\s+[#;].*)?");
+  private static final String CA_BUNDLE = "AWS_CA_BUNDLE";
+  static final String SINGLE_WRITER = "BUCKET_SINGLE_WRITER";
   private static final Duration CONNECT_TIME = Duration.ofSeconds(3);
   private static final Duration SILENCE = Duration.ofSeconds(20);
 
   private final Map<String, String> values;
+  private final Duration silence;
 
   /**
    * @param file has the variables in place of the environment, or is null
    */
   public BucketAccess(Map<String, String> environment, @Nullable Path file) throws IOException {
+    this(environment, file, SILENCE);
+  }
+
+  BucketAccess(Map<String, String> environment, @Nullable Path file, Duration silence)
+      throws IOException {
+    this.silence = silence;
     values = new HashMap<>(file == null ? environment : read(file, "default"));
     values.values().removeIf(String::isEmpty);
+    if (file != null) {
+      // The service does not run in the directory in which it was installed.
+      values.computeIfPresent(CA_BUNDLE, (_, name) -> file.resolveSibling(name).toString());
+    }
     String shared = values.get("AWS_SHARED_CREDENTIALS_FILE");
     if (shared != null && !values.containsKey("AWS_ACCESS_KEY_ID")) {
       read(Path.of(shared), values.getOrDefault("AWS_PROFILE", "default"))
@@ -64,7 +85,8 @@ public final class BucketAccess {
         wanted = text.equals("[" + profile + "]");
       } else if (wanted && line.matches()) {
         found.put(
-            line.group(1).toUpperCase(Locale.ROOT).replaceFirst("^(AWS_)?", "AWS_"), line.group(3));
+            line.group(1).toUpperCase(Locale.ROOT).replaceFirst("^(?!AWS_|BUCKET_)", "AWS_"),
+            line.group(3));
       } else if (wanted && !text.matches("([#;].*)?")) {
         // The line can have a secret, so the message does not show it.
         throw wrong(file + " has a line that is neither NAME=VALUE nor a comment");
@@ -86,6 +108,43 @@ public final class BucketAccess {
         : AwsSessionCredentials.create(id, secret, token);
   }
 
+  /** Whether the user promises that one follower writes, so that no write needs a condition. */
+  boolean hasSingleWriter() {
+    String value = values.getOrDefault(SINGLE_WRITER, "false");
+    if (!value.matches("true|false")) {
+      throw wrong(SINGLE_WRITER + " must be true or false");
+    }
+    return value.equals("true");
+  }
+
+  private SdkHttpClient http() {
+    var http =
+        UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIME).socketTimeout(silence);
+    String bundle = values.get(CA_BUNDLE);
+    return (bundle == null ? http : http.tlsTrustManagersProvider(trusting(bundle))).build();
+  }
+
+  private static TlsTrustManagersProvider trusting(String bundle) {
+    String why = "it has no certificate in the form PEM";
+    try (InputStream in = Files.newInputStream(Path.of(bundle))) {
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      for (var authority : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+        trusted.setCertificateEntry("authority-" + trusted.size(), authority);
+      }
+      if (trusted.size() > 0) {
+        TrustManagerFactory managers = TrustManagerFactory.getInstance("PKIX");
+        managers.init(trusted);
+        return managers::getTrustManagers;
+      }
+    } catch (IOException e) {
+      why = FailureText.reason(e);
+    } catch (GeneralSecurityException _) {
+      // The same advice helps.
+    }
+    throw wrong(CA_BUNDLE + " names " + bundle + ": " + why);
+  }
+
   S3Client client() {
     String region =
         values.getOrDefault("AWS_REGION", values.getOrDefault("AWS_DEFAULT_REGION", "us-east-1"));
@@ -104,10 +163,7 @@ public final class BucketAccess {
             .addPlugin(LegacyMd5Plugin.create())
             .serviceConfiguration(
                 s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false))
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
-                    .connectionTimeout(CONNECT_TIME)
-                    .socketTimeout(SILENCE));
+            .httpClient(new StallGuard(http(), silence));
     String endpoint = values.getOrDefault("AWS_ENDPOINT_URL_S3", values.get("AWS_ENDPOINT_URL"));
     if (endpoint != null) {
       builder.endpointOverride(url(endpoint)).forcePathStyle(true);
