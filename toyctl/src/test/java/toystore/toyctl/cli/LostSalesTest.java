@@ -128,10 +128,11 @@ class LostSalesTest extends FakeFollowedStore {
     place(2, "since");
     Moment since = follower().copy();
 
+    assertThat(find(null).manifest().head().hasSameRows(since.head())).as("the history that ran last").isTrue();
     CliHarness.Result further = restore("--at", early.time());
     assertThat(dropped(further, "order")).containsExactly("1", "2", "3");
     assertThat(dropped(further, "backup")).containsOnly(since.name());
-    assertThat(further.err()).contains("after " + early.time(), "ends at " + since.name());
+    assertThat(further.err()).contains("no sales after " + Instant.ofEpochMilli(orders.getFirst().placedAtMs()), "ends at " + since.name());
     assertThat(dropped(restore(abandoned.name()), "order")).containsExactly("2", "3");
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -269,6 +270,24 @@ class DoorPageTest {
     first.press("Yes, undo");
     assertThat(first.answer()).startsWith("Undone");
     second.awaitCount("1 person in");
+  }
+
+  @Test
+  @DisplayName("The door and the box office tell of a restore until staff acknowledge it")
+  void restoreIsTold() throws IOException {
+    assertThat(data("/lost-periods", "")).isEmpty();
+    String periods =
+        "{\"data\": [{\"from_ms\": %d, \"until_ms\": %d}]}"
+            .formatted(Instant.parse("2026-01-01T05:04:59Z").toEpochMilli(), System.currentTimeMillis());
+    for (String path : List.of("/door?at=Tempest", "/office")) {
+      Page page = DoorPage.open(browser, camera, url(1, "/door?at=Tempest"), boss).page();
+      page.route("**/lost-periods", route -> route.fulfill(new Route.FulfillOptions().setBody(periods)));
+      page.navigate(url(1, path));
+      assertThat(page.locator(".lost-work")).containsText(Pattern.compile("restored.* from .*:04:59.* to .* are lost"));
+      look(page, "restored-" + path.length());
+      page.locator(".lost-work button").click();
+      assertThat(page.locator(".lost-work")).hasCount(0);
+    }
   }
 
   @Test

@@ -36,7 +36,7 @@ import toystore.tests.suites.LongSuite;
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class LostServerTest {
   private static final Duration PROMISED = Duration.ofSeconds(3);
-  private static final String ONE_SERVER =
+  static final String ONE_SERVER =
       """
       jvm: {one-process: true}
       nodes:

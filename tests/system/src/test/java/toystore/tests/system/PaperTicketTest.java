@@ -119,6 +119,7 @@ class PaperTicketTest {
     return switch (URI.create(request.url()).getPath()) {
       case QrRoute.PATH ->
           Json.mapper().valueToTree(QrRoute.draw(request.headerValue(QrRoute.HEADER))).toString();
+      case "/lost-periods" -> "[]";
       case "/access" -> "{'role':'sell'}";
       case "/orders/7" -> "{'number':7,'name':'seat','unit_price':'39.50'}";
       case "/orders/7/tickets" ->

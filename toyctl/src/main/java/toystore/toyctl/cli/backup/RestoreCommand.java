@@ -111,7 +111,9 @@ public final class RestoreCommand implements Callable<Integer> {
               "after the backup");
       replicas = new BackupRestorer(config, settings, context.distribution()).restore(files, data);
       BackupCommand.notes(context).succeeded(place, files);
-      context.output().warn("the store has no sales after " + Moment.of(files).time());
+      Instant lastSale = BackupHistory.lastSale(files);
+      context.output().warn(
+          "the store has no sales" + (lastSale == null ? "" : " after " + lastSale) + "; compare later payments with the orders");
       tell(new LossList(context, dropped), ends, place, data);
     }
     report.print(context.output());

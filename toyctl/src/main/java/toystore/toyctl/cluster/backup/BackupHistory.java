@@ -2,6 +2,7 @@ package toystore.toyctl.cluster.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -125,6 +126,17 @@ public final class BackupHistory {
       }
     }
     return hashes;
+  }
+
+  /** The time of the last order, or null if there is none. */
+  public static @Nullable Instant lastSale(BackupFiles backup) throws IOException {
+    LoggedOrder last = null;
+    try (OrderFileReader rows = backup.ordersFrom(backup.manifest().orders().count() - 1)) {
+      for (LoggedOrder row = rows.next(); row != null; row = rows.next()) {
+        last = row;
+      }
+    }
+    return last == null ? null : Instant.ofEpochMilli(last.placedAtMs());
   }
 
   /** Names a backup with its store and its moment. */

@@ -25,12 +25,16 @@ public record LeftBehind(BackupDirectory directory) {
     for (BackupFiles backup : directory.all()) {
       if (backup.manifest().store().equals(store)) {
         Moment end = new Pieces(directory, backup).newest();
-        if (!directory.target().list(marks(end)).contains(Long.toString(end.piece()))) {
+        if (!isAccepted(end)) {
           ends.add(end);
         }
       }
     }
     return ends;
+  }
+
+  boolean isAccepted(Moment end) throws IOException {
+    return directory.target().list(marks(end)).contains(Long.toString(end.piece()));
   }
 
   private static Path marks(Moment end) {

@@ -130,8 +130,7 @@ public record MomentChoice(BackupDirectory directory) {
       if (!BackupHistory.notContainedIn(later, List.of(moment)).isEmpty()) {
         return chosen;
       }
-      String name = BackupDirectory.name(moment.backup()) + "+" + moment.piece() + "@" + untilMs;
-      return new Chosen(moment, new MomentCut(chosen.files(), later).at(untilMs, directory, name));
+      return new Chosen(moment, new MomentCut(chosen.files(), later).at(untilMs, directory, nameAt(moment, untilMs)));
     } catch (IOException e) {
       directory.warnings().accept(
           "what happened after " + moment.time() + " cannot be restored: " + FailureText.reasonWithPath(e));
@@ -195,7 +194,7 @@ public record MomentChoice(BackupDirectory directory) {
               + BackupHistory.describe(Moment.of(backups.getFirst())),
           directory.hint("list"));
     }
-    List<Moment> others = new ArrayList<>(candidates.among(ends));
+    List<Moment> others = withoutAbandoned(candidates.among(ends));
     Moment newest = latest(others);
     for (Moment end : others) {
       Pieces.GapException gap = gaps.get(end.backup());
@@ -208,11 +207,29 @@ public record MomentChoice(BackupDirectory directory) {
     }
     others.remove(newest);
     if (untilMs == Long.MAX_VALUE) {
-      return containingAll(newest, others);
+      return containingAll(newest, others, untilMs);
     }
     Moment last =
         new Pieces(directory, newest.backup()).replay(newest.piece(), untilMs, PieceFile.Sink.NONE);
-    return cut(containingAll(last, others), backups, untilMs);
+    return cut(containingAll(last, others, untilMs), backups, untilMs);
+  }
+
+  /** Leaves out what the store had given up before the last of these moments. */
+  private List<Moment> withoutAbandoned(List<Moment> ends) throws IOException {
+    long lastMs = ends.stream().mapToLong(end -> end.state().timeMs()).max().orElseThrow();
+    List<Moment> kept = new ArrayList<>();
+    for (Moment end : ends) {
+      if (end.state().timeMs() == lastMs || !new LeftBehind(directory).isAccepted(end)) {
+        kept.add(end);
+      }
+    }
+    return kept;
+  }
+
+  private static String nameAt(Moment moment, long untilMs) {
+    return untilMs == Long.MAX_VALUE
+        ? moment.name()
+        : BackupDirectory.name(moment.backup()) + "+" + moment.piece() + "@" + untilMs;
   }
 
   private static Moment latest(List<Moment> moments) {
@@ -227,7 +244,7 @@ public record MomentChoice(BackupDirectory directory) {
         .getLast();
   }
 
-  private Chosen containingAll(Moment newest, List<Moment> others)
+  private Chosen containingAll(Moment newest, List<Moment> others, long untilMs)
       throws IOException, InterruptedException {
     String named = "the newest backup, " + BackupHistory.describe(newest) + ", ";
     Chosen chosen = open(newest);
@@ -250,7 +267,7 @@ public record MomentChoice(BackupDirectory directory) {
               + " Give the whole name of the one that you mean, or move the others away. By the clock, "
               + later.name()
               + " is the later one",
-          directory.hint("restore " + ShellWord.quoted(later.name())));
+          directory.hint("restore " + ShellWord.quoted(nameAt(later, untilMs))));
     }
     return chosen;
   }

@@ -84,6 +84,9 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
         return read(number, null, PieceFile.Sink.NONE);
       } catch (PieceFile.UnreadableException e) {
         directory.warnings().accept(ErrorText.reason(e));
+        if (directory.target().coldBackups().contains(BackupDirectory.name(backup))) {
+          break;
+        }
       }
     }
     return Moment.of(backup);
