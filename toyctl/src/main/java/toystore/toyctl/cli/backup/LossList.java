@@ -38,7 +38,7 @@ record LossList(CommandContext context, DroppedSales sales) {
     }
     if (sales.others() > 0) {
       parts.add(
-          Plural.of(sales.others(), "other change", "other changes") + " such as an admission or a reservation");
+          Plural.of(sales.others(), "admission or other change", "admissions or other changes") + " of tickets or tokens");
     }
     return count(MoneyRows.SALE, "sale") + " for " + moved(MoneyRows.SALE) + " and "
         + count(MoneyRows.REFUND, "refund") + " for " + moved(MoneyRows.REFUND).negate()

@@ -18,6 +18,7 @@ import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolCalledOff;
+import toystore.protocol.journal.TicketEntry;
 import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
@@ -26,14 +27,14 @@ import toystore.toyctl.cluster.ErrorText;
 /**
  * What some moments of the backups have, and a store lacks.
  *
- * @param others the number of other lost changes that people have asked for, such as admissions
+ * @param others the number of lost admissions, and of other changes of tickets and tokens
  * @param doubts why the list may be incomplete
  */
 public record DroppedSales(
     List<MoneyRows.Row> rows, long others, Set<String> callOffs, List<String> doubts) {
   public static final DroppedSales NONE = new DroppedSales(List.of(), 0, Set.of(), List.of());
 
-  /** Whether only the store's own bookkeeping is lost. */
+  /** Whether nothing is lost but reservations and the store's own bookkeeping. */
   public boolean isEmpty() {
     return rows.isEmpty() && others == 0 && callOffs.isEmpty() && doubts.isEmpty();
   }
@@ -135,8 +136,10 @@ public record DroppedSales(
         JournalEntry entry = record.entry();
         if (entry instanceof PoolCalledOff step) {
           callOffs.add(step.pool());
-        } else if (!money.add(record) && (entry.key() != null || entry instanceof TokensChanged)) {
+        } else if (entry instanceof TicketEntry || entry instanceof TokensChanged) {
           others++;
+        } else {
+          money.add(record);
         }
       }
     }

@@ -84,8 +84,8 @@ public final class MoneyRows {
     }
   }
 
-  /** Takes a lost record, and returns whether the list has it or its orders. */
-  boolean add(JournalRecord record) {
+  /** Takes a lost record. */
+  void add(JournalRecord record) {
     String time = Instant.ofEpochMilli(record.stamp().wallMs()).toString();
     if (record.entry() instanceof OrderCancelled cancelled) {
       add(cancelled, time);
@@ -93,13 +93,10 @@ public final class MoneyRows {
       rows.add(
           new Row(PAYOUT, paid.order(), time, "", 0, amount(paid.cents()), null, paid.paidBy(),
               moved(-paid.cents(), paid.paidBy()), paid.paidBy(), backup));
-    } else if (record.entry() instanceof CheckoutEntry entry && record.ordersAfter() > record.orders()) {
+    } else if (record.entry() instanceof CheckoutEntry entry) {
       LongStream.range(record.orders(), record.ordersAfter())
           .forEach(order -> checkouts.put(order, entry.checkout()));
-    } else {
-      return false;
     }
-    return true;
   }
 
   private void add(OrderCancelled cancelled, String time) {

@@ -21,7 +21,7 @@ final class MixedHistories {
     List<String> parts = new ArrayList<>();
     replicas.forEach((name, history) -> parts.add(name + origin(history)));
     return List.of(
-        "the order replicas were restored from different moments, and cannot catch up with each other: "
+        "the order replicas were restored from different moments, and can never become equal: "
             + String.join("; ", parts)
             + ". Stop the store, move its data away on all hosts, and restore the same moment on each."
             + " If it has sold since, stop only the replica that differs, move its directory away, and run 'toyctl heal NODE'");

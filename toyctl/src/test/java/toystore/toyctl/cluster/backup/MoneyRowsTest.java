@@ -33,7 +33,7 @@ class MoneyRowsTest {
   private void lose(long orders, JournalEntry entry) {
     var record = new JournalRecord(0, new JournalRecord.Stamp(1, 1, 1), orders, entry, "");
     list.learn(record);
-    assertThat(list.add(record)).isTrue();
+    list.add(record);
   }
 
   private static JournalEntry checkout(@Nullable String label, @Nullable ExchangeLink link, long... cents) {
