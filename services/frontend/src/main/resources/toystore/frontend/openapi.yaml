@@ -2558,6 +2558,9 @@ components:
           description: What staff have yet to pay back.
           $ref: "#/components/schemas/Amount"
         payouts: {description: Oldest first., type: array, items: {$ref: "#/components/schemas/Payout"}}
+        proof:
+          description: That of the order, also if it is archived. Older nodes leave it out.
+          $ref: "#/components/schemas/Proof"
     Title: {description: What people read in place of the name., type: string, maxLength: 200}
     Group: {description: The show or the line of goods., type: string, maxLength: 100}
     Listed: {description: Whether a shop should offer the product. The store sells it in both cases., type: boolean}

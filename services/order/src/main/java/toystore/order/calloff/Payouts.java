@@ -26,7 +26,9 @@ public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
         journal.list(PaidOut.of(order), -1, Integer.MAX_VALUE).stream()
             .map(number -> PaidOut.view(requireNonNull(journal.record(number))))
             .toList();
-    return new Payout.Account(order, BigDecimal.valueOf(journal.value(PaidOut.of(order)), 2), made);
+    BigDecimal owed = BigDecimal.valueOf(journal.value(PaidOut.of(order)), 2);
+    String proof = requireNonNull(log.lookup().keptOrArchived(order)).proof();
+    return new Payout.Account(order, owed, made, proof);
   }
 
   /** Lets the log decide, so that only one of two cashiers is told to pay. */

@@ -356,6 +356,7 @@ class CallOffServiceTest {
     String expected = "4 orders, 219.99, owed 30.00, by hand 30.00";
     assertThat(sums(season.callOff("Fri fair dry"))).isEqualTo(expected);
     season.step("Fri fair");
+    String proof = requireNonNull(season.log.state().lookup().byNumber(2)).proof();
     season.archive(3);
     season.failOver();
     assertThat(sums(season.callOff("Fri"))).isEqualTo(expected);
@@ -371,7 +372,8 @@ class CallOffServiceTest {
     assertThat(paid.payout().amount()).isEqualTo("60.00");
     assertThat(payouts().pay(request)).isEqualTo(new PayoutMessage.Answer(paid.payout(), true));
     assertThat(payouts().account(2))
-        .isEqualTo(new Payout.Account(2, new BigDecimal("0.00"), List.of(paid.payout())));
+        .isEqualTo(
+            new Payout.Account(2, new BigDecimal("0.00"), List.of(paid.payout()), proof));
     for (long order : List.of(1L, 2L, 3L)) {
       assertThatThrownBy(() -> payouts().pay(new PayoutMessage(Uuids.fresh(), order, "cash", null)))
           .hasMessageContaining("nothing is owed");

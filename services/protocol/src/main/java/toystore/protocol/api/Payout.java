@@ -13,6 +13,15 @@ import toystore.protocol.codec.Added;
  */
 public record Payout(
     long orderNumber, BigDecimal amount, String paidBy, String time, @Added @Nullable String by) {
-  /** What an order is still owed, and its payouts, oldest first. */
-  public record Account(long orderNumber, BigDecimal owed, List<Payout> payouts) {}
+  /**
+   * What an order is still owed, and its payouts, oldest first.
+   *
+   * @param proof that of the order, also if it is archived; null from a node of an older release
+   */
+  public record Account(
+      long orderNumber, BigDecimal owed, List<Payout> payouts, @Added @Nullable String proof) {
+    public Account(long orderNumber, BigDecimal owed, List<Payout> payouts) {
+      this(orderNumber, owed, payouts, null);
+    }
+  }
 }

@@ -64,6 +64,10 @@ class EarlyStoredDataTest {
               });
       assertThat(store.get(store.frontEnd() + "/orders/11").json().get("data").toString())
           .isEqualTo("{\"number\":11,\"name\":\"Fox\",\"quantity\":97}");
+      JsonNode full = store.get(store.frontEnd() + "/orders/11?view=full").json();
+      assertThat(full.at("/data/proof").asText())
+          .as("a proof never changes")
+          .isEqualTo("9a028519234a5439");
       assertThat(store.quantities())
           .containsEntry("Tux", 84L)
           .containsEntry("Whale", 90L)

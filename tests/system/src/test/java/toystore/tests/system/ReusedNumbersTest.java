@@ -93,6 +93,7 @@ class ReusedNumbersTest {
     assertThat(sales.order(0).proof()).isEqualTo(kept);
     run("pool call-off Hall --cancel-others --yes");
     run("archive create --keep=1");
+    assertThat(tickets.payouts(1).proof()).isEqualTo(stranger);
     assertWrongOrder(() -> tickets.payOut(1, ada, "cash", "payout"));
     assertThat(tickets.payOut(1, stranger, "cash", "payout").amount()).isEqualByComparingTo("20");
     assertThat(store.toyctl().run("order", "payout", "0", "--paid-by=cash", "--proof=" + ada).err())

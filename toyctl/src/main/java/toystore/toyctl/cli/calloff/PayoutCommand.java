@@ -45,7 +45,7 @@ public final class PayoutCommand implements Callable<Integer> {
     String what = "order " + number;
     String label = paidBy;
     if (label != null) {
-      ProofOption.Meant meant = proof.of(context, number, key);
+      ProofOption.Meant meant = proof.ofDebt(context, number, key);
       Payout made =
           context.sales(
               what,

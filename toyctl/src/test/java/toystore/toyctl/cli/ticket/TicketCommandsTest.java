@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Pool;
+import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.api.Ticket;
@@ -156,7 +158,23 @@ class TicketCommandsTest {
         .containsExactly(UNUSED.code());
     assertThat(sent)
         .extracting(r -> r.method() + " " + r.path())
-        .containsOnly("POST /orders/41/tickets/1/replace");
+        .containsExactly("GET /orders/41", "POST /orders/41/tickets/1/replace");
+  }
+
+  @Test
+  @DisplayName("The way to repeat an undecided write has the proof that the order had before it")
+  void repetitionHasTheProof() throws IOException {
+    var order = new FullOrder(41, "Family", 2, new Price(1), TIME, null, null, null);
+    FakeServer.Handler store =
+        request ->
+            request.method().equals("GET")
+                ? Reply.data(order.withProof("0123456789abcdef"))
+                : Reply.problem(500, "broken");
+
+    assertThat(run("ticket replace 41 1 --key k", store).err())
+        .contains("--key k --proof 0123456789abcdef");
+    var _ = run("ticket replace 41 1 --key k --proof 0123456789abcdef", store);
+    assertThat(sent).extracting(FakeServer.Request::method).containsOnly("POST");
   }
 
   @Test
