@@ -8,7 +8,7 @@ const {wishIn} = await load('office/refund-plan');
 
 const FREE = {
   state: 'confirmed', reference: 'counter:free',
-  lines: [{order_number: 41, quantity: 3, unit_price: '30.00'}, {order_number: 42, quantity: 1, unit_price: '0.00'}],
+  lines: [{order_number: 41, proof: 'of 41', quantity: 3, unit_price: '30.00'}, {order_number: 42, quantity: 1, unit_price: '0.00'}],
 };
 const LOWERED = {...account({}, {amount: '50.00'}), tickets: ['13.33', '13.33', '13.34'].map((value, i) => ({unit: i + 1, state: 'valid', value, admissions: []}))};
 
@@ -24,6 +24,7 @@ test('A free ticket nets to zero once, and nobody is paid', () => {
   assert.deepEqual(writeOffs(FREE).map(({path, body}) => [path, body]),
     [['/orders/41/cancellations', {quantity: 0, amount: '90.00', pay_back: false, reason: 'free ticket', once: 'free'}]]);
   assert.equal(writeOffs(FREE, [account({}, {units: [3], amount: '30.00'})])[0].body.amount, '60.00');
+  assert.deepEqual([writeOffs(FREE)[0].proof, writeOffs(FREE, [account({})])[0].proof], ['of 41', 'of 41']);
   assert.deepEqual(writeOffs(FREE, [account({}, {amount: '90.00'})]), []);
   assert.deepEqual([writeOffs({...FREE, reference: 'counter:cash'}), writeOffs({...FREE, state: 'reserved'})], [[], []]);
 });

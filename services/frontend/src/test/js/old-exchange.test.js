@@ -21,6 +21,11 @@ test('Only a reference of release 1.2.0 has terms', () => {
   }
 });
 
+test('Each step that names the old order has its proof', () => {
+  const {finish} = restOf({id: ID, state: 'reserved'}, TERMS, account({proof: 'of 41'}));
+  assert.deepEqual(finish.map(({proof}) => proof), ['of 41', undefined, 'of 41']);
+});
+
 test('Wherever an exchange has stopped, it can be finished or given up', () => {
   for (const [state, refunds, ways] of [
     ['reserved', [], ['cancel confirm 60.00', 'release']],

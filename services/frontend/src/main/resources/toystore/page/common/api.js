@@ -11,8 +11,8 @@ import {ask} from './requests.js';
  * @typedef {import('./availability.js').Pool} Pool
  * @typedef {Stock & {price: string}} Product
  * @typedef {{number: number, name: string, quantity: number, cancelled?: number, unit_price: string, placed_at: string,
- *     checkout?: string, customer?: string, reference?: string, paid_by?: string}} Order
- * @typedef {{name: string, quantity: number, unit_price: string, order_number?: number}} Line
+ *     checkout?: string, customer?: string, reference?: string, paid_by?: string, proof?: string}} Order
+ * @typedef {{name: string, quantity: number, unit_price: string, order_number?: number, proof?: string}} Line
  * @typedef {{id: string, state: string, customer?: string, reference?: string, expires_in?: number, ahead?: number,
  *     total: string, lines: Line[], paid_by?: string, exchange_of?: number}} Checkout
  * @typedef {{day?: string, name: string, sold: number, cancelled: number, revenue: string, refunded: string, net: string}} Row
@@ -119,9 +119,11 @@ export async function readAll(path, query = {}) {
  * @param {string} path
  * @param {unknown} body its amounts of money are texts, and become numbers without any rounding
  * @param {string} key
+ * @param {string} [proof] that of the order in the path, whose number a restore can give to another one
  */
-export const post = async (path, body, key) => (await request(path, {
-  method: 'POST', headers: {'Content-Type': 'application/json', 'Idempotency-Key': key}, body: JSON.stringify(body).replace(SENT_MONEY, '"$1":$2'),
+export const post = async (path, body, key, proof) => (await request(path, {
+  method: 'POST', headers: {'Content-Type': 'application/json', 'Idempotency-Key': key, ...proof && {'Order-Proof': proof}},
+  body: JSON.stringify(body).replace(SENT_MONEY, '"$1":$2'),
 })).data;
 
 /**

@@ -43,7 +43,7 @@ export function writeOffs(checkout, accounts) {
     : accounts?.map((account) => ({number: account.order.number, amount: amountLeft(account)}))
       ?? checkout.lines.map((line) => ({number: line.order_number, amount: priceOf(line, line.quantity)}));
   return amounts.filter(({amount}) => amount > 0n).map(({number, amount}) => ({
-    path: `/orders/${number}/cancellations`, doneIf: 'already_refunded',
+    path: `/orders/${number}/cancellations`, proof: checkout.lines.find((line) => line.order_number === number)?.proof, doneIf: 'already_refunded',
     body: {quantity: 0, amount: decimal(amount), pay_back: false, reason: 'free ticket', once: FREE_LABEL},
   }));
 }

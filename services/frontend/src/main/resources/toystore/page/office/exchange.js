@@ -37,7 +37,7 @@ function Terms({order, units, value, contents: {lines, total}, user}) {
     onYes: () => write({
       // Without a difference, whoever took the first payment also pays later refunds.
       path: `/orders/${order.number}/exchanges`, body: {units, lines, expected_difference: decimal(difference), paid_by: difference === 0n ? undefined : payment, if_unused: !used},
-      opens: 'sale', tickets: ticketsIn(lines), order: {number: order.number, placedAt: order.placed_at}, what: `the exchange of ${old}`, done: `The exchange is recorded. ${told}`,
+      proof: order.proof, opens: 'sale', tickets: ticketsIn(lines), order: {number: order.number, placedAt: order.placed_at}, what: `the exchange of ${old}`, done: `The exchange is recorded. ${told}`,
     }, user),
   });
   return [

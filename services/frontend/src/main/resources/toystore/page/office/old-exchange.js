@@ -32,7 +32,7 @@ export function restOf({id, state}, terms, old) {
   const credit = refundWith(old, `exchange-amount:${id}`) ? 0n : least(terms.credit, amountLeft(old));
   const owed = cancelled ? credit : 0n;
   /** @type {(body: object) => Step[]} */
-  const refund = (body) => [{path: `/orders/${order}/cancellations`, body, doneIf: 'already_refunded'}];
+  const refund = (body) => [{path: `/orders/${order}/cancellations`, body, proof: old.order.proof, doneIf: 'already_refunded'}];
   /** @type {(amount: bigint, payer: string, reason: string) => Step[]} */
   const settle = (amount, payer, reason) => (amount > 0n ? refund({quantity: 0, amount: decimal(amount), ...payerFields(payer), reason, once: `exchange-amount:${id}`}) : []);
   const finish = state === 'released' || !(cancelled || valid) ? [] : [

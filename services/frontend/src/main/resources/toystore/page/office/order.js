@@ -24,7 +24,7 @@ const PAGE = 20;
 
 /**
  * @typedef {import('../common/api.js').Order} Order
- * @typedef {{owed: string, payouts: {amount: string, paid_by: string, time: string, by?: string}[]}} Debt
+ * @typedef {{owed: string, proof?: string, payouts: {amount: string, paid_by: string, time: string, by?: string}[]}} Debt
  */
 
 /** @param {{time?: string, by?: string}} record */
@@ -36,17 +36,17 @@ function Owed({number, order, user}) {
   const debt = live(`payouts ${number}`, () => read(`/orders/${number}/payouts`).catch((error) => (isNotUpgraded(error) ? {owed: '0', payouts: []} : Promise.reject(error))));
   const [payment, payments] = choosePayment('Return it by', ['cash', 'card'], order?.paid_by);
   const {ask, question} = asking('payout');
-  /** @param {string} owed */
-  const pay = (owed) => ask({
+  /** @type {(owed: string, proof?: string) => unknown} */
+  const pay = (owed, proof) => ask({
     title: `Pay back order ${number}?`, yes: 'Record the payment', effects: [instruction(-cents(owed), payment), 'This cannot be undone.'],
     onYes: () => write({
-      path: `/orders/${number}/payouts`, body: {paid_by: payment}, order: order && {number, placedAt: order.placed_at},
+      path: `/orders/${number}/payouts`, body: {paid_by: payment}, proof, order: order && {number, placedAt: order.placed_at},
       what: `the payment for order ${number}`, done: `The payment for order ${number} is recorded.`,
     }, user),
   });
-  return loaded(debt, ({owed, payouts}) => [
+  return loaded(debt, ({owed, proof, payouts}) => [
     cents(owed) > 0n && h('form', {class: 'caution task owed'}, h('h2', {}, `The counter owes this buyer ${money(owed)} after a call-off`),
-      payments, h(Submit, {onValues: () => pay(owed), terms: owed, disabled: isWriting()}, `Pay back ${money(owed)}`)),
+      payments, h(Submit, {onValues: () => pay(owed, order?.proof ?? proof), terms: owed, disabled: isWriting()}, `Pay back ${money(owed)}`)),
     payouts.map((paid) => h('p', {class: 'payout'}, `${money(paid.amount)} was paid back (`, userText(paid.paid_by), ') on ', whenOf(paid), '.')),
     question,
   ]);

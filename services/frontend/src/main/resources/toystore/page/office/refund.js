@@ -36,7 +36,7 @@ function Confirmation({account, user, wish, close}) {
   const overtaken = account.refunds.length !== wish.seen;
   const payment = instruction(-wish.amount, wish.payer);
   const confirm = () => write({
-    path: `/orders/${order.number}/cancellations`, body: wish.body, order: {number: order.number, placedAt: order.placed_at},
+    path: `/orders/${order.number}/cancellations`, body: wish.body, proof: order.proof, order: {number: order.number, placedAt: order.placed_at},
     what: `the refund of ${part} of order ${order.number}`, done: `The refund of ${part} of order ${order.number} is recorded. ${payment}`,
   }, user);
   return h(Question, {

@@ -63,7 +63,7 @@ export function Tickets({account, user}) {
     title: `Replace the code of ticket ${unit}?`, yes: 'Replace the code',
     effects: [`The code ${grouped(code)} stops working at once, on paper and in the buyer’s mail.`, 'The ticket keeps its admissions.', 'This cannot be undone.'],
     onYes: () => write({
-      path: `/orders/${number}/tickets/${unit}/replace`, body: {}, order: {number, placedAt: order.placed_at}, then: linkTo('tickets', {number, unit}),
+      path: `/orders/${number}/tickets/${unit}/replace`, body: {}, proof: order.proof, order: {number, placedAt: order.placed_at}, then: linkTo('tickets', {number, unit}),
       what: `the new code for ticket ${unit} of order ${number}`, done: `Ticket ${unit} of order ${number} has a new code. Print it for its holder.`,
     }, user),
   });

@@ -32,10 +32,11 @@ const REASONS = {
   not_open: 'the sale has not opened yet', closed: 'the sale has closed', others_waiting: 'people wait in the queue for this, and they come first',
   price_changed: 'a price or the value of a ticket has changed. Please look at the new sum',
   version_changed: 'a colleague or a sale has changed the places at the same moment. Please save again: no places are added twice',
+  wrong_order: 'the store was restored from a backup, and this order number no longer belongs to that sale. Please search for the buyer again',
 };
 
 /**
- * @typedef {{path: string, body: unknown, doneIf?: string}} Step a refusal with the reason `doneIf` means that it is not needed any more
+ * @typedef {{path: string, body: unknown, proof?: string, doneIf?: string}} Step a refusal with the reason `doneIf` means that it is not needed any more
  * @typedef {object} Task
  * @property {string} what such as "the refund of 2 units of order 17"
  * @property {string} done the sentences after a success
@@ -126,7 +127,7 @@ async function send(write, repeated) {
       if (obstacle) {
         return halt(obstacle);
       }
-      return proceed(write, await (write.sizes?.length ? postCounts(write, write.sizes) : post(write.path, write.body, write.key)));
+      return proceed(write, await (write.sizes?.length ? postCounts(write, write.sizes) : post(write.path, write.body, write.key, write.proof)));
     } catch (error) {
       if (error instanceof Failure && write.doneIf && error.details.reason === write.doneIf) {
         // The store answers a repeated key with a success, so this refund was somebody else's.
@@ -136,7 +137,7 @@ async function send(write, repeated) {
       // A front end of release 1.2.0 does not know this field.
       const isTooNew = isNotUpgraded(error) || (error instanceof Failure && error.details.requested === 'paid_by');
       const {paid_by: paidBy, ...older} = /** @type {{paid_by?: string}} */ (write.body);
-      if (paidBy && /\/(checkouts|cancellations)$/.test(write.path) && (phase === 'repeating' ? isNotUpgraded(error) : isTooNew)) {
+      if (paidBy && !write.proof && /\/(checkouts|cancellations)$/.test(write.path) && (phase === 'repeating' ? isNotUpgraded(error) : isTooNew)) {
         // The store then takes the label from the reference of the sale.
         return send({...write, body: older}, phase === 'repeating');
       }
@@ -190,7 +191,7 @@ async function proceed(write, answer) {
   }
   const [next, ...rest] = task.rest ?? [];
   // Two tabs can continue one task, so both must give a step the same key.
-  return next ? send({...task, doneIf: undefined, ...next, rest, key: `${task.id}-${rest.length}`, begun: true}, false) : finish(task);
+  return next ? send({...task, doneIf: undefined, proof: undefined, ...next, rest, key: `${task.id}-${rest.length}`, begun: true}, false) : finish(task);
 }
 
 /**

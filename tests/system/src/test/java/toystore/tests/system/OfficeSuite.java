@@ -427,6 +427,12 @@ abstract class OfficeSuite {
         saved.toString().replaceFirst("(placedAt\\W+)\\d{4}", "$11999"));
     page.reload();
     assertThat(page.locator(".outcome")).containsText("now belongs to another sale");
+    // The restore can also come after the page has looked. The store then refuses the proof.
+    page.evaluate(
+        "(saved) => Object.assign(sessionStorage, JSON.parse(saved)) && 0",
+        saved.toString().replaceFirst("(proof\\W+)[0-9a-f]{16}", "$1" + "a".repeat(16)));
+    page.reload();
+    assertThat(page.locator(".outcome")).containsText("no longer belongs to that sale");
     assertThat(refunded(order)).isEqualTo(2);
   }
 
