@@ -31,7 +31,7 @@ import type { Tickets } from './tickets.js';
 /** How long the seller has to repeat a lost change of products, before the shop refunds. */
 const PATIENCE_MS = 3_600_000;
 const RETRY_MS = 30_000;
-/** Less than a restore takes, so that no repeated request reaches another buyer's order. */
+/** Less than a restore takes, because a store before 1.4.0 has no proofs of orders. */
 const CANCEL_MS = 3_000;
 
 /** Only a person can decide about this basket. */
@@ -230,12 +230,13 @@ export class Repairs {
   }
 
   private async cancel(checkout: Checkout, name: string, label: string, request: RefundRequest) {
-    const order = checkout.lines.find((line) => line.name === name)?.order_number;
+    const { order_number: order, proof } = checkout.lines.find((line) => line.name === name) ?? {};
     if (order === undefined) throw new Unclear(`its checkout has no ${name}`);
     await this.sales.requireKept(checkout);
-    const options = { key: `${referenceOf(checkout.id)}:${label}`, timeoutMs: CANCEL_MS };
+    const options = { key: `${referenceOf(checkout.id)}:${label}`, proof, timeoutMs: CANCEL_MS };
     return this.store.refund(order, request, options).catch((error: unknown) => {
-      if (!(error instanceof RefusedError)) throw error;
+      // After another restore, the next try begins anew.
+      if (!(error instanceof RefusedError) || error.refusal.reason === 'wrong_order') throw error;
       throw new Unclear(`the store does not cancel its refunded tickets: ${error.message}`);
     });
   }

@@ -21,6 +21,7 @@ export interface SoldTicket extends Ticket, Words {
   exchangedFor: string | undefined;
 }
 
+const RESTORED = 'The shop is recovering from a fault, so nothing was returned. Try again later.';
 export const USED = 'This ticket has been used, so you cannot return it.';
 
 export class Tickets {
@@ -113,19 +114,23 @@ export class Tickets {
     const ticket = await this.toReturn(checkout, number);
     if (!ticket) return;
     const { order_number, unit, value } = ticket;
+    // A restore can give the number to another buyer while the request is repeated.
+    const proof = ticket.checkout.lines.find(({ name }) => name === ticket.name)?.proof;
+    const request = {
+      quantity: 1,
+      units: [unit],
+      // A friend may walk in with the ticket at this moment. Only the store can decide that.
+      if_unused: true,
+      amount: value,
+      restock: true,
+      reason: 'returned',
+    };
     try {
-      await this.store.refund(order_number, {
-        quantity: 1,
-        units: [unit],
-        // A friend may walk in with the ticket at this moment. Only the store can decide that.
-        if_unused: true,
-        amount: value,
-        restock: true,
-        reason: 'returned',
-      });
+      await this.store.refund(order_number, request, { proof });
     } catch (error) {
-      // The first click of a double click has returned it.
       const reason = error instanceof RefusedError && error.refusal.reason;
+      if (reason === 'wrong_order') throw new HttpError(503, RESTORED);
+      // The first click of a double click has returned it.
       if (reason !== 'cancelled' && reason !== 'too_many') throw error;
     }
   }

@@ -2,7 +2,7 @@
 // Plain JavaScript can pass it. The types allow further fields in an object, so those are ignored.
 // No message contains a value, because it may be a secret.
 
-import type { CallOptions, WriteOptions } from './types.js';
+import type { CallOptions, OrderWriteOptions } from './types.js';
 
 /** Such as `Object`, `Map` or `Null`. Unlike `instanceof`, this also works in Jest's sandbox. */
 export function kindOf(value: unknown): string {
@@ -29,9 +29,9 @@ export function checkedOptions<T extends CallOptions>(given: T | undefined): T {
 }
 
 /** The options of a method, which sets the path itself. A getter gives its value too. */
-export function callOptions(given: WriteOptions | undefined): WriteOptions {
-  const { key, signal, timeoutMs, ...others } = checkedOptions(given);
-  return { ...others, path: undefined, key, signal, timeoutMs } as WriteOptions;
+export function callOptions(given: OrderWriteOptions | undefined): OrderWriteOptions {
+  const { key, proof, signal, timeoutMs, ...others } = checkedOptions(given);
+  return { ...others, path: undefined, key, proof, signal, timeoutMs } as OrderWriteOptions;
 }
 
 /** Refuses a value that is given and has another type. */

@@ -4,7 +4,7 @@ import type { Money } from './money.js';
 
 export const moneyFields: ReadonlySet<string> = new Set(["amount","by_hand","difference","each","expected_difference","expected_total","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","total","unit_price","value"]);
 
-export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","from","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","since_ms","sold","starts_at","starts_before","starts_from","state","status","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
+export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","from","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","since_ms","sold","starts_at","starts_before","starts_from","state","status","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
 
 export const eventNames: ReadonlySet<string> = new Set(["alive","changes","checkout.confirmed","checkout.expired","checkout.extended","checkout.released","checkout.reserved","checkout.waiting","cluster","end","history","order","order.cancelled","order.placed","order.refunded","orders","pool.drawn","products","restored","start","ticket.admitted","ticket.replaced","ticket.undone","verdict"]);
 
@@ -1142,6 +1142,8 @@ export interface components {
             owed: components["schemas"]["Amount"];
             /** @description Oldest first. */
             payouts: components["schemas"]["Payout"][];
+            /** @description That of the order, also if it is archived. Older nodes leave it out. */
+            proof?: components["schemas"]["Proof"];
         };
         /** @description What people read in place of the name. */
         Title: string;
@@ -1234,7 +1236,14 @@ export interface components {
              *     answers of older nodes during an upgrade, and a single order while there is no leader.
              */
             cancelled?: number;
+            /** @description Events and streams lack this field, and so do the answers of older nodes. */
+            proof?: components["schemas"]["Proof"];
         };
+        /**
+         * @description Tells an order from another one that gets its number after a restore. It never changes, and
+         *     is no secret. Keep it with the number, and send it as `Order-Proof`.
+         */
+        Proof: string;
         /** Format: date */
         Day: string;
         /** @description Only a report by day has `day`. Money is exact, with two decimal places. */
@@ -1342,6 +1351,8 @@ export interface components {
                 unit_price: components["schemas"]["Price"];
                 /** @description Present if the checkout is confirmed. */
                 order_number?: components["schemas"]["OrderNumber"];
+                /** @description Comes with `order_number`, except in events and from older nodes. */
+                proof?: components["schemas"]["Proof"];
             }[];
         };
         /**
@@ -1695,9 +1706,11 @@ export interface components {
          *     - `too_much`: the order has only `remaining_amount` left to refund.
          *     - `already_refunded`: the order has a cancellation with this label in `once`, or a payout
          *       finds that nothing is owed.
+         *     - `wrong_order`: the order with this `Order-Proof` does not have this number. A restore may
+         *       have lost it.
          * @enum {string}
          */
-        RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use" | "replaced" | "cancelled" | "wrong_place" | "already_admitted" | "not_admitted" | "too_much" | "already_refunded";
+        RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use" | "replaced" | "cancelled" | "wrong_place" | "already_admitted" | "not_admitted" | "too_much" | "already_refunded" | "wrong_order";
         /**
          * @description With the reason `expired`, why a late payment could not take the units again.
          * @enum {string}
@@ -2232,6 +2245,11 @@ export interface components {
          *     are compared as sent, quotes included.
          */
         IdempotencyKey: string;
+        /**
+         * @description The proof of the order that is meant. If the number names another order or none, the request
+         *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+         */
+        OrderProof: components["schemas"]["Proof"];
         /** @description Selects the full view, which has further fields. */
         View: "full";
         /**
@@ -2809,6 +2827,8 @@ export interface operations {
                      *     its `ETag` is older than the purchase.
                      */
                     "Product-Version": number;
+                    /** @description The proof of the order. Older nodes leave it out during an upgrade. */
+                    "Order-Proof"?: components["schemas"]["Proof"];
                     /** @description Present if an earlier request with the same key placed the order. */
                     "Idempotent-Replayed"?: "true";
                     "X-Request-Id": components["headers"]["RepeatedRequestId"];
@@ -2966,6 +2986,11 @@ export interface operations {
                  *     are compared as sent, quotes included.
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The proof of the order that is meant. If the number names another order or none, the request
+                 *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 */
+                "Order-Proof"?: components["parameters"]["OrderProof"];
             };
             path: {
                 /** @example 0 */
@@ -3073,6 +3098,11 @@ export interface operations {
                  *     are compared as sent, quotes included.
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The proof of the order that is meant. If the number names another order or none, the request
+                 *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 */
+                "Order-Proof"?: components["parameters"]["OrderProof"];
             };
             path: {
                 /** @example 0 */
@@ -3420,6 +3450,11 @@ export interface operations {
                  *     are compared as sent, quotes included.
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The proof of the order that is meant. If the number names another order or none, the request
+                 *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 */
+                "Order-Proof"?: components["parameters"]["OrderProof"];
             };
             path: {
                 /** @example 0 */
@@ -3510,6 +3545,11 @@ export interface operations {
                  *     are compared as sent, quotes included.
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The proof of the order that is meant. If the number names another order or none, the request
+                 *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 */
+                "Order-Proof"?: components["parameters"]["OrderProof"];
             };
             path: {
                 /** @example 0 */

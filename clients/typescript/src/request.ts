@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto';
 import { fields, kindOf } from './arguments.js';
 import { stringify } from './json.js';
-import type { WriteOptions } from './types.js';
+import type { OrderWriteOptions } from './types.js';
 
 export interface Request {
   method: 'GET' | 'POST' | 'HEAD';
@@ -27,7 +27,7 @@ export interface Request {
 
 type Value = string | number | boolean | number[] | string[] | undefined;
 
-export interface Parts extends WriteOptions {
+export interface Parts extends OrderWriteOptions {
   path?: Record<string, Value> | undefined;
   query?: Record<string, Value> | undefined;
   body?: unknown;
@@ -51,12 +51,17 @@ export function write(route: string, parts: Parts): Request {
     throw new TypeError('this call has no option idempotencyKey; its name is key');
   }
   const key = headerText('a key', parts.key === undefined ? randomUUID() : parts.key);
+  const proof = route.startsWith('/orders/') ? parts.proof : undefined;
   const buysAtOnce = (parts.body as { confirm?: unknown } | undefined)?.confirm === true;
   return {
     method: 'POST',
     target: target(route, parts),
     name: `POST ${route}`,
-    headers: { 'Content-Type': 'application/json', 'Idempotency-Key': key },
+    headers: {
+      'Content-Type': 'application/json',
+      'Idempotency-Key': key,
+      ...(proof !== undefined && { 'Order-Proof': headerText('a proof', proof) }),
+    },
     body: stringify(fields('body', parts.body as object | undefined)),
     key,
     // A reservation that nobody knows of expires, and the other refusals are final.

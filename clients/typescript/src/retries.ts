@@ -206,7 +206,8 @@ class Attempts {
     const decided =
       details &&
       VERDICTS.includes(status) &&
-      !(status === 409 && this.#lost && this.request.canOutliveRefusal);
+      (details.reason === 'wrong_order' ||
+        !(status === 409 && this.#lost && this.request.canOutliveRefusal));
     throw (!decided && this.#unknown(message, error)) || error;
   }
 

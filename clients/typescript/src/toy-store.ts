@@ -69,8 +69,13 @@ export class ToyStore extends Api {
 
   /** Buys one product at once, and returns the number of the order. */
   async buy(purchase: T.RequestBody<'/orders'>, options?: T.WriteOptions): Promise<number> {
-    return (await data(this.post('/orders', { ...callOptions(options), body: purchase })))
-      .order_number;
+    return (await this.purchase(purchase, options)).order_number;
+  }
+
+  /** Like {@link buy}, but also returns the proof, which a later write to the order should send. */
+  async purchase(body: T.RequestBody<'/orders'>, options?: T.WriteOptions): Promise<T.Purchase> {
+    const answer = await this.post('/orders', { ...callOptions(options), body });
+    return { ...answer.body.data, proof: answer.headers['order-proof']?.toString() };
   }
 
   /**
@@ -175,7 +180,7 @@ export class ToyStore extends Api {
   async cancel(
     number: number,
     body: T.RequestBody<'/orders/{number}/cancellations'>,
-    options?: T.WriteOptions,
+    options?: T.OrderWriteOptions,
   ): Promise<T.Cancellation> {
     return data(
       this.post('/orders/{number}/cancellations', {
@@ -196,7 +201,11 @@ export class ToyStore extends Api {
    * Like {@link cancel}, but always returns all fields. The buyer gets the `amount` of the answer,
    * unless `pay_back` is false. With the quantity 0, it only gives money back.
    */
-  async refund(number: number, body: T.RefundRequest, options?: T.WriteOptions): Promise<T.Refund> {
+  async refund(
+    number: number,
+    body: T.RefundRequest,
+    options?: T.OrderWriteOptions,
+  ): Promise<T.Refund> {
     // Only a request with one of the newer fields is answered with all of them.
     const { paid_by, pay_back = !paid_by } = fields('body', body);
     const request = { ...body, pay_back } as T.RequestBody<'/orders/{number}/cancellations'>;
@@ -216,7 +225,7 @@ export class ToyStore extends Api {
   async exchange(
     number: number,
     body: T.ExchangeRequest,
-    options?: T.WriteOptions,
+    options?: T.OrderWriteOptions,
   ): Promise<T.Exchange> {
     const parts = { ...callOptions(options), path: { number }, body };
     return (await data(this.post('/orders/{number}/exchanges', parts))) as T.Exchange;
@@ -248,7 +257,7 @@ export class ToyStore extends Api {
   async payOut(
     number: number,
     body: T.RequestBody<'/orders/{number}/payouts'>,
-    options?: T.WriteOptions,
+    options?: T.OrderWriteOptions,
   ): Promise<T.Payout> {
     return data(
       this.post('/orders/{number}/payouts', { ...callOptions(options), path: { number }, body }),
@@ -279,7 +288,11 @@ export class ToyStore extends Api {
   }
 
   /** Gives a ticket a new code. The old one no longer gets in, and the admissions stay. */
-  async replaceTicket(number: number, unit: number, options?: T.WriteOptions): Promise<T.Ticket> {
+  async replaceTicket(
+    number: number,
+    unit: number,
+    options?: T.OrderWriteOptions,
+  ): Promise<T.Ticket> {
     return data(
       this.post('/orders/{number}/tickets/{unit}/replace', {
         ...callOptions(options),

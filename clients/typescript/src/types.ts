@@ -147,9 +147,25 @@ export interface WriteOptions extends CallOptions {
   key?: string | undefined;
 }
 
+export interface OrderWriteOptions extends WriteOptions {
+  /**
+   * The `proof` that came with the order's number. After a restore, the number can name another
+   * buyer's order, which then refuses the write with the reason `wrong_order`.
+   */
+  proof?: string | undefined;
+}
+
+/** A new order. A store before 1.4.0 gives no proof. */
+export interface Purchase {
+  order_number: number;
+  proof: string | undefined;
+}
+
 export type GetOptions<P extends GetPath | StreamPath> = CallOptions &
   Pick<paths[P]['get']['parameters'], 'path' | 'query'>;
-export type PostOptions<P extends PostPath> = WriteOptions &
+export type PostOptions<P extends PostPath> = (P extends `/orders/${string}`
+  ? OrderWriteOptions
+  : WriteOptions) &
   Pick<paths[P]['post']['parameters'], 'path'> & { body: RequestBody<P> };
 
 /** The last argument of a read, which may be left out if the route requires no parameter. */

@@ -57,6 +57,19 @@ suite('retries', { concurrency: true }, () => {
     );
   });
 
+  test('each attempt has the proof of a purchase, and its refusal is final', async (t) => {
+    const proof = '0123456789abcdef';
+    const wrong = error(409, { reason: 'wrong_order' });
+    const sold = ok({ order_number: 7 }, { 'Order-Proof': proof });
+    const front = await frontEnd(t, sold, hangUp, wrong);
+    const store = new ToyStore(front.url, patient);
+    assert.deepEqual(await store.purchase(tux), { order_number: 7, proof });
+    const exchange = store.exchange(7, { units: [1], lines: [tux] }, { proof });
+    assert.equal((await failure(RefusedError, exchange)).refusal.reason, 'wrong_order');
+    const sent = front.requests.map((request) => request.proof);
+    assert.deepEqual(sent, [undefined, proof, proof]);
+  });
+
   test('an exchange that is refused after a lost attempt may still happen', async (t) => {
     const store = new ToyStore((await frontEnd(t, hangUp, noStock)).url, patient);
     await failure(UnknownOutcomeError, store.exchange(7, { units: [1], lines: [tux] }));

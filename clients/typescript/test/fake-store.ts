@@ -96,6 +96,7 @@ export class FakeStore {
     checkout.state = 'confirmed';
     for (const line of checkout.lines) {
       const order_number = (line.order_number = this.state.orders.length);
+      line.proof = randomUUID();
       const tickets = Array.from({ length: line.quantity }, (_, i): T.Ticket => {
         const code = randomUUID().slice(-12).toUpperCase();
         const { name, unit_price: value } = line;
@@ -107,7 +108,9 @@ export class FakeStore {
     return checkout;
   }
 
-  refund(order_number: number, request: Partial<T.Refund>, { key = '' } = {}) {
+  refund(order_number: number, request: Partial<T.Refund>, { key = '', proof = '' } = {}) {
+    const holder = this.state.checkouts.find(({ lines }) => lines.some((l) => l.proof === proof));
+    if (proof && !holder) throw refused('wrong_order');
     return this.once(key && `${order_number} ${key}`, () => {
       const { checkout, price, tickets, refunds } = this.order(order_number);
       const { quantity = 1, units, if_unused = false, pay_back = true } = request;

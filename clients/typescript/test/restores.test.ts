@@ -117,6 +117,20 @@ test('an order number that another buyer or line gets confuses no refund', async
   assert.deepEqual([buyer.has(), store.refunds(0)], [[2, 4000], []]);
 });
 
+test('a return that is repeated across a restore takes no ticket of the next buyer', async (t) => {
+  const { world, store, restore } = await start();
+  const buyer = await world.buy({ Seat: 1 });
+  const refund = store.refund.bind(store);
+  const late = t.mock.method(store, 'refund', (...request: Parameters<typeof refund>) => {
+    restore();
+    store.confirm(store.createCheckout({ lines: [{ name: 'Seat', quantity: 1 }] }).id);
+    return refund(...request);
+  });
+
+  assert.match(await visit(t, world, buyer, '/baskets/ID/return?ticket=0-1', ''), /^503/);
+  assert.deepEqual([late.mock.callCount(), store.refunds(0)], [1, []]);
+});
+
 test('a lost cancellation that was not yet paid stays undone, and can come again', async () => {
   const { world, store } = await start();
   const buyer = await world.buy({ Seat: 2 });

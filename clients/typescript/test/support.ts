@@ -87,7 +87,7 @@ export const hang: Step = () => {};
 
 /** A front end that takes one step for each request, and repeats the last one. */
 export async function frontEnd(t: TestContext, ...steps: Step[]) {
-  const requests: { url: string; key: unknown; body: string; time: number }[] = [];
+  const requests: { url: string; key: unknown; proof: unknown; body: string; time: number }[] = [];
   const [open, dropped] = [new Set<Socket>(), new Set<Socket>()];
   /** Does what a firewall does that has forgotten the connections: it answers nothing on them. */
   const dropConnections = () => open.forEach((socket) => dropped.add(socket));
@@ -101,7 +101,8 @@ export async function frontEnd(t: TestContext, ...steps: Step[]) {
     text(request).then(
       (body) => {
         const key = request.headers['idempotency-key'];
-        requests.push({ url: request.url ?? '', key, body, time: performance.now() });
+        const proof = request.headers['order-proof'];
+        requests.push({ url: request.url ?? '', key, proof, body, time: performance.now() });
         steps[Math.min(requests.length, steps.length) - 1]?.(response, request);
       },
       () => {},
