@@ -548,16 +548,17 @@ public final class Sales {
     }
     StoreResult.Failed<T> failure = (StoreResult.Failed<T>) result;
     String text = ToyStore.text(path, failure);
+    Refusal refused = refusal.get();
     // A front end that did not answer may still buy the basket, if units return in the meantime.
     if (key != null
         && lost.get()
-        && refusal.get() instanceof Refusal refused
+        && refused != null
         && refused.reason() != Refusal.Reason.WRONG_ORDER
         && (body instanceof Basket basket
             ? basket.confirm()
             : body instanceof ExchangeRequest || path.equals(ApiPaths.ORDERS))) {
       throw new UndecidedPurchaseException(text + "; the purchase may still happen", key, failure);
     }
-    throw new StoreException(text, failure, refusal.get());
+    throw new StoreException(text, failure, refused);
   }
 }

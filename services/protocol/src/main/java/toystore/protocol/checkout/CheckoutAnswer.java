@@ -45,7 +45,7 @@ public sealed interface CheckoutAnswer extends CborRecord {
 
     /** The answer to a purchase that was decided as a checkout of one line. */
     public PurchaseRequest.Placed placed() {
-      long version = checkout.lines().getFirst().productVersion();
+      long version = checkout.lines().get(0).productVersion();
       return new PurchaseRequest.Placed(
           checkout.firstOrder(), version, replayed, checkout.proof(0));
     }

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.annotations.State;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
