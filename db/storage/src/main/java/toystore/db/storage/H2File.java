@@ -48,11 +48,24 @@ record H2File(Path path, String h2Path, int cacheKb) {
    * @throws StorageException if H2 would use a file at another path
    */
   static H2File at(Path path, int cacheKb) {
-    if (path.toAbsolutePath().toString().contains("\\")) {
+    Path real = withoutLinks(path.toAbsolutePath());
+    if (real.toString().contains("\\")) {
       throw new StorageException(path + ": H2 cannot use a path that contains a backslash");
     }
     FilePath.register(new H2Path());
-    return new H2File(path, SemicolonPath.inUrl(TYPE + path.toAbsolutePath()), cacheKb);
+    return new H2File(path, SemicolonPath.inUrl(TYPE + real), cacheKb);
+  }
+
+  /**
+   * H2 finds an open database by its real path. If the target of a link were deleted, a new
+   * connection would look for another database.
+   */
+  private static Path withoutLinks(Path path) {
+    try {
+      return Objects.requireNonNull(path.getParent()).toRealPath().resolve(path.getFileName());
+    } catch (IOException _) {
+      return path;
+    }
   }
 
   /** The JDBC URL, which contains all settings of H2. */

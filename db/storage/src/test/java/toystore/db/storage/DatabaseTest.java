@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.db.log.files.DurableFiles;
 
 @Timeout(180)
 class DatabaseTest {
@@ -46,6 +47,19 @@ class DatabaseTest {
       assertThat(count(database)).isEqualTo(2);
     }
     fatal.assertNone();
+  }
+
+  @Test
+  @DisplayName("A deleted file can still be read, also if a symbolic link has led to it")
+  void deletedFileIsRead() throws Exception {
+    Path real = Files.createDirectory(directory.resolve("real"));
+    directory = Files.createSymbolicLink(directory.resolve("link"), real);
+    try (Database database = open()) {
+      database.write(c -> insert(c, 1)).join();
+      DurableFiles.deleteTree(real);
+
+      assertThat(count(database)).isEqualTo(1);
+    }
   }
 
   /** H2 itself would open the file again, although another database may be using it by then. */
