@@ -264,6 +264,7 @@ public final class FrontendMain {
                 cache == null ? null : cache.describe(node.config().cache().size()),
                 null,
                 requests.successful(),
-                busy.describe()));
+                busy.describe(),
+                null));
   }
 }

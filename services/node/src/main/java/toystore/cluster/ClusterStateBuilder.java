@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.cluster.ClusterState.Condition;
@@ -92,6 +93,14 @@ final class ClusterStateBuilder {
   private Verdict verdict(List<Role> lacking, boolean atFrontEnd) {
     if (lacking.isEmpty()) {
       return Verdict.YES;
+    }
+    Optional<String> loss =
+        answers.stream()
+            .flatMap(answer -> Stream.ofNullable(answer.status()))
+            .flatMap(status -> Stream.ofNullable(status.details().lostFiles()))
+            .findFirst();
+    if (loss.isPresent()) {
+      return new Verdict(false, loss.get());
     }
     boolean untrusted =
         answers.stream()

@@ -137,16 +137,21 @@ public record RecordedSettings(
       if (new String(json, ISO_8859_1).trim().isEmpty()) {
         return null;
       }
-      Reader in = new InputStreamReader(new ByteArrayInputStream(json), UTF_8.newDecoder());
-      // JSON is a subset of YAML.
-      Map<String, @Nullable Object> keys = new LinkedHashMap<>(DEFAULTS);
-      YamlFile.read(in, file.toString())
-          .forEach((key, value) -> keys.put(key.replace('_', '-'), value));
-      RecordedSettings found = RecordBinder.bind(RecordedSettings.class, keys);
-      return found.with(found.changedMembers, NodeChanges.read(data));
+      return parse(json, data);
     } catch (NoSuchFileException _) {
       return null;
     }
+  }
+
+  /** Like {@link #read}, for the content of the file. */
+  public static RecordedSettings parse(byte[] json, Path data) throws IOException {
+    Reader in = new InputStreamReader(new ByteArrayInputStream(json), UTF_8.newDecoder());
+    // JSON is a subset of YAML.
+    Map<String, @Nullable Object> keys = new LinkedHashMap<>(DEFAULTS);
+    YamlFile.read(in, file(data).toString())
+        .forEach((key, value) -> keys.put(key.replace('_', '-'), value));
+    RecordedSettings found = RecordBinder.bind(RecordedSettings.class, keys);
+    return found.with(found.changedMembers, NodeChanges.read(data));
   }
 
   /** A node with the keys of a settings file. */

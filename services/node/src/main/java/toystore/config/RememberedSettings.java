@@ -54,14 +54,21 @@ public final class RememberedSettings {
 
   /** Records the settings file. Writes nothing if it is recorded, since the disk may be full. */
   public static void remember(Path data, Path file) throws IOException {
-    write(data, file.toAbsolutePath());
+    write(data, pointerTo(file, data));
+  }
+
+  /** A file in the data directory is found again if the directory is moved. */
+  private static Path pointerTo(Path file, Path data) {
+    Path absolute = file.toAbsolutePath();
+    Path home = data.toAbsolutePath();
+    return absolute.startsWith(home) ? home.relativize(absolute) : absolute;
   }
 
   /** Writes a pointer again if it is damaged or missing, and the other one is intact. */
   public static void repair(Path data) throws IOException {
     Path file = file(data);
     if (file != null && Files.isRegularFile(file)) {
-      write(data, file.equals(restored(data)) ? data.relativize(file) : file.toAbsolutePath());
+      write(data, pointerTo(file, data));
     }
   }
 
@@ -96,9 +103,11 @@ public final class RememberedSettings {
   public static StoreConfig load(
       Path data, @Nullable Path given, @Nullable RecordedSettings recorded) {
     Path file = given == null ? file(data) : null;
-    if (file == null) {
-      return StoreConfig.load(given, recorded);
-    }
+    return file == null ? StoreConfig.load(given, recorded) : load(file, recorded);
+  }
+
+  /** Reads the settings of this process with a remembered file. */
+  public static StoreConfig load(Path file, @Nullable RecordedSettings recorded) {
     try {
       SettingsReader reader = SettingsReader.shipped().overriddenBy(file);
       return (recorded == null ? reader : reader.overriddenBy(recorded))

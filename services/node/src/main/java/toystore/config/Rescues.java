@@ -2,6 +2,7 @@ package toystore.config;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,6 +62,17 @@ public record Rescues(StoreConfig config, Path data) {
     String from = backupDirectory();
     // Nothing may be moved before it is known that the backup can be restored.
     return line("toyctl backup check --dir " + from, replace + " --dir " + from);
+  }
+
+  /** Replaces a running store that has lost files by a backup of all that its nodes still have. */
+  public String saveAndReplace() {
+    return line(
+        "toyctl backup create",
+        "toyctl down",
+        Files.exists(data, LinkOption.NOFOLLOW_LINKS) ? moveAside(data) : "",
+        "toyctl backup restore",
+        "toyctl up",
+        "toyctl verify");
   }
 
   /** Where the last backup went, or else a word that the operator replaces. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.call.OwnCertificate;
@@ -71,6 +72,7 @@ public final class Node {
   private final Assembly assembly;
   private final RequestLog requestLog;
   private @Nullable Understudy understudy;
+  private volatile BooleanSupplier skipsClosing = () -> false;
 
   /** What a copy for a rehearsal does instead of halting; null in the real node. */
   private @Nullable Runnable endCopy;
@@ -252,13 +254,17 @@ public final class Node {
     String reason = name() + " was removed from the store";
     if (SharedProcess.isActive()) {
       LOG.log(Level.INFO, reason);
-      // The process goes on, so a stop during the start would leave the later parts running.
-      var _ = assembled.join();
-      SharedProcess.remove(this);
+      leaveSharedProcess();
     } else {
       ProcessExit.print(reason);
       System.exit(0);
     }
+  }
+
+  private void leaveSharedProcess() {
+    // The process goes on, so a stop during the start would leave the later parts running.
+    var _ = assembled.join();
+    SharedProcess.remove(this);
   }
 
   /** Runs a task now, and after each change of the nodes in {@link #config}. */
@@ -396,6 +402,31 @@ public final class Node {
   public IllegalStateException end() {
     System.exit(0);
     return new IllegalStateException("the process has ended");
+  }
+
+  /**
+   * Makes the process end like a crash if the condition holds at the signal to stop. Closing files
+   * that were replaced would damage those that have their paths now.
+   */
+  public void skipClosingIf(BooleanSupplier condition) {
+    skipsClosing = condition;
+  }
+
+  void stopAtExit() {
+    if (!skipsClosing.getAsBoolean() || !shutdown.begin()) {
+      stop();
+    }
+  }
+
+  /** Like {@link #halt}, but the other nodes of a shared process go on. */
+  public void haltAlone(String reason) {
+    if (!SharedProcess.isActive() || endCopy != null) {
+      halt(reason, null);
+      return;
+    }
+    ProcessExit.print(reason);
+    // The stop interrupts the threads of this node, and so perhaps the caller.
+    Thread.ofPlatform().name("halt").start(this::leaveSharedProcess);
   }
 
   void stop() {

@@ -76,7 +76,7 @@ public final class SharedProcess {
     if (isActive()) {
       NODES.add(node);
     } else {
-      Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(node::stop));
+      Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(node::stopAtExit));
     }
   }
 
@@ -86,7 +86,7 @@ public final class SharedProcess {
       try (ExecutorService threads = Executors.newCachedThreadPool()) {
         NODES.stream()
             .filter(node -> (node.self().role() == Role.FRONTEND) == frontEnds)
-            .forEach(node -> threads.execute(node::stop));
+            .forEach(node -> threads.execute(node::stopAtExit));
       }
     }
   }

@@ -38,6 +38,11 @@ public interface ForwardingLog extends ReplicatedLog {
   }
 
   @Override
+  default boolean hasFiles() {
+    return log().hasFiles();
+  }
+
+  @Override
   default LogStatus status() {
     return log().status();
   }

@@ -80,6 +80,16 @@ public interface ReplicatedLog extends AutoCloseable {
   /** Whether this member is the leader and is ready for commands. */
   boolean leads();
 
+  /**
+   * Whether the vote and the newest entries are still in the directory of this member. A process
+   * can write to a deleted file without an error. This method reads the directory, and can block.
+   *
+   * @throws LogStorageException if the directory cannot be read now
+   */
+  default boolean hasFiles() {
+    return true;
+  }
+
   /** The current status of this member. The call is cheap, so callers may poll frequently. */
   LogStatus status();
 

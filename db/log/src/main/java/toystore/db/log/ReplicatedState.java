@@ -59,4 +59,9 @@ public interface ReplicatedState {
   default boolean applyMayBlock() {
     return false;
   }
+
+  /** Whether a command only marks an index, as a backup needs it, and changes no data. */
+  default boolean isFence(byte[] command) {
+    return false;
+  }
 }

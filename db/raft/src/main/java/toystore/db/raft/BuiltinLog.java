@@ -146,6 +146,11 @@ public final class BuiltinLog implements ReplicatedLog {
   }
 
   @Override
+  public boolean hasFiles() {
+    return node.hasFiles();
+  }
+
+  @Override
   public LogStatus status() {
     GroupView view = node.view();
     Map<String, Long> lag = new HashMap<>();

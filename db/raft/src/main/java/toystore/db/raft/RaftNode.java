@@ -172,6 +172,11 @@ final class RaftNode implements Closeable {
     return submitter.submit(command, term);
   }
 
+  /** See {@link ReplicatedLog#hasFiles}. */
+  boolean hasFiles() {
+    return new VoteFile(log.directory()).exists() && log.hasLastSegment();
+  }
+
   /** See {@link ReplicatedLog#barrier}. */
   CompletableFuture<Void> barrier() {
     return reads.barrier();

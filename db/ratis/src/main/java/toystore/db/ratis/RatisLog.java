@@ -32,6 +32,7 @@ import toystore.db.log.LogListener;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.LogStatus;
+import toystore.db.log.LogStorageException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
@@ -245,6 +246,15 @@ final class RatisLog implements ReplicatedLog {
       return division().getInfo().isLeaderReady();
     } catch (IOException e) {
       return false;
+    }
+  }
+
+  @Override
+  public boolean hasFiles() {
+    try {
+      return RatisLogFiles.of(division()).exist();
+    } catch (IOException | IllegalStateException e) {
+      throw new LogStorageException("the Raft log has stopped", e);
     }
   }
 

@@ -4,13 +4,21 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import toystore.db.log.LogRetention;
 import toystore.db.log.LogStorageException;
+import toystore.db.log.StoredFiles;
 
 /** The segment files of a running member. Ratis does not tell their sizes. */
 record RatisLogFiles(RaftServer.Division division, Path directory)
     implements LogRetention.Segments {
   private static final System.Logger LOG = System.getLogger(RatisLogFiles.class.getName());
+
+  static RatisLogFiles of(RaftServer.Division division) {
+    return new RatisLogFiles(
+        division, division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
+  }
 
   @Override
   public List<LogRetention.Extent> extents() {
@@ -26,6 +34,24 @@ record RatisLogFiles(RaftServer.Division division, Path directory)
       LOG.log(Level.WARNING, "the Raft log cannot be measured now", e);
       return List.of();
     }
+  }
+
+  /** See {@link toystore.db.log.ReplicatedLog#hasFiles}. */
+  boolean exist() {
+    // A listing can miss a file that Ratis renames meanwhile.
+    return StoredFiles.exists(directory.resolve(Vote.FILE)) && (haveLastEntry() || haveLastEntry());
+  }
+
+  private boolean haveLastEntry() {
+    RaftLog log = division.getRaftLog();
+    long synced = log.getFlushIndex();
+    if (RatisSegment.list(directory).stream()
+        .anyMatch(name -> name.open() || name.last() >= synced)) {
+      return true;
+    }
+    // A log that was emptied for the state of another member has no file until its next entry.
+    TermIndex last = log.getLastEntryTermIndex();
+    return last == null || last.getIndex() < synced || log.getStartIndex() > synced;
   }
 
   @Override

@@ -23,6 +23,7 @@ import toystore.db.log.LeadershipTransferPolicy;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogListener;
 import toystore.db.log.LogSettings;
+import toystore.db.log.LogStorageException;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.patience.Patience;
@@ -293,9 +294,12 @@ final class RatisMonitor implements AutoCloseable {
 
   private void changeConfiguration(List<RaftPeer> peers, List<RaftPeer> changed) {
     try {
-      leaderCalls.changeConfiguration(peers, changed);
-      LOG.log(Level.INFO, "{0} has changed priorities: {1}", self.name(), changed);
-    } catch (IOException e) {
+      // A member without files would halt when it stores the change, perhaps with the last copy.
+      if (RatisLogFiles.of(server.getDivision(group)).exist()) {
+        leaderCalls.changeConfiguration(peers, changed);
+        LOG.log(Level.INFO, "{0} has changed priorities: {1}", self.name(), changed);
+      }
+    } catch (IOException | LogStorageException e) {
       // The next check tries again.
       LOG.log(Level.DEBUG, "the priorities were not changed", e);
     }

@@ -35,6 +35,7 @@ import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.checkout.StockMove;
+import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.CatalogEdits;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
@@ -83,6 +84,11 @@ public final class CatalogState implements ReplicatedState {
 
   private void persisted(LogPosition position) {
     state.endedHolds().persisted(position);
+  }
+
+  @Override
+  public boolean isFence(byte[] command) {
+    return command[0] == RecordCodec.tag(CatalogCommand.Fence.class);
   }
 
   @Override

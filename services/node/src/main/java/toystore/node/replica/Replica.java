@@ -24,6 +24,7 @@ import toystore.config.Role;
 import toystore.config.StorageSettings;
 import toystore.config.Topology;
 import toystore.db.log.LogGroup;
+import toystore.db.log.LogStorageException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.Database;
@@ -32,6 +33,7 @@ import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.DiskUsage;
 import toystore.node.Node;
+import toystore.node.SharedProcess;
 import toystore.node.engine.LogEngines;
 import toystore.node.engine.LogMove;
 import toystore.node.http.ApiResponses;
@@ -71,6 +73,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   private final LeadershipDecline decline;
   private final DiskUsage disk;
   private final ReplicaStatus status;
+  private final ReplicaFiles files;
+  private final FileLossMonitor fileLoss;
 
   private Replica(
       Node node,
@@ -84,12 +88,23 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     this.database = ready.opened().database();
     this.metrics = new ReplicaMetrics(node.metrics(), group.settings().patience());
     this.events = new ReplicaEvents(node.name(), node::halt, metrics::synced);
-    this.log =
-        new CallAdmission(
-            node.name(),
-            metrics.measured(ready.log().start(group.settings(), metrics.measured(state), events)),
-            System::nanoTime,
-            node.metrics());
+    ReplicatedLog started = ready.log().start(group.settings(), metrics.measured(state), events);
+    this.files =
+        new ReplicaFiles(
+            Path.of(database.file() + Database.FILE_SUFFIX),
+            node.directory().resolve(LOG_DIRECTORY),
+            started::hasFiles);
+    this.fileLoss =
+        new FileLossMonitor(
+            node.self(),
+            node::config,
+            files::missing,
+            node.onStop("file loss caller", node.newCaller(CONNECT_TIMEOUT)),
+            this::leave);
+    ChangeGate gate =
+        new ChangeGate(metrics.measured(started), () -> fileLoss.loss() != null, state::isFence);
+    events.add(gate);
+    this.log = new CallAdmission(node.name(), gate, System::nanoTime, node.metrics());
     this.readGuard = new ReadGuard(node.name(), log);
     this.catchUp = new CatchUpMonitor(log);
     this.decline = new LeadershipDecline(log);
@@ -199,7 +214,24 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     }
     Database database = node.onStop("database", ready.opened().database());
     node.onStop("compaction", FileCompaction.start(database));
-    return node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
+    Replica<S> replica = node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
+    node.skipClosingIf(() -> replica.fileLoss.findLoss() != null);
+    replica.fileLoss.start();
+    return replica;
+  }
+
+  private void leave(String loss) {
+    try {
+      files.quarantineCopiedLog();
+    } catch (IOException | LogStorageException e) {
+      LOG.log(Level.WARNING, "cannot quarantine the copy of the Raft log", e);
+    }
+    String heal = new Rescues(node.config(), dataDirectory(node)).heal(node.self());
+    node.haltAlone(
+        loss
+            + ", but the other replicas have all changes. It can rejoin while they run: '"
+            + (SharedProcess.isActive() ? "toyctl down && " + heal + " && toyctl up" : heal)
+            + "'");
   }
 
   /** In a recovery, toyctl chooses what to restore, because it knows the state of both groups. */
@@ -301,6 +333,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
         .get(ApiPaths.MEMBERS, members::list)
         .post(ApiPaths.LEADERSHIP, this::setDeclinesLeadership)
         .message(
+            ApiPaths.LOST_FILES,
+            FileLossMonitor.Notice.class,
+            Set.of(PeerRole.ORDER, PeerRole.CATALOG),
+            fileLoss::answer)
+        .message(
             ApiPaths.REJOIN,
             RejoinPeers.Fence.class,
             Set.of(PeerRole.valueOf(node.self().role().name())),
@@ -395,7 +432,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       @Nullable Long orders,
       @Nullable String hash,
       @Nullable String missed) {
-    return status.build(open, leaderRole, followerRole, orders, hash, missed);
+    return status.build(open, leaderRole, followerRole, orders, hash, missed, fileLoss.loss());
   }
 
   /**
@@ -417,6 +454,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   @Override
   public void close() {
     events.closing();
+    fileLoss.close();
     catchUp.close();
     decline.close();
     log.close();

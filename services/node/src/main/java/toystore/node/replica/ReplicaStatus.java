@@ -38,10 +38,11 @@ final class ReplicaStatus {
       String followerRole,
       @Nullable Long orders,
       @Nullable String hash,
-      @Nullable String missed) {
+      @Nullable String missed,
+      @Nullable String lostFiles) {
     LogStatus now = log.status();
     GroupContact contact = log.contact();
-    boolean ready = open && catchUp.caughtUp() && now.leader() != null;
+    boolean ready = lostFiles == null && open && catchUp.caughtUp() && now.leader() != null;
     if (ready) {
       wasReady = true;
     }
@@ -61,7 +62,7 @@ final class ReplicaStatus {
         ProcessHandle.current().pid(),
         node.uptimeSeconds(),
         System.currentTimeMillis(),
-        details(now, contact));
+        details(now, contact).withLostFiles(lostFiles));
   }
 
   private NodeDetails details(LogStatus now, GroupContact contact) {

@@ -38,6 +38,7 @@ import toystore.order.log.table.OrderLookup;
 import toystore.order.log.table.OrderRowChange;
 import toystore.order.log.table.OrderTables;
 import toystore.order.log.table.OrderVerification;
+import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
@@ -113,6 +114,11 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   private void persisted(LogPosition position) {
     orderIds.committed();
     state.persisted(position);
+  }
+
+  @Override
+  public boolean isFence(byte[] command) {
+    return command[0] == RecordCodec.tag(OrderLogCommand.Fence.class);
   }
 
   @Override

@@ -85,6 +85,9 @@ public final class ApiPaths {
    */
   public static final String REJOIN = "/rejoin";
 
+  /** The path at which a replica that has lost its files asks the others about theirs. */
+  public static final String LOST_FILES = "/lost-files";
+
   /**
    * The path at which every member of a group is told whether it should leave leadership to other
    * members.

@@ -17,6 +17,8 @@ import toystore.protocol.codec.Added;
  *     highest id now; null if this node does not lead or is about to transfer leadership
  * @param busy null unless the node is a busy front end. Only the full view of a status has this
  *     field, because older nodes refuse a status with an unknown field
+ * @param lostFiles null unless this replica refuses changes because it or another one has lost its
+ *     files; then it says which. Only the full view has this field
  */
 public record NodeDetails(
     @Nullable String engine,
@@ -27,7 +29,8 @@ public record NodeDetails(
     @Nullable Cache cache,
     @Nullable Restock restock,
     @Nullable Purchases purchases,
-    @Added @Nullable Busy busy) {
+    @Added @Nullable Busy busy,
+    @Added @Nullable String lostFiles) {
 
   /** A node about which nothing is known. */
   public static final NodeDetails NONE =
@@ -52,6 +55,7 @@ public record NodeDetails(
         cache,
         restock,
         purchases,
+        null,
         null);
   }
 
@@ -114,7 +118,8 @@ public record NodeDetails(
         cache,
         last,
         purchases,
-        busy);
+        busy,
+        lostFiles);
   }
 
   /** Returns the same details of a node that is busy or, for null, is not. */
@@ -128,6 +133,22 @@ public record NodeDetails(
         cache,
         restock,
         purchases,
-        now);
+        now,
+        lostFiles);
+  }
+
+  /** Returns the same details of a replica that refuses changes or, for null, does not. */
+  public NodeDetails withLostFiles(@Nullable String loss) {
+    return new NodeDetails(
+        engine,
+        leaderSinceMs,
+        heartbeatAgeMs,
+        transferObstacle,
+        storage,
+        cache,
+        restock,
+        purchases,
+        busy,
+        loss);
   }
 }

@@ -132,7 +132,7 @@ public record NodeStatus(
 
   /** Returns the same status without the fields that an earlier release would refuse. */
   public NodeStatus plain() {
-    return withDetails(details.withBusy(null));
+    return withDetails(details.withBusy(null).withLostFiles(null));
   }
 
   /** Whether the node serves requests. */

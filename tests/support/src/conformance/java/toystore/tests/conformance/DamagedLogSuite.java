@@ -38,6 +38,21 @@ public abstract class DamagedLogSuite {
   @TempDir Path directory;
 
   @Test
+  @DisplayName("A running member notices that its vote or its entries are gone, and are back")
+  void missingFilesAreNoticed() throws IOException {
+    try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
+      group.submit(LAST);
+      Path segment = segmentWith(group.raftDirectory(1), LAST);
+      for (Path file : List.of(segment, segment.resolveSibling("raft-meta"))) {
+        assertThat(group.member(1).log().hasFiles()).isTrue();
+        Path aside = Files.move(file, directory.resolve("aside"));
+        assertThat(group.member(1).log().hasFiles()).as("without %s", file).isFalse();
+        Files.move(aside, file);
+      }
+    }
+  }
+
+  @Test
   @DisplayName("A write that a crash interrupted is left out, and the entries before it are kept")
   void interruptedWriteIsLeftOut() throws IOException {
     try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {

@@ -48,6 +48,7 @@ class RandomRequestsTest {
           ApiPaths.HOLDS,
           ApiPaths.INVALIDATION,
           ApiPaths.LEASE,
+          ApiPaths.LOST_FILES,
           ApiPaths.ORDERS_SINCE,
           ApiPaths.PRODUCT_PAGES,
           ApiPaths.PRODUCT_READS,

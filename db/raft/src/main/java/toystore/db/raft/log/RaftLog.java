@@ -286,6 +286,29 @@ public final class RaftLog implements EntryLog, Closeable {
     return syncedIndex;
   }
 
+  public Path directory() {
+    return directory;
+  }
+
+  /** Whether the file with the newest entries is still there. Any thread may call this method. */
+  public boolean hasLastSegment() {
+    if (lastSegmentExists()) {
+      return true;
+    }
+    // Files are renamed under this lock. The first look spares the syncs a wait for this thread.
+    syncLock.lock();
+    try {
+      return lastSegmentExists();
+    } finally {
+      syncLock.unlock();
+    }
+  }
+
+  private boolean lastSegmentExists() {
+    List<Segment> now = List.copyOf(segments);
+    return !now.isEmpty() && now.getLast().exists();
+  }
+
   /** Whether the lock for syncs becomes free within this time. */
   public boolean isFreeWithin(Duration time) throws InterruptedException {
     if (!syncLock.tryLock(time.toNanos(), TimeUnit.NANOSECONDS)) {

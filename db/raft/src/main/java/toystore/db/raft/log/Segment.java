@@ -147,6 +147,10 @@ public final class Segment {
     return base.index() + index.count();
   }
 
+  boolean exists() {
+    return file.exists();
+  }
+
   boolean isOpen() {
     return open;
   }

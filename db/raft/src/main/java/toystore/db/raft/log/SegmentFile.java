@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.StoredFiles;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.files.UninterruptibleFile;
 
@@ -130,6 +131,10 @@ final class SegmentFile {
   /** The name of the file, which contains these entries and is not open for appending. */
   SegmentName name(long firstIndex, long lastIndex) {
     return new SegmentName(path, firstIndex, lastIndex, false);
+  }
+
+  boolean exists() {
+    return StoredFiles.exists(path);
   }
 
   Path directory() {
