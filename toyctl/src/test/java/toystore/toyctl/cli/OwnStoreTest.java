@@ -21,6 +21,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
@@ -72,7 +74,7 @@ class OwnStoreTest {
 
   @ParameterizedTest
   @DisplayName("A command that stops the nodes of a copy finds none")
-  @CsvSource({"down, nothing was running", "stop, not running", "stop --kill order-3, not running"})
+  @CsvSource({"down, nothing was stopped", "stop, not running", "stop --kill order-3, not running"})
   void copyHasNoProcesses(String line, String answer) throws Exception {
     CliHarness.Result result = copy().run(line.split(" ", -1));
 
@@ -132,12 +134,70 @@ class OwnStoreTest {
   }
 
   @Test
+  @DisplayName("down stops the nodes of a deleted directory, and no others at the same ports")
+  void deletedDirectoryKeepsItsProcesses() throws IOException {
+    CliHarness lost = CliHarness.onFreePorts(directory.resolve("deleted"));
+    Path settings = Files.writeString(directory.resolve("lost.yaml"), "cache: {size: 7}");
+    lost.succeeds("start", "frontend", "--config", settings.toString());
+    ProcessHandle node = lost.runs().process("frontend").orElseThrow();
+    try {
+      DurableFiles.deleteTree(lost.data);
+      String data = "--data=" + lost.data;
+
+      assertThat(CliHarness.plain("config", "show", data).out())
+          .containsPattern("port-base +" + lost.portBase);
+      assertThat(CliHarness.plain("status", data).out()).contains("" + node.pid());
+      assertThat(lost.run("start", "order-1").err()).contains("still run: frontend");
+      assertThat(new CliHarness(directory.resolve("other"), lost.portBase).run("down").out())
+          .startsWith("nothing was stopped");
+      assertThat(node).matches(ProcessLiveness::isAlive);
+      assertThat(CliHarness.plain("down", data).out()).startsWith("stopped frontend");
+      assertThat(lost.data).doesNotExist();
+    } finally {
+      node.destroyForcibly();
+    }
+  }
+
+  @Test
+  @DisplayName("No new store begins unnoticed beside the backups of one that has vanished")
+  void backupsBesideAMissingDirectory() throws IOException {
+    CliHarness gone = CliHarness.onFreePorts(directory.resolve("gone"));
+    Path backup = Files.createDirectories(Path.of(gone.data + "-backups", "nightly"));
+    Files.createFile(backup.resolve(BackupFiles.MANIFEST));
+    try {
+      assertThat(gone.run("up").err()).contains("nothing was started", "backup restore");
+      assertThat(gone.data).doesNotExist();
+
+      Files.createDirectory(gone.data);
+      CliHarness.Result start = gone.run("start", "frontend");
+      assertThat(start.err()).contains("has backups of a store");
+      assertThat(start.exitCode()).isZero();
+    } finally {
+      gone.succeeds("down");
+    }
+  }
+
+  @Test
+  @DisplayName("A directory that was moved at rest finds the settings file inside it")
+  void movedDirectoryKeepsItsSettings() throws IOException {
+    CliHarness before = CliHarness.onFreePorts(directory.resolve("resting"));
+    Path settings = Files.createDirectories(before.data).resolve("store.yaml");
+    Files.writeString(settings, "catalog: {restock-interval: 1d}");
+    before.succeeds("start", "frontend", "--config", settings.toString());
+    before.succeeds("down");
+
+    Path moved = Files.move(before.data, before.data.resolveSibling("moved"));
+
+    assertThat(new CliHarness(moved, before.portBase).run("config", "show").out())
+        .containsPattern("restock-interval +1d");
+  }
+
+  @Test
   @DisplayName("A store keeps its processes under a symbolic link, and under a new name")
   void otherNamesOfTheDirectoryAreTheSameStore() throws IOException {
     Path link = Files.createSymbolicLink(directory.resolve("link"), original.data);
     assertThat(new CliHarness(link, original.portBase).runs().process("order-3")).isPresent();
 
-    // The supervisor would end if it missed its run file, so this store has a single node.
     CliHarness before = CliHarness.onFreePorts(directory.resolve("renamed"));
     before.succeeds("start", "frontend");
     ProcessHandle node = before.runs().process("frontend").orElseThrow();

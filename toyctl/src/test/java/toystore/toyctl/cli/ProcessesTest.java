@@ -648,17 +648,21 @@ class ProcessesTest {
   }
 
   @Test
-  @DisplayName("The data of a node that runs without a run file is not deleted")
+  @DisplayName("No data is deleted while a node that down cannot stop runs at the ports")
   void dataOfARunningNodeIsNotWiped() throws Exception {
     cli.succeeds("start", "order-3");
-    RunFile run = cli.runs().read("order-3").orElseThrow();
-    cli.runs().delete("order-3");
+    cli.succeeds("down");
+    // down would find and stop a node that was started with the path of this directory.
+    CliHarness other = new CliHarness(directory.resolve("other"), cli.portBase);
+    other.succeeds("start", "order-3");
+    try {
+      CliHarness.Result wipe = cli.run("down", "--wipe");
 
-    CliHarness.Result wipe = cli.run("down", "--wipe");
-
-    assertThat(wipe.exitCode()).isEqualTo(ExitCode.IN_USE);
-    assertThat(cli.data.resolve("order-3").resolve("orders.mv.db")).exists();
-    cli.runs().write(run);
+      assertThat(wipe.exitCode()).isEqualTo(ExitCode.IN_USE);
+      assertThat(cli.data.resolve("order-3").resolve("orders.mv.db")).exists();
+    } finally {
+      other.succeeds("down");
+    }
   }
 
   private static boolean closeNextConnection(ServerSocket server) throws IOException {

@@ -213,13 +213,26 @@ class SupervisorTest {
     supervise(null);
     RunFile own = cli.runs().supervisor().orElseThrow();
 
-    // The file is replaced atomically, because a supervisor ends if its run file is missing.
     Path unreadable = Files.writeString(directory.resolve("unreadable"), "{");
     Files.move(unreadable, cli.runs().supervisorPath(), StandardCopyOption.ATOMIC_MOVE);
     await().atMost(TIMEOUT).until(() -> !logged.isEmpty());
     cli.runs().writeSupervisor(own);
 
     killAndAwaitRestart("order-3");
+  }
+
+  @Test
+  @DisplayName("A supervisor waits while its directory is away, and ends with the last node")
+  void supervisorWaitsForItsDirectory() throws Exception {
+    cli.succeeds("start", "order-3");
+    Thread thread = supervise(null);
+
+    Files.move(cli.data, directory.resolve("moved"));
+    assertThat(thread.join(Duration.ofSeconds(2))).isFalse();
+    assertThat(cli.run("down").out()).startsWith("stopped order-3");
+
+    assertThat(thread.join(TIMEOUT)).isTrue();
+    assertThat(cli.data).doesNotExist();
   }
 
   private static ProcessHandle process() {

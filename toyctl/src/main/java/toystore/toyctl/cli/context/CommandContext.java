@@ -33,6 +33,8 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.RestoreDirectory;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartObstacles;
+import toystore.toyctl.cluster.datadir.StartedProcesses;
 import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
@@ -141,7 +143,9 @@ public final class CommandContext {
     boolean ownPorts = starts || checks.contains(SettingsCheck.OWN_PORTS);
     boolean recordedReplicas = checks.contains(SettingsCheck.RECORDED_REPLICAS);
     RecordedSettings recorded = ClusterFile.read(options.data);
-    StoreConfig config = load(recorded, starts || checks.contains(SettingsCheck.USABLE_FILE));
+    boolean needsFile = starts || checks.contains(SettingsCheck.USABLE_FILE);
+    StoreConfig config =
+        recorded == null ? loadWithoutStore(starts, needsFile) : load(recorded, needsFile);
     if (starts && !recordedReplicas) {
       warnAboutOverriddenFile(recorded, config);
     }
@@ -162,6 +166,21 @@ public final class CommandContext {
     }
     if (starts) {
       requireStartable(config);
+    }
+    return config;
+  }
+
+  /** The nodes of a directory that was deleted or moved may still run, and know its settings. */
+  private StoreConfig loadWithoutStore(boolean starts, boolean needsFile) {
+    StartedProcesses running = StartedProcesses.of(options.data);
+    RecordedSettings recorded = running.recorded();
+    Path file = options.config == null ? running.settingsFile() : null;
+    StoreConfig config =
+        file == null
+            ? load(recorded, needsFile)
+            : adopted(recorded, RememberedSettings.load(file, recorded));
+    if (starts) {
+      new StartObstacles(options.data).checkNewStore(config, running.nodes(), this::warnOnce);
     }
     return config;
   }

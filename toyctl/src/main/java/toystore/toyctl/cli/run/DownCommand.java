@@ -75,16 +75,25 @@ public final class DownCommand implements Callable<Integer> {
     if (wipe) {
       wipe(cluster, config);
     }
+    String idle = stopped.isEmpty() ? nothingStopped(cluster) : "";
     context
         .output()
         .outcome(
             new Down(stopped, wipe),
             () ->
-                (stopped.isEmpty()
-                        ? "nothing was running"
-                        : "stopped " + String.join(", ", stopped))
+                (stopped.isEmpty() ? idle : "stopped " + String.join(", ", stopped))
                     + (wipe ? "; deleted the store's data in " + context.dataDirectory() : ""));
     return ExitCode.OK;
+  }
+
+  private String nothingStopped(Cluster cluster) throws InterruptedException {
+    List<String> others = cluster.running();
+    return others.isEmpty()
+        ? "nothing was running"
+        : "nothing was stopped: the processes at the ports of "
+            + String.join(", ", others)
+            + " were not started by this user in "
+            + context.dataDirectory();
   }
 
   private void wipe(Cluster cluster, StoreConfig config) throws IOException, InterruptedException {

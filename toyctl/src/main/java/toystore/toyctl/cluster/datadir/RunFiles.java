@@ -209,7 +209,8 @@ public final class RunFiles {
     return null;
   }
 
-  private @Nullable String loggedReason(RunFile run) {
+  /** Why the node itself has ended, which a shared process can outlive. Null if none is logged. */
+  public @Nullable String loggedReason(RunFile run) {
     return ExitReason.of(log(run.node()), run.logStart());
   }
 

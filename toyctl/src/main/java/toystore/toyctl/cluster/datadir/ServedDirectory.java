@@ -20,6 +20,29 @@ public final class ServedDirectory {
     return ofOutput(pid).or(() -> ofArguments(pid)).filter(served -> !isSame(served, data));
   }
 
+  /** Where the directory of a process was at its start, and where it is now. */
+  public record Move(Path from, Path to) {}
+
+  /** Empty unless the directory of the process is known to have been moved. */
+  public static Optional<Move> move(long pid) {
+    return ofArguments(pid)
+        .flatMap(from -> ofOutput(pid).map(to -> new Move(from, to)))
+        .filter(move -> !isSame(move.from, move.to));
+  }
+
+  /** Whether the command line names this directory. In a container, its path means another one. */
+  static boolean wasStartedWith(Path data, long pid) {
+    Path root = proc(pid).resolve("root");
+    return ofArguments(pid)
+        .filter(named -> isSame(named, data))
+        .map(ServedDirectory::existingPart)
+        .filter(
+            part ->
+                Files.notExists(Path.of("/proc/self"))
+                    || isSameFile(Path.of(root + part.toString()), part))
+        .isPresent();
+  }
+
   /**
    * The directory that contains the open log of the process. Linux follows a renaming, but tells
    * only the owner of the process and root.
@@ -57,13 +80,26 @@ public final class ServedDirectory {
     }
   }
 
-  private static Path proc(long pid) {
+  static Path proc(long pid) {
     return Path.of("/proc", Long.toString(pid));
   }
 
+  /** Also compares directories that are gone. */
   private static boolean isSame(Path one, Path other) {
+    Path first = existingPart(one);
+    Path second = existingPart(other.toAbsolutePath());
+    return isSameFile(first, second)
+        && first.relativize(one).equals(second.relativize(other.toAbsolutePath()));
+  }
+
+  private static Path existingPart(Path absolute) {
+    Path parent = absolute.getParent();
+    return parent == null || !Files.notExists(absolute) ? absolute : existingPart(parent);
+  }
+
+  private static boolean isSameFile(Path one, Path other) {
     try {
-      return Files.isSameFile(one, other.toAbsolutePath());
+      return Files.isSameFile(one, other);
     } catch (IOException _) {
       return false;
     }

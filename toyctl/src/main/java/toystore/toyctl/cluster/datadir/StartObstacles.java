@@ -1,13 +1,19 @@
 package toystore.toyctl.cluster.datadir;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import toystore.config.RecordedSettings;
+import toystore.config.StoreConfig;
+import toystore.config.Topology;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
+import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -50,6 +56,44 @@ public final class StartObstacles {
           "nothing was started",
           missing.get() + "; 'toyctl backup restore' or 'toyctl up' creates a store",
           "findmnt --target " + ShellWord.quoted(data));
+    }
+  }
+
+  /**
+   * Refuses to begin a new store where one has vanished, because it would sell the same stock
+   * again. Only warns if the directory exists, as it does after {@code down --wipe}.
+   *
+   * @param running the nodes that were started with this directory, and still run
+   */
+  public void checkNewStore(StoreConfig config, List<String> running, Consumer<String> warnings) {
+    if (Files.isDirectory(MembershipMarkers.directory(data))) {
+      return;
+    }
+    if (!running.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.IN_USE,
+          "nothing was started",
+          data + " has lost its store, but these nodes still run: " + String.join(", ", running),
+          "toyctl status");
+    }
+    File backups = new File(data.toAbsolutePath().normalize() + "-backups");
+    File[] found = backups.listFiles(backup -> new File(backup, BackupFiles.MANIFEST).exists());
+    // On several hosts, the replicas fetch their data from the others.
+    boolean oneHost = config.nodes().stream().map(Topology.Node::host).distinct().count() == 1;
+    if (found == null || found.length == 0 || !oneHost) {
+      return;
+    }
+    String risk = backups + " has backups of a store, and a new one knows none of its sales";
+    if (Files.exists(data)) {
+      warnings.accept(data + " contains no store, but " + risk);
+    } else {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "nothing was started",
+          ("%s does not exist, but %s. If you have moved the directory, name it with --data."
+                  + " For a new store, run 'mkdir %s' first")
+              .formatted(data, risk, ShellWord.quoted(data)),
+          "toyctl backup restore");
     }
   }
 

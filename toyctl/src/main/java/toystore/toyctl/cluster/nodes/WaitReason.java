@@ -33,6 +33,10 @@ public record WaitReason(String text, List<Node> missing) {
       NodeStatus status,
       Predicate<Node> running,
       Predicate<Node> stopped) {
+    String loss = status.details().lostFiles();
+    if (loss != null) {
+      return new WaitReason("refuses changes, because " + loss, List.of());
+    }
     List<Role> needed =
         node.role() == Role.FRONTEND ? List.of(Role.CATALOG, Role.ORDER) : List.of(node.role());
     List<String> groups = new ArrayList<>();

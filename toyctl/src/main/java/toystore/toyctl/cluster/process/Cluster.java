@@ -401,7 +401,9 @@ public final class Cluster {
             .toList();
     StopResult first = stop(frontEnds, false, deadline);
     List<String> others = runs.nodes().stream().filter(name -> !frontEnds.contains(name)).toList();
-    return first.and(stop(others, false, deadline));
+    return first
+        .and(stop(others, false, deadline))
+        .and(NodeStopper.stopUnrecorded(data, false, deadline));
   }
 
   /**
@@ -417,8 +419,9 @@ public final class Cluster {
     } catch (IOException | ToyctlException e) {
       runs.supervisor().flatMap(RunFile::process).ifPresent(ProcessHandle::destroyForcibly);
       kill(withProcess(), FailureText.reasonWithPath(e));
+      StopResult unrecorded = NodeStopper.stopUnrecorded(data, true, Deadline.in(timeout));
       // This deletes the run files.
-      return new StopResult(running, stopAll(Deadline.in(timeout)).stillRunning());
+      return new StopResult(running, stopAll(Deadline.in(timeout)).stillRunning()).and(unrecorded);
     }
   }
 

@@ -22,6 +22,7 @@ import toystore.config.logs.RotatedLog;
 import toystore.toyctl.cluster.datadir.CrashLog;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartedProcesses;
 
 /**
  * Starts the processes of nodes and of the supervisor. The started processes continue to run when
@@ -149,12 +150,14 @@ public final class NodeLauncher {
       logStarts.put(one, output.end());
       NodeLog.reserve(log(one));
     }
+    Map<String, String> store = StartedProcesses.environment(data);
     Consumer<Map<String, String>> variables =
         environment -> {
           if (!overrides.inheritsSettings()) {
             removeSettings(environment);
           }
           environment.putAll(overrides.environment(node));
+          environment.putAll(store);
           environment.put(END_FILE, NodeLog.reservePath(log).toString());
           environment.put(OutputRotation.LOG_FILE, log.toString());
           environment.compute(ATTACHED, (_, _) -> mode == Mode.ATTACHED ? "yes" : null);

@@ -2,6 +2,7 @@ package toystore.toyctl.cluster.process;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import toystore.toyctl.cluster.datadir.CrashLog;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartedProcesses;
 
 /** Stops or kills nodes. Also stops the nodes of a launch that failed. */
 final class NodeStopper {
@@ -64,6 +66,29 @@ final class NodeStopper {
       throws InterruptedException {
     Map<String, ProcessHandle> processes = new LinkedHashMap<>();
     stopping.forEach(run -> run.process().ifPresent(process -> processes.put(run.node(), process)));
+    StopResult result = signal(processes, kill, deadline);
+    stopping.stream()
+        .filter(run -> kill && result.stopped().contains(run.node()))
+        .forEach(new CrashLog(runs)::addKill);
+    return result;
+  }
+
+  /** Stops the processes of a directory whose run files are gone. Creates no file. */
+  static StopResult stopUnrecorded(Path data, boolean kill, Deadline deadline)
+      throws InterruptedException {
+    RunFiles runs = new RunFiles(data);
+    Map<String, ProcessHandle> processes = new LinkedHashMap<>();
+    for (StartedProcesses.Started started : StartedProcesses.of(data).all()) {
+      started.nodes().stream()
+          .filter(node -> runs.process(node).isEmpty())
+          .forEach(node -> processes.put(node, started.process()));
+    }
+    return signal(processes, kill, deadline);
+  }
+
+  private static StopResult signal(
+      Map<String, ProcessHandle> processes, boolean kill, Deadline deadline)
+      throws InterruptedException {
     for (Map.Entry<String, ProcessHandle> entry : processes.entrySet()) {
       ProcessHandle process = entry.getValue();
       if (!(kill ? process.destroyForcibly() : process.destroy())) {
@@ -74,10 +99,6 @@ final class NodeStopper {
     for (Map.Entry<String, ProcessHandle> entry : processes.entrySet()) {
       if (!ProcessLiveness.awaitEnd(entry.getValue(), deadline)) {
         stillRunning.add(entry.getKey());
-      } else if (kill) {
-        stopping.stream()
-            .filter(run -> run.node().equals(entry.getKey()))
-            .forEach(new CrashLog(runs)::addKill);
       }
     }
     return new StopResult(

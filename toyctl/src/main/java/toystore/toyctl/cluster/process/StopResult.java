@@ -38,7 +38,7 @@ public record StopResult(List<String> stopped, List<String> stillRunning) {
   /** Combines the results of two stop operations. */
   StopResult and(StopResult other) {
     return new StopResult(
-        Stream.concat(stopped.stream(), other.stopped.stream()).toList(),
-        Stream.concat(stillRunning.stream(), other.stillRunning.stream()).toList());
+        Stream.concat(stopped.stream(), other.stopped.stream()).distinct().toList(),
+        Stream.concat(stillRunning.stream(), other.stillRunning.stream()).distinct().toList());
   }
 }

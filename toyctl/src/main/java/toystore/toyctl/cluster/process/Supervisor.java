@@ -22,6 +22,7 @@ import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.datadir.StartObstacles;
+import toystore.toyctl.cluster.datadir.StartedProcesses;
 
 /**
  * Restarts nodes whose processes ended although no user stopped the nodes. A supervisor can be
@@ -96,7 +97,13 @@ public final class Supervisor {
     while (true) {
       List<ProcessHandle> running = List.of();
       try {
-        if (runs.supervisor().map(RunFile::pid).filter(pid -> pid == ownPid).isEmpty()) {
+        Optional<Long> recorded = runs.supervisor().map(RunFile::pid);
+        if (recorded.isEmpty() && !StartedProcesses.of(data).all().isEmpty()) {
+          // The directory was moved and may come back. Nothing is restarted without it.
+          Thread.sleep(REST);
+          continue;
+        }
+        if (recorded.filter(pid -> pid == ownPid).isEmpty()) {
           log.accept(
               "ends, because " + runs.supervisorPath() + " is gone or names another process");
           return;

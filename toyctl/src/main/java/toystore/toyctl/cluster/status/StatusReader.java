@@ -107,9 +107,11 @@ public final class StatusReader {
     if (observed.values().stream().anyMatch(NodeObservation::stopped)) {
       new StartObstacles(data).find().ifPresent(warnings::add);
     }
+    // The other warnings would advise a restart, which loses what only the processes have.
+    Optional<String> lostFiles = LostFilesAdvice.of(config, data, observed.values());
     return new Inspection(
         report
-            .withWarnings(warnings)
+            .withWarnings(lostFiles.map(List::of).orElse(warnings))
             .withActivities(rehearsals(answering), backups(answering, report)),
         running,
         certificates,
@@ -170,6 +172,10 @@ public final class StatusReader {
         && CertificateChecks.ownProblem(config).isPresent()) {
       ProbeResult refused = new ProbeResult.Silent("toyctl has no valid certificate", true);
       answer = new NodeAnswer(node, refused, answer.answerMs(), null);
+    }
+    if (run != null && answer.result() instanceof ProbeResult.Refused) {
+      // A shared process outlives a node that has lost its files.
+      alive &= runs.loggedReason(run) == null;
     }
     String exitReason = run == null || alive ? null : runs.exitReason(run);
     return new NodeObservation(node, NodePorts.isLocal(node), run, alive, answer, exitReason);
