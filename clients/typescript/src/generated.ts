@@ -4,7 +4,7 @@ import type { Money } from './money.js';
 
 export const moneyFields: ReadonlySet<string> = new Set(["amount","by_hand","difference","each","expected_difference","expected_total","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","total","unit_price","value"]);
 
-export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","from","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","since_ms","sold","starts_at","starts_before","starts_from","state","status","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
+export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","since_ms","sold","starts_at","starts_before","starts_from","state","status","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
 
 export const eventNames: ReadonlySet<string> = new Set(["alive","changes","checkout.confirmed","checkout.expired","checkout.extended","checkout.released","checkout.reserved","checkout.waiting","cluster","end","history","order","order.cancelled","order.placed","order.refunded","orders","pool.drawn","products","restored","start","ticket.admitted","ticket.replaced","ticket.undone","verdict"]);
 
@@ -792,6 +792,26 @@ export interface paths {
         };
         /** Returns the restores of the store, oldest first. */
         get: operations["listRestores"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lost-periods": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns for each restore the time whose sales, refunds and admissions are lost, oldest first.
+         * @description Needs the role `door`.
+         */
+        get: operations["listLostPeriods"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4117,6 +4137,43 @@ export interface operations {
                 content: {
                     "application/json": {
                         data: components["schemas"]["Restore"][];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listLostPeriods: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The periods. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            /**
+                             * Format: int64
+                             * @description The time of the last order or other change that the store has kept.
+                             */
+                            from_ms: number;
+                            /**
+                             * Format: int64
+                             * @description When the restored store began to run.
+                             */
+                            until_ms: number;
+                        }[];
                     };
                 };
             };

@@ -161,7 +161,11 @@ public final class Sales {
    */
   public CallOff callOff(String pool, CallOffRequest request) throws InterruptedException {
     return send(
-        ApiPaths.pool(pool) + ApiPaths.CALL_OFF, requireNonNull(request), null, null, one(CallOff.class));
+        ApiPaths.pool(pool) + ApiPaths.CALL_OFF,
+        requireNonNull(request),
+        null,
+        null,
+        one(CallOff.class));
   }
 
   /** Keeps a reservation for at least this many seconds from now, within 24 hours in all. */

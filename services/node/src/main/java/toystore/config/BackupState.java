@@ -20,7 +20,8 @@ import toystore.protocol.codec.Json;
  * nobody has to ask the disk of the backups, which may hang. Each job has its own file, because
  * both can run at once.
  */
-public record BackupState(Job create, Job check, List<FollowerNote> followers, @Added @Nullable LossNote loss) {
+public record BackupState(
+    Job create, Job check, List<FollowerNote> followers, @Added @Nullable LossNote loss) {
   /** The route on the observe port of an order replica. */
   public static final String PATH = "/backups";
 
@@ -69,7 +70,10 @@ public record BackupState(Job create, Job check, List<FollowerNote> followers, @
 
   public static BackupState read(Path data) {
     return new BackupState(
-        Job.read(createFile(data)), Job.read(checkFile(data)), FollowerNote.read(data), LossNote.read(data));
+        Job.read(createFile(data)),
+        Job.read(checkFile(data)),
+        FollowerNote.read(data),
+        LossNote.read(data));
   }
 
   /** For each copy, the note of the host that is least behind. */

@@ -44,7 +44,8 @@ public final class LocalPath {
   public static Path of(String option, String text) {
     String refusal = refusal(text);
     if (refusal != null) {
-      throw new ToyctlException(ExitCode.USAGE, option, refusal + ". A bucket is s3://BUCKET/PREFIX", null);
+      throw new ToyctlException(
+          ExitCode.USAGE, option, refusal + ". A bucket is s3://BUCKET/PREFIX", null);
     }
     return Path.of(text);
   }

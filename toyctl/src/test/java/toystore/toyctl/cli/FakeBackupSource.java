@@ -204,20 +204,32 @@ abstract class FakeBackupSource {
       UUID id = new UUID(history.hashCode(), number);
       JournalRecord.Stamp stamp = nextStamp();
       var order =
-          new LoggedOrder(number, id, id, product, 1, 1599, 1, stamp.wallMs(), stamp.logIndex(), "");
+          new LoggedOrder(
+              number, id, id, product, 1, 1599, 1, stamp.wallMs(), stamp.logIndex(), "");
       orders.add(with(order, 1599, order.hashAfter(new RunningHash(), before)));
     }
     fence = orders.size();
   }
 
-  /** The entry of the next row. With this one, each history has the same rows whenever it is made. */
+  /**
+   * The entry of the next row. With this one, each history has the same rows whenever it is made.
+   */
   JournalRecord.Stamp nextStamp() {
     return new JournalRecord.Stamp(1, 1, 1);
   }
 
   private static LoggedOrder with(LoggedOrder o, long price, String hash) {
     return new LoggedOrder(
-        o.number(), o.orderId(), o.holdId(), o.name(), 1, price, 1, o.placedAtMs(), o.logIndex(), hash);
+        o.number(),
+        o.orderId(),
+        o.holdId(),
+        o.name(),
+        1,
+        price,
+        1,
+        o.placedAtMs(),
+        o.logIndex(),
+        hash);
   }
 
   /** The order with one wrong bit in its price. */

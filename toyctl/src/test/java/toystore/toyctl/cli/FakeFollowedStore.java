@@ -148,7 +148,8 @@ abstract class FakeFollowedStore extends FakeBackupSource {
 
   @Override
   JournalRecord.Stamp nextStamp() {
-    return new JournalRecord.Stamp(orders.size() + journal.size() + 1L, 1, System.currentTimeMillis());
+    return new JournalRecord.Stamp(
+        orders.size() + journal.size() + 1L, 1, System.currentTimeMillis());
   }
 
   synchronized void price(long cents) {

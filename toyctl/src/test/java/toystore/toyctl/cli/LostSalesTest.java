@@ -69,7 +69,9 @@ class LostSalesTest extends FakeFollowedStore {
   private BackupFiles at(String time) throws Exception {
     BackupDirectory place = openPlace();
     opened.add(place);
-    return new MomentChoice(place).choose(null, Instant.parse(time).toEpochMilli(), all -> all).files();
+    return new MomentChoice(place)
+        .choose(null, Instant.parse(time).toEpochMilli(), all -> all)
+        .files();
   }
 
   @Test
@@ -85,8 +87,10 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(backup("create").err())
         .contains("gone back in time", "3 sales for 47.97", "after " + lost.time())
         .contains("backup restore " + lost.name(), "backup compare --accept");
-    assertThat(Files.readAllLines(cli.data.resolve("missing-sales-" + base(lost) + ".csv"))).hasSize(4);
-    assertThat(cli.run("status", "-o", "json").json().at("/backup/failures/0").asText()).contains("3 sales");
+    assertThat(Files.readAllLines(cli.data.resolve("missing-sales-" + base(lost) + ".csv")))
+        .hasSize(4);
+    assertThat(cli.run("status", "-o", "json").json().at("/backup/failures/0").asText())
+        .contains("3 sales");
     assertThat(cli.run("doctor").out()).containsPattern("backups +problem +.*3 sales");
     CliHarness.Result compared = backup("compare", "-o", "json");
     assertThat(compared.json().findValuesAsText("order")).containsExactly("2", "3", "4");
@@ -113,26 +117,35 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("Each restore lists the sales of the store as it last ran, and a trial changes nothing")
+  @DisplayName(
+      "Each restore lists the sales of the store as it last ran, and a trial changes nothing")
   void secondRestore() throws Exception {
     BackupFollower first = follower();
     Moment early = sell(first, 1);
     Moment tooLate = sell(first, 1);
     Moment abandoned = sell(first, 6);
     for (int trial = 0; trial < 2; trial++) {
-      assertThat(dropped(restore(tooLate.name()), "order")).containsExactly("2", "3", "4", "5", "6", "7");
+      assertThat(dropped(restore(tooLate.name()), "order"))
+          .containsExactly("2", "3", "4", "5", "6", "7");
     }
     goBack(2, 1);
     append(new JournalEntry.Restored());
+    assertThat(backup("compare").exitCode()).isZero();
+    assertThat(abandoned.backup().directory().resolve("dropped")).doesNotExist();
     assertThat(backup("create").err()).as("a listed loss is no news").doesNotContain("gone back");
     place(2, "since");
     Moment since = follower().copy();
 
-    assertThat(find(null).manifest().head().hasSameRows(since.head())).as("the history that ran last").isTrue();
+    assertThat(find(null).manifest().head().hasSameRows(since.head()))
+        .as("the history that ran last")
+        .isTrue();
     CliHarness.Result further = restore("--at", early.time());
     assertThat(dropped(further, "order")).containsExactly("1", "2", "3");
     assertThat(dropped(further, "backup")).containsOnly(since.name());
-    assertThat(further.err()).contains("no sales after " + Instant.ofEpochMilli(orders.getFirst().placedAtMs()), "ends at " + since.name());
+    assertThat(further.err())
+        .contains(
+            "no sales after " + Instant.ofEpochMilli(orders.getFirst().placedAtMs()),
+            "ends at " + since.name());
     assertThat(dropped(restore(abandoned.name()), "order")).containsExactly("2", "3");
   }
 
@@ -163,13 +176,16 @@ class LostSalesTest extends FakeFollowedStore {
     Awaitility.await()
         .until(
             () ->
-                BackupState.read(cli.data).followers().stream().anyMatch(note -> note.failure() != null));
+                BackupState.read(cli.data).followers().stream()
+                    .anyMatch(note -> note.failure() != null));
     if (recovers) {
       damaged.clear();
     }
     thread.interrupt();
 
-    assertThat(stopped.get().exitCode()).as(stopped.get().err()).isEqualTo(recovers ? ExitCode.OK : ExitCode.FAILED);
+    assertThat(stopped.get().exitCode())
+        .as(stopped.get().err())
+        .isEqualTo(recovers ? ExitCode.OK : ExitCode.FAILED);
     assertThat(read(find(null))).hasSize(recovers ? 4 : 1);
   }
 
@@ -192,7 +208,8 @@ class LostSalesTest extends FakeFollowedStore {
 
     BackupFiles files = at(time);
     assertThat(read(files)).isEqualTo(orders.subList(0, 6));
-    assertThat(files.products()).containsExactly(new Stock(product, 1599, STOCKED, STOCKED - 6, 0, 6, 9));
+    assertThat(files.products())
+        .containsExactly(new Stock(product, 1599, STOCKED, STOCKED - 6, 0, 6, 9));
     assertThat(find(BackupDirectory.name(files)).manifest()).isEqualTo(files.manifest());
     CliHarness.Result result = restore("--at", time);
     assertThat(dropped(result, "order")).containsExactly("6", "7");
@@ -200,7 +217,8 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("If a product changed on both sides of a time, the restore says that it drops earlier sales")
+  @DisplayName(
+      "If a product changed on both sides of a time, the restore says that it drops earlier sales")
   void changedTwice() throws Exception {
     BackupFollower follower = follower();
     sell(follower, 1);
@@ -220,7 +238,8 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("A time is read as the lists and the pages show it: to the second, and in the store's zone")
+  @DisplayName(
+      "A time is read as the lists and the pages show it: to the second, and in the store's zone")
   void shownTimes() throws Exception {
     place(1, "a");
     BackupFiles made = create();
@@ -236,12 +255,14 @@ class LostSalesTest extends FakeFollowedStore {
                 requireNonNull(made.manifest().settings()).sha256(),
                 BackupFiles.writeSettings(made.directory(), settings).sha256()));
     String onPage =
-        DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").format(Instant.parse(made.manifest().created()).atZone(zone));
+        DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")
+            .format(Instant.parse(made.manifest().created()).atZone(zone));
     assertThat(restore("--at", onPage).err()).contains("+14:00 in the store's zone");
   }
 
   @Test
-  @DisplayName("No flipped bit in the files of a backup costs its pieces while the one before it has the rows")
+  @DisplayName(
+      "No flipped bit in the files of a backup costs its pieces while the one before it has the rows")
   void flippedBit() throws Exception {
     BackupFollower follower = follower();
     sell(follower, 3);
@@ -255,7 +276,11 @@ class LostSalesTest extends FakeFollowedStore {
     Random random = new Random(seed);
     List<Path> files;
     try (Stream<Path> all = Files.list(nightly.backup().directory())) {
-      files = all.filter(Files::isRegularFile).filter(file -> !file.endsWith("README.txt")).sorted().toList();
+      files =
+          all.filter(Files::isRegularFile)
+              .filter(file -> !file.endsWith("README.txt"))
+              .sorted()
+              .toList();
     }
     for (Path file : files) {
       byte[] intact = Files.readAllBytes(file);
@@ -267,6 +292,7 @@ class LostSalesTest extends FakeFollowedStore {
       }
       Files.write(file, intact);
     }
-    assertThat(told).anyMatch(text -> text.contains("is damaged") && text.contains("taken from " + old.name()));
+    assertThat(told)
+        .anyMatch(text -> text.contains("is damaged") && text.contains("taken from " + old.name()));
   }
 }

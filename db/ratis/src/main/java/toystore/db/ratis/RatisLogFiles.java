@@ -3,6 +3,7 @@ package toystore.db.ratis;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -38,8 +39,9 @@ record RatisLogFiles(RaftServer.Division division, Path directory)
 
   /** See {@link toystore.db.log.ReplicatedLog#hasFiles}. */
   boolean exist() {
-    // A listing can miss a file that Ratis renames meanwhile.
-    return StoredFiles.exists(directory.resolve(Vote.FILE)) && (haveLastEntry() || haveLastEntry());
+    // A listing can miss a file that Ratis renames meanwhile, so it gets a second try.
+    return StoredFiles.exists(directory.resolve(Vote.FILE))
+        && IntStream.range(0, 2).anyMatch(_ -> haveLastEntry());
   }
 
   private boolean haveLastEntry() {

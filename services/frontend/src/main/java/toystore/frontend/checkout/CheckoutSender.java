@@ -153,11 +153,12 @@ public final class CheckoutSender implements AutoCloseable {
     }
 
     @Override
-    public List<Attempt<CheckoutAnswer>> send(List<DeadlineItem<ProvenWrite<CheckoutRequest>>> batch)
-        throws IOException {
+    public List<Attempt<CheckoutAnswer>> send(
+        List<DeadlineItem<ProvenWrite<CheckoutRequest>>> batch) throws IOException {
       List<Attempt<CheckoutAnswer>> attempts =
           Arrivals.of(batch, write -> write.request().repetitionId())
-              .sendWith(() -> callWithProofs(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
+              .sendWith(
+                  () -> callWithProofs(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
       Set<Cost> tooLow = new HashSet<>();
       List<CheckoutRow> seen = new ArrayList<>();
       for (int i = 0; i < attempts.size(); i++) {

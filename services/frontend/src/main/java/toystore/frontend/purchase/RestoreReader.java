@@ -47,6 +47,7 @@ public final class RestoreReader {
     NodeReply reply = all().isEmpty() ? null : orders.get(ApiPaths.LOST_PERIODS);
     return reply == null || reply.status() == 404
         ? List.of()
-        : List.of(Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.LOST_PERIODS, reply), LostPeriod[].class));
+        : List.of(
+            Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.LOST_PERIODS, reply), LostPeriod[].class));
   }
 }

@@ -75,7 +75,8 @@ class ProvenWriteTest {
 
     assertThat(attempts)
         .containsExactly(
-            new Attempt.Refused<>(NodeErrors.olderNode().problem()), new Attempt.Decided<>("plain"));
+            new Attempt.Refused<>(NodeErrors.olderNode().problem()),
+            new Attempt.Decided<>("plain"));
     assertThat(executed).containsExactly(List.of("plain"));
   }
 

@@ -16,10 +16,7 @@ import toystore.protocol.message.FeatureLevel;
 
 /** The endpoints of an order replica for the feed. */
 public record OrderFeedRoutes(
-    Replica<OrderLog> replica,
-    FeedGaps gaps,
-    JournalReads reads,
-    LevelUpgrade upgrade) {
+    Replica<OrderLog> replica, FeedGaps gaps, JournalReads reads, LevelUpgrade upgrade) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .get(ApiPaths.EVENTS, reads.handler(request -> events(request, FeedView.PLAIN)))
@@ -46,5 +43,4 @@ public record OrderFeedRoutes(
     List<FeedEvent> events = feed.next(limit);
     return new JournalReads.Found(events, feed.id());
   }
-
 }

@@ -17,11 +17,16 @@ import toystore.protocol.message.ReplicaHistory;
 public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(ApiPaths.RESTORES, (request, response) -> ApiResponses.sendJson(request, response, begun().restores()))
+        .get(
+            ApiPaths.RESTORES,
+            (request, response) -> ApiResponses.sendJson(request, response, begun().restores()))
         .get(
             ApiPaths.LOST_PERIODS,
-            (request, response) -> ApiResponses.sendJson(request, response, begun().restores(this::period)))
-        .get(ReplicaHistory.PATH, (request, response) -> ApiResponses.sendJson(request, response, history()));
+            (request, response) ->
+                ApiResponses.sendJson(request, response, begun().restores(this::period)))
+        .get(
+            ReplicaHistory.PATH,
+            (request, response) -> ApiResponses.sendJson(request, response, history()));
   }
 
   /** The journal, once it has the time of each restore. */
@@ -34,7 +39,9 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
     return journal;
   }
 
-  /** The record of a restore has the time of the record before it. The last order may be archived. */
+  /**
+   * The record of a restore has the time of the record before it. The last order may be archived.
+   */
   private LostPeriod period(JournalRecord restored, long begunMs) {
     long lastOrderMs =
         replica.state().lookup().after(Math.max(-1, restored.orders() - 2), 1).stream()
@@ -51,7 +58,8 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
         log.head().orders(),
         log.journal().count(),
         log.journal().restoreRecords().stream()
-            .map(record -> new ReplicaHistory.Start(record.hash(), record.orders(), record.number()))
+            .map(
+                record -> new ReplicaHistory.Start(record.hash(), record.orders(), record.number()))
             .toList());
   }
 }

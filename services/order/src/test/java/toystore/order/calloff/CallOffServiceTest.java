@@ -372,8 +372,7 @@ class CallOffServiceTest {
     assertThat(paid.payout().amount()).isEqualTo("60.00");
     assertThat(payouts().pay(request)).isEqualTo(new PayoutMessage.Answer(paid.payout(), true));
     assertThat(payouts().account(2))
-        .isEqualTo(
-            new Payout.Account(2, new BigDecimal("0.00"), List.of(paid.payout()), proof));
+        .isEqualTo(new Payout.Account(2, new BigDecimal("0.00"), List.of(paid.payout()), proof));
     for (long order : List.of(1L, 2L, 3L)) {
       assertThatThrownBy(() -> payouts().pay(new PayoutMessage(Uuids.fresh(), order, "cash", null)))
           .hasMessageContaining("nothing is owed");

@@ -426,9 +426,7 @@ class PurchaseServiceTest {
             Objects.requireNonNull(service)
                 .buy(List.of(TUX, soldOut, more), Deadline.in(Duration.ofSeconds(30))))
         .containsExactly(
-            placed(0, 7, false),
-            new PurchaseRequest.OutOfStock(0),
-            placed(1, 7, false));
+            placed(0, 7, false), new PurchaseRequest.OutOfStock(0), placed(1, 7, false));
   }
 
   /** If the repetition were refused, the pending entry could become an order after the refusal. */

@@ -37,8 +37,10 @@ public record FullOrder(
       @Nullable String reference,
       @Nullable Integer cancelled) {
     this(
-        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, cancelled, null);
+        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, cancelled,
+        null);
   }
+
   /** An order as events show it. */
   public FullOrder(
       long number,
@@ -61,6 +63,7 @@ public record FullOrder(
   /** This order with its proof. */
   public FullOrder withProof(String text) {
     return new FullOrder(
-        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, cancelled, text);
+        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, cancelled,
+        text);
   }
 }

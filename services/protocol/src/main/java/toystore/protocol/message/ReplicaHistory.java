@@ -25,6 +25,8 @@ public record ReplicaHistory(long orders, long records, List<Start> restores) {
 
   private boolean hasPassed(ReplicaHistory other) {
     return other.restores.stream()
-        .anyMatch(start -> !restores.contains(start) && (orders > start.orders || records > start.records));
+        .anyMatch(
+            start ->
+                !restores.contains(start) && (orders > start.orders || records > start.records));
   }
 }

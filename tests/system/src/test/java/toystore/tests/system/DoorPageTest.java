@@ -278,12 +278,15 @@ class DoorPageTest {
     assertThat(data("/lost-periods", "")).isEmpty();
     String periods =
         "{\"data\": [{\"from_ms\": %d, \"until_ms\": %d}]}"
-            .formatted(Instant.parse("2026-01-01T05:04:59Z").toEpochMilli(), System.currentTimeMillis());
+            .formatted(
+                Instant.parse("2026-01-01T05:04:59Z").toEpochMilli(), System.currentTimeMillis());
     for (String path : List.of("/door?at=Tempest", "/office")) {
       Page page = DoorPage.open(browser, camera, url(1, "/door?at=Tempest"), boss).page();
-      page.route("**/lost-periods", route -> route.fulfill(new Route.FulfillOptions().setBody(periods)));
+      page.route(
+          "**/lost-periods", route -> route.fulfill(new Route.FulfillOptions().setBody(periods)));
       page.navigate(url(1, path));
-      assertThat(page.locator(".lost-work")).containsText(Pattern.compile("restored.* from .*:04:59.* to .* are lost"));
+      assertThat(page.locator(".lost-work"))
+          .containsText(Pattern.compile("restored.* from .*:04:59.* to .* are lost"));
       look(page, "restored-" + path.length());
       page.locator(".lost-work button").click();
       assertThat(page.locator(".lost-work")).hasCount(0);

@@ -34,8 +34,8 @@ import toystore.protocol.api.RefundRequest;
 import toystore.tests.suites.LongSuite;
 
 /**
- * Sells while the store goes back in time again and again, and keeps its own book of all sales. Each
- * lost sale must have been on a list, or within a time of which the operator was told.
+ * Sells while the store goes back in time again and again, and keeps its own book of all sales.
+ * Each lost sale must have been on a list, or within a time of which the operator was told.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class TimeTravelTest {
@@ -136,7 +136,12 @@ class TimeTravelTest {
     Checkout made = client.sales().create(basket, customer);
     Checkout.Line line = made.lines().getFirst();
     var sale =
-        new Sale(customer, made.id(), requireNonNull(line.orderNumber()), requireNonNull(line.proof()), System.currentTimeMillis());
+        new Sale(
+            customer,
+            made.id(),
+            requireNonNull(line.orderNumber()),
+            requireNonNull(line.proof()),
+            System.currentTimeMillis());
     sales.add(sale);
     live.add(sale);
   }
@@ -151,7 +156,11 @@ class TimeTravelTest {
     }
     try {
       if (request.exchanges()) {
-        tickets.exchange(sale.order(), sale.proof(), ExchangeRequest.of(List.of(2), new Basket.Line("Box", 1)), key);
+        tickets.exchange(
+            sale.order(),
+            sale.proof(),
+            ExchangeRequest.of(List.of(2), new Basket.Line("Box", 1)),
+            key);
       } else {
         tickets.refund(sale.order(), sale.proof(), RefundRequest.ofUnits(List.of(1), true), key);
       }
@@ -163,7 +172,8 @@ class TimeTravelTest {
 
   /** New buyers get the numbers of the lost orders first. */
   private void repeatRequests() throws InterruptedException {
-    long highest = requests.stream().mapToLong(request -> request.sale().order()).max().orElseThrow();
+    long highest =
+        requests.stream().mapToLong(request -> request.sale().order()).max().orElseThrow();
     do {
       sell();
     } while (live.getLast().order() < highest);
@@ -206,7 +216,11 @@ class TimeTravelTest {
     long[] pids = {store.status("order-1").get("pid").asLong(), requireNonNull(follower).pid()};
     LongStream.of(pids).forEach(pid -> TestStore.signal(pid, "STOP"));
     try {
-      assertThat(new ProcessBuilder("cp", "-a", store.data().toString(), copy.toString()).start().waitFor()).isZero();
+      assertThat(
+              new ProcessBuilder("cp", "-a", store.data().toString(), copy.toString())
+                  .start()
+                  .waitFor())
+          .isZero();
     } finally {
       LongStream.of(pids).forEach(pid -> TestStore.signal(pid, "CONT"));
     }
@@ -224,10 +238,16 @@ class TimeTravelTest {
     moveStoreAway();
     Files.move(copy, store.data());
     List<Sale> lost = start();
-    if (lost.stream().anyMatch(sale -> copied.contains(sale) && !listed.contains(sale.customer()))) {
+    if (lost.stream()
+        .anyMatch(sale -> copied.contains(sale) && !listed.contains(sale.customer()))) {
       Awaitility.await("the warning of status")
-          .untilAsserted(() -> assertThat(store.status().at("/backup/losses/0").asText()).contains("lists them all"));
-      Matcher file = Pattern.compile("(\\S+) lists them all").matcher(store.status().at("/backup/losses/0").asText());
+          .untilAsserted(
+              () ->
+                  assertThat(store.status().at("/backup/losses/0").asText())
+                      .contains("lists them all"));
+      Matcher file =
+          Pattern.compile("(\\S+) lists them all")
+              .matcher(store.status().at("/backup/losses/0").asText());
       assertThat(file.find()).isTrue();
       Pattern.compile("(?m)^sale,.*(buyer-\\d+)")
           .matcher(Files.readString(Path.of(file.group(1))))
@@ -240,14 +260,20 @@ class TimeTravelTest {
 
   private void restore() throws Exception {
     // Half of the times are from the store's last run, and the others from any history.
-    long atMs = random.nextLong(random.nextBoolean() ? startedMs : sales.getFirst().soldMs(), System.currentTimeMillis());
+    long atMs =
+        random.nextLong(
+            random.nextBoolean() ? startedMs : sales.getFirst().soldMs(),
+            System.currentTimeMillis());
     long lastRunMs = startedMs;
     moveStoreAway();
     ToyctlProcess.Outcome restored =
-        store.toyctl().run("backup", "restore", "-o", "json", "--at", Instant.ofEpochMilli(atMs).toString());
+        store
+            .toyctl()
+            .run("backup", "restore", "-o", "json", "--at", Instant.ofEpochMilli(atMs).toString());
     Matcher other = SUGGESTED.matcher(restored.err());
     boolean isAtTime = !other.find();
-    restored = isAtTime ? restored.succeeded() : run("backup", "restore", "-o", "json", other.group(1));
+    restored =
+        isAtTime ? restored.succeeded() : run("backup", "restore", "-o", "json", other.group(1));
     List<Sale> lost = start();
     List<String> dropped = note(restored.json().get("dropped"));
     assertListed(lost);
@@ -256,9 +282,13 @@ class TimeTravelTest {
     long toldMs = told.group(1) == null ? 0 : Instant.parse(told.group(1)).toEpochMilli();
     JsonNode periods = store.get(store.frontEnd() + "/lost-periods").json().get("data");
     JsonNode period = periods.get(periods.size() - 1);
-    assertThat(period.get("from_ms").asLong()).as("the start of what staff are told").isGreaterThanOrEqualTo(toldMs);
+    assertThat(period.get("from_ms").asLong())
+        .as("the start of what staff are told")
+        .isGreaterThanOrEqualTo(toldMs);
     for (Sale sale : lost.stream().filter(one -> one.soldMs() >= lastRunMs).toList()) {
-      assertThat(sale.soldMs()).as("%s is from the time that was named", sale).isBetween(period.get("from_ms").asLong(), period.get("until_ms").asLong());
+      assertThat(sale.soldMs())
+          .as("%s is from the time that was named", sale)
+          .isBetween(period.get("from_ms").asLong(), period.get("until_ms").asLong());
       if (copied.contains(sale)) {
         assertThat(dropped).contains(sale.customer());
         assertThat(!isAtTime || sale.soldMs() >= atMs).as("%s is from after --at", sale).isTrue();
@@ -272,24 +302,32 @@ class TimeTravelTest {
     run("up", "--skip-cache");
     List<Sale> before = live;
     live = new ArrayList<>(sales);
-    live.removeIf(sale -> store.get(store.frontEnd() + "/checkouts/" + sale.checkout()).status() == 404);
+    live.removeIf(
+        sale -> store.get(store.frontEnd() + "/checkouts/" + sale.checkout()).status() == 404);
     follow();
     startedMs = System.currentTimeMillis();
     List<Sale> lost = before.stream().filter(sale -> !live.contains(sale)).toList();
-    System.out.println("kept " + live.size() + " of " + sales.size() + " sales, and lost " + lost.size());
+    System.out.println(
+        "kept " + live.size() + " of " + sales.size() + " sales, and lost " + lost.size());
     return lost;
   }
 
-  /** Returns the buyers of a list that the operator has got. None of them may still have the order. */
+  /**
+   * Returns the buyers of a list that the operator has got. None of them may still have the order.
+   */
   private List<String> note(JsonNode rows) {
     List<String> buyers =
-        rows.valueStream().filter(row -> row.get("kind").asText().equals("sale")).map(row -> row.get("customer").asText()).toList();
+        rows.valueStream()
+            .filter(row -> row.get("kind").asText().equals("sale"))
+            .map(row -> row.get("customer").asText())
+            .toList();
     assertThat(live).map(Sale::customer).noneMatch(buyers::contains);
     listed.addAll(buyers);
     return buyers;
   }
 
   private void assertListed(List<Sale> lost) {
-    assertThat(listed).containsAll(lost.stream().filter(copied::contains).map(Sale::customer).toList());
+    assertThat(listed)
+        .containsAll(lost.stream().filter(copied::contains).map(Sale::customer).toList());
   }
 }

@@ -16,6 +16,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.LossWatch;
 import toystore.toyctl.cli.run.UpCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -157,7 +158,7 @@ public final class BackupCommand {
                       + " in "
                       + secondsSince(begin));
       if (!stopped) {
-        var _ = new LossWatch(context, place).warn(context.output()::warn);
+        var _ = new LossWatch(context, place, true).warn(context.output()::warn);
       }
       making.deleteOld(context, place, files);
       if (config.security().encrypted()) {

@@ -11,6 +11,7 @@ import toystore.config.BackupState;
 import toystore.config.LossNote;
 import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.LossWatch;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupDirectory;
@@ -51,9 +52,12 @@ public final class CompareCommand implements Callable<Integer> {
   private int compare(BackupDirectory place) throws IOException, InterruptedException {
     if (place.all().isEmpty()) {
       throw new ToyctlException(
-          ExitCode.USAGE, "no backup", place.path() + " contains no backup", "toyctl backup compare --dir DIRECTORY");
+          ExitCode.USAGE,
+          "no backup",
+          place.path() + " contains no backup",
+          "toyctl backup compare --dir DIRECTORY");
     }
-    LossWatch watch = new LossWatch(context, place);
+    LossWatch watch = new LossWatch(context, place, accept);
     LossWatch.Found found = watch.list(watch.ends());
     LossNote loss = watch.note(found);
     context
@@ -61,7 +65,10 @@ public final class CompareCommand implements Callable<Integer> {
         .rows(
             MoneyRows.Row.class,
             found.list().sales().rows(),
-            () -> loss == null ? "the store lacks no sale of its backups" : found.list().table(Integer.MAX_VALUE));
+            () ->
+                loss == null
+                    ? "the store lacks no sale of its backups"
+                    : found.list().table(Integer.MAX_VALUE));
     if (loss == null) {
       return ExitCode.OK;
     }
@@ -72,8 +79,12 @@ public final class CompareCommand implements Callable<Integer> {
     new LeftBehind(place).accept(found.ends());
     watch.forget();
     found.list().warnings().forEach(place.warnings());
-    context.output().warn(
-        "the store continues without " + found.list().summary() + ", and gives their order numbers to other buyers");
+    context
+        .output()
+        .warn(
+            "the store continues without "
+                + found.list().summary()
+                + ", and gives their order numbers to other buyers");
     return ExitCode.OK;
   }
 }

@@ -20,6 +20,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.LossWatch;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -208,7 +209,7 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
 
   @Override
   public boolean compare(BackupDirectory place) throws InterruptedException {
-    return new LossWatch(context, place).warn(this::warn);
+    return new LossWatch(context, place, true).warn(this::warn);
   }
 
   @Override

@@ -62,7 +62,8 @@ final class MomentOption {
     return at == null ? OptionalLong.empty() : OptionalLong.of(untilMs);
   }
 
-  MomentChoice.Chosen choose(CommandContext context, BackupDirectory place, MomentChoice.Candidates candidates)
+  MomentChoice.Chosen choose(
+      CommandContext context, BackupDirectory place, MomentChoice.Candidates candidates)
       throws IOException, InterruptedException {
     if (at == null) {
       return new MomentChoice(place).choose(name, null, candidates);
@@ -71,7 +72,8 @@ final class MomentOption {
     return new MomentChoice(place).choose(name, untilMs, candidates);
   }
 
-  private static long endOf(String text, CommandContext context, BackupDirectory place) throws IOException {
+  private static long endOf(String text, CommandContext context, BackupDirectory place)
+      throws IOException {
     ZoneId zone =
         text.matches(".*:[0-9.]*") && !text.matches(".*:.*[-+].*")
             ? BackupSettings.zone(place, context.configFile())
@@ -89,9 +91,17 @@ final class MomentOption {
     }
     Instant instant = Instant.ofEpochMilli(time.ms());
     if (time.isLocal()
-        && !zone.getRules().getOffset(instant).equals(ZoneId.systemDefault().getRules().getOffset(instant))) {
-      context.output().warn(
-          "--at is " + meant + " in the store's zone, " + zone + "; add an offset if you mean another time");
+        && !zone.getRules()
+            .getOffset(instant)
+            .equals(ZoneId.systemDefault().getRules().getOffset(instant))) {
+      context
+          .output()
+          .warn(
+              "--at is "
+                  + meant
+                  + " in the store's zone, "
+                  + zone
+                  + "; add an offset if you mean another time");
     }
     // Pages and lists cut the fraction off, so what they show with this second lies within it.
     return time.ms() + (text.matches("[^:]*:[0-9]{2}:[0-9]{2}([^.].*)?") ? 999 : 0);

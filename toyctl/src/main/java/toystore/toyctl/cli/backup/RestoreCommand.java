@@ -17,6 +17,7 @@ import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cli.backup.BackupCommand.Backup;
 import toystore.toyctl.cli.context.BackupPlace;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.LossList;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cluster.ExitCode;
@@ -44,7 +45,6 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 public final class RestoreCommand implements Callable<Integer> {
   private static final String CHANGES_LOST =
       "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never, and changes of pools and sale times";
-
 
   private final CommandContext context;
 
@@ -112,8 +112,12 @@ public final class RestoreCommand implements Callable<Integer> {
       replicas = new BackupRestorer(config, settings, context.distribution()).restore(files, data);
       BackupCommand.notes(context).succeeded(place, files);
       Instant lastSale = BackupHistory.lastSale(files);
-      context.output().warn(
-          "the store has no sales" + (lastSale == null ? "" : " after " + lastSale) + "; compare later payments with the orders");
+      context
+          .output()
+          .warn(
+              "the store has no sales"
+                  + (lastSale == null ? "" : " after " + lastSale)
+                  + "; compare later payments with the orders");
       tell(new LossList(context, dropped), ends, place, data);
     }
     report.print(context.output());
@@ -146,20 +150,33 @@ public final class RestoreCommand implements Callable<Integer> {
   /** Lists what the restore drops, and notes that the operator has got this list. */
   private void tell(LossList list, List<Moment> ends, BackupDirectory place, Path data) {
     if (!list.sales().isEmpty()) {
-      context.output().warn(
-          "the restore drops " + list.summary() + list.save(data.resolve(DataWipe.DROPPED_SALES)));
+      context
+          .output()
+          .warn(
+              "the restore drops "
+                  + list.summary()
+                  + list.save(data.resolve(DataWipe.DROPPED_SALES)));
       list.warnings().forEach(place.warnings());
-      context.output().warn(
-          "the list ends at " + BackupHistory.describe(LossList.last(ends)) + "; later sales are in no backup");
+      context
+          .output()
+          .warn(
+              "the list ends at "
+                  + BackupHistory.describe(LossList.last(ends))
+                  + "; later sales are in no backup");
     }
     long untilMs = which.untilMs().orElse(Long.MIN_VALUE);
     long early =
-        list.sales().rows().stream().filter(row -> Instant.parse(row.time()).toEpochMilli() <= untilMs).count();
+        list.sales().rows().stream()
+            .filter(row -> Instant.parse(row.time()).toEpochMilli() <= untilMs)
+            .count();
     if (early > 0) {
-      context.output().warn(
-          "the list has " + Plural.of(early, "line", "lines")
-              + " from before --at, because the backups have no moment with just these. To keep them,"
-              + " restore a later moment, and undo its changes of products by hand");
+      context
+          .output()
+          .warn(
+              "the list has "
+                  + Plural.of(early, "line", "lines")
+                  + " from before --at, because the backups have no moment with just these. To keep them,"
+                  + " restore a later moment, and undo its changes of products by hand");
     }
     if (!list.sales().rows().isEmpty() && context.output().isVerbose()) {
       context.output().data(list.sales().rows(), list::table);

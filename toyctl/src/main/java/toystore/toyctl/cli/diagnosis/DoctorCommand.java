@@ -55,7 +55,9 @@ public final class DoctorCommand implements Callable<Integer> {
     findings.add(settings(SettingsChecks.differences(config, inspection.running())));
     findings.add(caches(config));
     findings.add(backups(inspection.report().backup()));
-    inspection.histories().forEach(text -> findings.add(new Finding("histories", Finding.Result.PROBLEM, text)));
+    inspection
+        .histories()
+        .forEach(text -> findings.add(new Finding("histories", Finding.Result.PROBLEM, text)));
     findings.addAll(inspection.certificates());
     if (config.security().encrypted() && inspection.certificates().isEmpty()) {
       findings.add(
@@ -75,7 +77,9 @@ public final class DoctorCommand implements Callable<Integer> {
         "backups",
         status != null && !status.losses().isEmpty()
             ? Finding.Result.PROBLEM
-            : status == null || status.needsAttention() ? Finding.Result.WARNING : Finding.Result.OK,
+            : status == null || status.needsAttention()
+                ? Finding.Result.WARNING
+                : Finding.Result.OK,
         status == null
             ? "none is known; run " + Hints.program() + " backup follow"
             : String.join("; ", status.sentences()));

@@ -25,6 +25,7 @@ import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
+import toystore.toyctl.cli.context.LossWatch;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ErrorText;
@@ -113,6 +114,7 @@ public final class UpCommand implements Callable<Integer> {
     } catch (InterruptedException e) {
       throw context.interrupted(cluster, local, e);
     }
+    LossWatch.afterStart(context);
     return ExitCode.OK;
   }
 

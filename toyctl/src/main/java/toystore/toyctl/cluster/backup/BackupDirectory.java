@@ -185,12 +185,15 @@ public final class BackupDirectory implements Closeable {
           backups.add(BackupFiles.open(backup));
         } catch (IOException e) {
           BackupFiles assumed =
-              backups.isEmpty() ? null : BaseRepair.withoutManifest(this, backup, backups.getLast());
-          (assumed == null ? unreadable : warnings()).accept(
-              "the backup "
-                  + backup.getFileName()
-                  + " cannot be read: "
-                  + FailureText.reasonWithPath(e));
+              backups.isEmpty()
+                  ? null
+                  : BaseRepair.withoutManifest(this, backup, backups.getLast());
+          (assumed == null ? unreadable : warnings())
+              .accept(
+                  "the backup "
+                      + backup.getFileName()
+                      + " cannot be read: "
+                      + FailureText.reasonWithPath(e));
           Optional.ofNullable(assumed).ifPresent(backups::add);
         }
       }
@@ -219,8 +222,8 @@ public final class BackupDirectory implements Closeable {
   }
 
   /**
-   * A copy of a bucket has the marker of an unfinished upload beside the backup. A repeated copy can
-   * complete the backup and leave the marker, so that counts only while files are missing.
+   * A copy of a bucket has the marker of an unfinished upload beside the backup. A repeated copy
+   * can complete the backup and leave the marker, so that counts only while files are missing.
    */
   static boolean isIncomplete(Path backup) {
     return hasIncompleteName(backup)

@@ -131,7 +131,8 @@ public final class BackupFollower implements Closeable {
       }
       for (int conflicts = 0; conflicts <= MAX_CONFLICTS; conflicts++) {
         Following now = following();
-        Moment reached = now.store().store().hasMoreThan(now.last()) ? append(now, conflicts) : now.last();
+        Moment reached =
+            now.store().store().hasMoreThan(now.last()) ? append(now, conflicts) : now.last();
         if (reached != null) {
           return reached;
         }
@@ -158,7 +159,8 @@ public final class BackupFollower implements Closeable {
             StoreConfig config = surroundings.connect();
             NodeClient client = surroundings.client(config);
             yield findPlace(
-                new PieceWriter(config, client, timeout, new MomentReader(config, client, timeout)));
+                new PieceWriter(
+                    config, client, timeout, new MomentReader(config, client, timeout)));
           }
           case Searching searching -> findPlace(searching.store());
           case Following following -> following;
@@ -174,7 +176,8 @@ public final class BackupFollower implements Closeable {
   }
 
   /** Returns null if another follower was faster, or if the store does not continue the backup. */
-  private @Nullable Moment append(Following now, int conflicts) throws IOException, InterruptedException {
+  private @Nullable Moment append(Following now, int conflicts)
+      throws IOException, InterruptedException {
     Moment before = now.last();
     Moment added;
     try {

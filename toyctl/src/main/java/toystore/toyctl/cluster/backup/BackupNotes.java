@@ -201,8 +201,7 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
       if (durably) {
         DurableFiles.replace(file, content, temporary);
       } else {
-        Files.write(
-            temporary, content, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+        Files.write(temporary, content, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
       }
       return true;

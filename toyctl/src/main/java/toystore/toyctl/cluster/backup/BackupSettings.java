@@ -129,10 +129,14 @@ public final class BackupSettings {
     }
   }
 
-  /** The zone of the store's pages, by a given settings file or the newest backup, or else the local one. */
+  /**
+   * The zone of the store's pages, by a given settings file or the newest backup, or else the local
+   * one.
+   */
   public static ZoneId zone(BackupDirectory directory, @Nullable Path given) throws IOException {
     String zone = given == null ? null : StoreConfig.load(given).zone();
-    for (Iterator<BackupFiles> all = directory.all(_ -> {}).reversed().iterator(); zone == null && all.hasNext(); ) {
+    for (Iterator<BackupFiles> all = directory.all(_ -> {}).reversed().iterator();
+        zone == null && all.hasNext(); ) {
       BackupFiles backup = all.next();
       try {
         directory.target().fetch(backup.directory().resolve("settings.yaml"));

@@ -2,7 +2,6 @@ package toystore.toyctl.cluster.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.helidon.http.Header;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,10 +32,13 @@ final class BaseRepair implements PieceFile.Sink {
    *
    * @param other a backup in the same directory
    */
-  static @Nullable BackupFiles withoutManifest(BackupDirectory directory, Path backup, BackupFiles other) {
+  static @Nullable BackupFiles withoutManifest(
+      BackupDirectory directory, Path backup, BackupFiles other) {
     BaseRepair piece = new BaseRepair();
     try {
-      var _ = new Pieces(directory, BackupFiles.assuming(backup, other.manifest())).read(1, null, piece);
+      var _ =
+          new Pieces(directory, BackupFiles.assuming(backup, other.manifest()))
+              .read(1, null, piece);
     } catch (IOException _) {
       return null;
     }
@@ -57,7 +59,9 @@ final class BaseRepair implements PieceFile.Sink {
             new BackupManifest.Taken(state.timeMs(), state.lastChange(), null)));
   }
 
-  /** A temporary copy of a backup with pieces if it is damaged and can be repaired, or else itself. */
+  /**
+   * A temporary copy of a backup with pieces if it is damaged and can be repaired, or else itself.
+   */
   static BackupFiles intact(BackupDirectory directory, BackupFiles base)
       throws IOException, InterruptedException {
     BaseRepair piece = new BaseRepair();
@@ -88,7 +92,9 @@ final class BaseRepair implements PieceFile.Sink {
     }
   }
 
-  /** The backup's own intact files can be enough. Its neighbours are most likely to have the rest. */
+  /**
+   * The backup's own intact files can be enough. Its neighbours are most likely to have the rest.
+   */
   private static List<Moment> donors(BackupDirectory directory, BackupFiles base)
       throws IOException {
     List<Moment> donors = new ArrayList<>(List.of(Moment.of(base)));
@@ -109,7 +115,8 @@ final class BaseRepair implements PieceFile.Sink {
       List<BackupFiles> both = List.of(base, other);
       RowSources rows = new RowSources(_ -> {}).ordersOf(both).recordsOf(both);
       BackupFiles repaired =
-          new PartialBackup(rows, hasChanges(base, first) ? base : other, products, first.settings())
+          new PartialBackup(
+                  rows, hasChanges(base, first) ? base : other, products, first.settings())
               .write(directory, BackupDirectory.name(base) + "+0", first.before());
       return Moment.of(repaired).state().equals(first.before()) ? repaired : null;
     } catch (IOException | ToyctlException _) {

@@ -51,7 +51,8 @@ public record DroppedSales(
       throws IOException {
     Reader reader = new Reader(directory, kept);
     try (kept) {
-      for (Moment end : ends.stream().sorted(Comparator.comparingLong(Moment::rows)).toList().reversed()) {
+      for (Moment end :
+          ends.stream().sorted(Comparator.comparingLong(Moment::rows)).toList().reversed()) {
         reader.read(end);
       }
     } catch (UncheckedIOException e) {

@@ -54,14 +54,8 @@ public record LeftBehind(BackupDirectory directory) {
     return BackupHistory.notContainedIn(files, ends(files.manifest().store()));
   }
 
-  /**
-   * The moments that a running store does not continue.
-   *
-   * @param listed the moments that the store's restore has listed, which this method accepts. The
-   *     restore itself does not, because a trial of it must leave the backups unchanged
-   */
-  public List<Moment> byStore(
-      StoreConfig config, NodeClient client, Duration timeout, List<OrderHead> listed)
+  /** The moments that a running store does not continue. */
+  public List<Moment> byStore(StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
     // These are read first, so that the store has applied all their rows.
     List<Moment> ends = ends(config.cluster());
@@ -69,19 +63,17 @@ public record LeftBehind(BackupDirectory directory) {
     var _ = store.head();
     List<Moment> lost = new ArrayList<>();
     for (Moment end : ends) {
-      if (!new StoreHistory(client, timeout).isAncestor(end.head(), store.orderReplicas().getFirst())) {
-        if (listed.stream().anyMatch(end.head()::hasSameRows)) {
-          accept(List.of(end));
-        } else {
-          lost.add(end);
-        }
+      if (!new StoreHistory(client, timeout)
+          .isAncestor(end.head(), store.orderReplicas().getFirst())) {
+        lost.add(end);
       }
     }
     return lost;
   }
 
   /** What a running store lacks of these moments. */
-  public DroppedSales sales(List<Moment> ends, StoreConfig config, NodeClient client, Duration timeout)
+  public DroppedSales sales(
+      List<Moment> ends, StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
     MomentReader store = new MomentReader(config, client, timeout);
     OrderHead head = store.head();

@@ -119,8 +119,12 @@ public record MomentChoice(BackupDirectory directory) {
     Pieces pieces = new Pieces(directory, moment.backup());
     Optional<Moment> next =
         moment.piece() < pieces.last()
-            ? Optional.of(pieces.replay(moment, moment.piece() + 1, Long.MAX_VALUE, PieceFile.Sink.NONE))
-            : backups.stream().map(Moment::of).filter(one -> one.state().timeMs() > untilMs).findFirst();
+            ? Optional.of(
+                pieces.replay(moment, moment.piece() + 1, Long.MAX_VALUE, PieceFile.Sink.NONE))
+            : backups.stream()
+                .map(Moment::of)
+                .filter(one -> one.state().timeMs() > untilMs)
+                .findFirst();
     if (next.isEmpty()) {
       return chosen;
     }
@@ -130,10 +134,17 @@ public record MomentChoice(BackupDirectory directory) {
       if (!BackupHistory.notContainedIn(later, List.of(moment)).isEmpty()) {
         return chosen;
       }
-      return new Chosen(moment, new MomentCut(chosen.files(), later).at(untilMs, directory, nameAt(moment, untilMs)));
+      return new Chosen(
+          moment,
+          new MomentCut(chosen.files(), later).at(untilMs, directory, nameAt(moment, untilMs)));
     } catch (IOException e) {
-      directory.warnings().accept(
-          "what happened after " + moment.time() + " cannot be restored: " + FailureText.reasonWithPath(e));
+      directory
+          .warnings()
+          .accept(
+              "what happened after "
+                  + moment.time()
+                  + " cannot be restored: "
+                  + FailureText.reasonWithPath(e));
       return chosen;
     }
   }
@@ -145,7 +156,10 @@ public record MomentChoice(BackupDirectory directory) {
     Path backup = locate(hasPiece ? parts.group(1) : name);
     if (BackupFiles.exist(backup) && !BackupDirectory.isIncomplete(backup)) {
       BackupFiles files =
-          directory.all(_ -> {}).stream().filter(one -> one.directory().equals(backup)).findFirst().orElse(null);
+          directory.all(_ -> {}).stream()
+              .filter(one -> one.directory().equals(backup))
+              .findFirst()
+              .orElse(null);
       Pieces pieces = new Pieces(directory, files == null ? BackupFiles.open(backup) : files);
       long piece = hasPiece ? Long.parseLong(parts.group(2)) : 0;
       if (piece == 0 || piece <= pieces.last()) {

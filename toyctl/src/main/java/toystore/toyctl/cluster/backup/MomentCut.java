@@ -83,7 +83,9 @@ final class MomentCut {
     return ProductChanges.AUTOMATIC.equals(change.changeId());
   }
 
-  /** The store at a time, under this name. It is the earlier moment if nothing happened until then. */
+  /**
+   * The store at a time, under this name. It is the earlier moment if nothing happened until then.
+   */
   BackupFiles at(long untilMs, BackupDirectory directory, String name)
       throws IOException, InterruptedException {
     long cutMs = withWholeProducts(untilMs);
@@ -104,7 +106,11 @@ final class MomentCut {
         new Moment.State(
             cutMs,
             new OrderHead(
-                Math.max(index, from.index()), from.orders() + moreOrders, "", from.records() + moreRecords, ""),
+                Math.max(index, from.index()),
+                from.orders() + moreOrders,
+                "",
+                from.records() + moreRecords,
+                ""),
             before.manifest().changes().count() + moreChanges,
             "");
     Path settings = before.settings();
@@ -151,7 +157,18 @@ final class MomentCut {
 
   private static Stock stocked(Stock row, long more) {
     return new Stock(
-        row.name(), row.priceCents(), row.stocked() + more, row.onHand(), row.held(), row.sold(),
-        row.version(), row.retired(), row.reserved(), row.shortfall(), row.restock(), row.limit(), row.terms());
+        row.name(),
+        row.priceCents(),
+        row.stocked() + more,
+        row.onHand(),
+        row.held(),
+        row.sold(),
+        row.version(),
+        row.retired(),
+        row.reserved(),
+        row.shortfall(),
+        row.restock(),
+        row.limit(),
+        row.terms());
   }
 }

@@ -91,8 +91,18 @@ public final class MoneyRows {
       add(cancelled, time);
     } else if (record.entry() instanceof PaidOut paid) {
       rows.add(
-          new Row(PAYOUT, paid.order(), time, "", 0, amount(paid.cents()), null, paid.paidBy(),
-              moved(-paid.cents(), paid.paidBy()), paid.paidBy(), backup));
+          new Row(
+              PAYOUT,
+              paid.order(),
+              time,
+              "",
+              0,
+              amount(paid.cents()),
+              null,
+              paid.paidBy(),
+              moved(-paid.cents(), paid.paidBy()),
+              paid.paidBy(),
+              backup));
     } else if (record.entry() instanceof CheckoutEntry entry) {
       LongStream.range(record.orders(), record.ordersAfter())
           .forEach(order -> checkouts.put(order, entry.checkout()));

@@ -58,7 +58,8 @@ record PartialBackup(
         target,
         new Moment.State(
             end.timeMs(),
-            new OrderHead(head.index(), head.orders(), orders.hash(), head.records(), records.hash()),
+            new OrderHead(
+                head.index(), head.orders(), orders.hash(), head.records(), records.hash()),
             changes.count(),
             last.isEmpty() ? "" : last.getFirst().identity()),
         orders.files(),

@@ -77,7 +77,7 @@ final class PieceJoin implements PieceFile.Sink {
     try (var orders = new OrderFileWriter(target, head.orders());
         var records = new JournalFileWriter(target, head.records())) {
       PieceJoin join = new PieceJoin(base, orders, records);
-      Moment reached = 
+      Moment reached =
           new Pieces(directory, moment.backup())
               .replay(
                   new Moment(moment.backup(), 0, Moment.of(base).state(), CatalogEdits.Mark.NONE),

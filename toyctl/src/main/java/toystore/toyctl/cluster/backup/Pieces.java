@@ -127,8 +127,7 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
     return replay(Moment.of(backup), last, untilMs, sink);
   }
 
-  Moment replay(Moment from, long last, long untilMs, PieceFile.Sink sink)
-      throws IOException {
+  Moment replay(Moment from, long last, long untilMs, PieceFile.Sink sink) throws IOException {
     Moment reached = from;
     try {
       for (Iterator<Long> numbers = fetching(from.piece() + 1, last); numbers.hasNext(); ) {

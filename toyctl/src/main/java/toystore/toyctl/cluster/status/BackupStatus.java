@@ -50,7 +50,11 @@ public record BackupStatus(
     double age = best.ageSeconds(nowMs);
     boolean overdue = (Double.isFinite(age) ? age : uptimeS) > BackupState.MAX_AGE.toSeconds();
     List<String> losses =
-        hosts.stream().flatMap(host -> Stream.ofNullable(host.loss())).map(LossNote::sentence).distinct().toList();
+        hosts.stream()
+            .flatMap(host -> Stream.ofNullable(host.loss()))
+            .map(LossNote::sentence)
+            .distinct()
+            .toList();
     Set<String> failures = new LinkedHashSet<>(losses);
     for (BackupState host : hosts) {
       if (host.create().failure() != null) {

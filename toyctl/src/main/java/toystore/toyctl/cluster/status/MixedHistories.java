@@ -32,6 +32,10 @@ final class MixedHistories {
       return " was never restored";
     }
     ReplicaHistory.Start last = history.restores().getLast();
-    return " has the history " + last.id().substring(0, ID_DIGITS) + ", restored with " + last.orders() + " orders";
+    return " has the history "
+        + last.id().substring(0, ID_DIGITS)
+        + ", restored with "
+        + last.orders()
+        + " orders";
   }
 }

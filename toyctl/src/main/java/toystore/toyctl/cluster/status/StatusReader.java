@@ -80,7 +80,10 @@ public final class StatusReader {
    * @param histories the warning if replicas were restored from different moments
    */
   public record Inspection(
-      StatusReport report, Map<Node, NodeSettings> running, List<Finding> certificates, List<String> histories) {}
+      StatusReport report,
+      Map<Node, NodeSettings> running,
+      List<Finding> certificates,
+      List<String> histories) {}
 
   /** Does the same as {@link #read}, and also checks the settings and certificates of the nodes. */
   public Inspection inspect() throws InterruptedException {
@@ -110,7 +113,7 @@ public final class StatusReader {
     // The other warnings would advise a restart, which loses what only the processes have.
     Optional<String> lostFiles = LostFilesAdvice.of(config, data, observed.values());
     return new Inspection(
-        report
+        (histories.isEmpty() ? report : report.degraded())
             .withWarnings(lostFiles.map(List::of).orElse(warnings))
             .withActivities(rehearsals(answering), backups(answering, report)),
         running,
@@ -122,7 +125,8 @@ public final class StatusReader {
     List<Node> replicas = nodes.stream().filter(node -> node.role() == Role.ORDER).toList();
     Map<String, ReplicaHistory> histories = new TreeMap<>();
     ParallelTasks.forEach(replicas, node -> client.history(node, TIMEOUT))
-        .forEach((node, answer) -> answer.ifPresent(history -> histories.put(node.name(), history)));
+        .forEach(
+            (node, answer) -> answer.ifPresent(history -> histories.put(node.name(), history)));
     return histories;
   }
 

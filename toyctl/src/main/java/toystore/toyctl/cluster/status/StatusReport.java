@@ -51,7 +51,7 @@ public record StatusReport(
   public enum Health {
     /** All nodes are ready and each group has a leader. */
     HEALTHY(ExitCode.OK),
-    /** People can buy, but at least one node is not ready. */
+    /** People can buy, but at least one node is not ready, or has another history. */
     DEGRADED(ExitCode.DEGRADED),
     /** At least one node is running, but a group has no leader that is ready. */
     NO_QUORUM(ExitCode.NO_QUORUM),
@@ -190,6 +190,23 @@ public record StatusReport(
         cluster,
         monitoring,
         sentences,
+        rehearsals,
+        backup);
+  }
+
+  /** Returns the same report of a store that is at best degraded. */
+  StatusReport degraded() {
+    return new StatusReport(
+        health == Health.HEALTHY ? Health.DEGRADED : health,
+        leader,
+        term,
+        catalogLeader,
+        nodes,
+        supervisor,
+        jvmProfile,
+        cluster,
+        monitoring,
+        warnings,
         rehearsals,
         backup);
   }

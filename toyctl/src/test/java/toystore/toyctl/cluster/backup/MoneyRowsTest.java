@@ -36,34 +36,56 @@ class MoneyRowsTest {
     list.add(record);
   }
 
-  private static JournalEntry checkout(@Nullable String label, @Nullable ExchangeLink link, long... cents) {
+  private static JournalEntry checkout(
+      @Nullable String label, @Nullable ExchangeLink link, long... cents) {
     List<CheckoutRow.Line> lines =
-        LongStream.of(cents).mapToObj(price -> new CheckoutRow.Line("Ticket", 1, price, 1)).toList();
+        LongStream.of(cents)
+            .mapToObj(price -> new CheckoutRow.Line("Ticket", 1, price, 1))
+            .toList();
     return new CheckoutEntry.Confirmed(
         new CheckoutRow(
-            ID, ID, Checkout.State.CONFIRMED, false, "ada", null, 0, 0, 0, lines, null, null, null, label, link));
+            ID,
+            ID,
+            Checkout.State.CONFIRMED,
+            false,
+            "ada",
+            null,
+            0,
+            0,
+            0,
+            lines,
+            null,
+            null,
+            null,
+            label,
+            link));
   }
 
-  private void sell(long first, @Nullable String label, @Nullable ExchangeLink link, long... cents) {
+  private void sell(
+      long first, @Nullable String label, @Nullable ExchangeLink link, long... cents) {
     lose(first, checkout(label, link, cents));
     for (int i = 0; i < cents.length; i++) {
       list.add(new LoggedOrder(first + i, ID, ID, "Ticket", 1, cents[i], 1, 1, 1, ""));
     }
   }
 
-  private void cancel(long order, boolean payBack, @Nullable String label, @Nullable ExchangeLink link) {
+  private void cancel(
+      long order, boolean payBack, @Nullable String label, @Nullable ExchangeLink link) {
     lose(
         9,
         new OrderCancelled(
             KEY,
             new BoughtOrder(new OrdersSince.Sale(order, ID, "Ticket", 1, 3000, 1), "ada"),
             new Cancellation(order, 1, false, null, 0),
-            new RefundRow(1, List.of(1), false, false, 3000, 0, payBack, null, null, 1, 1, label, link)));
+            new RefundRow(
+                1, List.of(1), false, false, 3000, 0, payBack, null, null, 1, 1, label, link)));
   }
 
   private List<String> lines() {
     return list.rows().stream()
-        .map(row -> String.join(" ", row.kind(), "" + row.amount(), "" + row.buyerPaid(), row.paidBy()))
+        .map(
+            row ->
+                String.join(" ", row.kind(), "" + row.amount(), "" + row.buyerPaid(), row.paidBy()))
         .toList();
   }
 
@@ -93,13 +115,16 @@ class MoneyRowsTest {
     sell(1, "cash", link, 1000, 1500);
 
     assertThat(lines())
-        .containsExactly("handed-in 30.00 0.00 cash", "exchange 10.00 -5.00 cash", "exchange 15.00 0.00 cash");
+        .containsExactly(
+            "handed-in 30.00 0.00 cash", "exchange 10.00 -5.00 cash", "exchange 15.00 0.00 cash");
   }
 
   @Test
   @DisplayName("A free ticket moves no money, also if only its cancellation is lost")
   void free() {
-    list.learn(new JournalRecord(0, new JournalRecord.Stamp(1, 1, 1), 0, checkout(PaidBy.FREE, null, 3000), ""));
+    list.learn(
+        new JournalRecord(
+            0, new JournalRecord.Stamp(1, 1, 1), 0, checkout(PaidBy.FREE, null, 3000), ""));
     cancel(0, false, null, null);
     sell(1, PaidBy.FREE, null, 3000);
 

@@ -23,7 +23,9 @@ class MixedHistoriesTest {
     assertThat(among(restored, new ReplicaHistory(8, 4, List.of(LATE))))
         .singleElement()
         .asString()
-        .contains("order-1 has the history aaaaaaaa, restored with 5 orders", "order-2 has the history bbbbbbbb");
+        .contains(
+            "order-1 has the history aaaaaaaa, restored with 5 orders",
+            "order-2 has the history bbbbbbbb");
     assertThat(among(restored, new ReplicaHistory(6, 3, List.of())))
         .singleElement()
         .asString()

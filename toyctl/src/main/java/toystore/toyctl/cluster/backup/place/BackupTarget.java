@@ -56,7 +56,9 @@ public interface BackupTarget extends AutoCloseable {
   /** Makes the manifests of all backups readable. */
   default void fetchManifests() throws IOException {}
 
-  /** The names of the backups of which a file could not be fetched, because it is in cold storage. */
+  /**
+   * The names of the backups of which a file could not be fetched, because it is in cold storage.
+   */
   default Set<String> coldBackups() {
     return Set.of();
   }

@@ -234,7 +234,10 @@ public final class BucketTarget implements BackupTarget {
     try {
       return s3.putObject(
               one ->
-                  one.bucket(bucket).key(key).ifNoneMatch(singleWriter ? null : "*").contentMD5(md5),
+                  one.bucket(bucket)
+                      .key(key)
+                      .ifNoneMatch(singleWriter ? null : "*")
+                      .contentMD5(md5),
               body)
           != null;
     } catch (S3Exception e) {
@@ -259,7 +262,9 @@ public final class BucketTarget implements BackupTarget {
     }
   }
 
-  /** Reads the object, because its ETag is no MD5 if the server encrypts it. Null if it is missing. */
+  /**
+   * Reads the object, because its ETag is no MD5 if the server encrypts it. Null if it is missing.
+   */
   private @Nullable String storedMd5(String key) throws IOException {
     try (InputStream in = s3.getObject(one -> one.bucket(bucket).key(key))) {
       return Md5Utils.md5AsBase64(in);
@@ -326,7 +331,9 @@ public final class BucketTarget implements BackupTarget {
 
   private void deleteAbandoned(String ownMarker) {
     Instant now =
-        ask(ownMarker, () -> s3.headObject(one -> one.bucket(bucket).key(ownMarker)).lastModified());
+        ask(
+            ownMarker,
+            () -> s3.headObject(one -> one.bucket(bucket).key(ownMarker)).lastModified());
     for (S3Object object :
         ask(
             prefix,

@@ -46,7 +46,8 @@ class BucketConnectionTest {
     Files.writeString(
         keys.resolve("ca.pem"),
         "-----BEGIN CERTIFICATE-----\n"
-            + Base64.getMimeEncoder().encodeToString(keyStore().getCertificate("mykey").getEncoded())
+            + Base64.getMimeEncoder()
+                .encodeToString(keyStore().getCertificate("mykey").getEncoded())
             + "\n-----END CERTIFICATE-----\n");
   }
 
@@ -93,7 +94,8 @@ class BucketConnectionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @DisplayName("A download or a listing that stalls or breaks in the middle fails, and leaves no file")
+  @DisplayName(
+      "A download or a listing that stalls or breaks in the middle fails, and leaves no file")
   void halfAnAnswer(boolean stalls) throws Exception {
     try (FakeBucket bucket = new FakeBucket(null);
         BucketTarget target = open(bucket, SHORT.dividedBy(4))) {

@@ -40,7 +40,7 @@ public final class FakeBucket implements AutoCloseable {
   private final HttpServer server;
 
   public FakeBucket(@Nullable SSLContext tls) throws IOException {
-    var address = new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0);
+    var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
     server = tls == null ? HttpServer.create(address, 0) : HttpsServer.create(address, 0);
     if (server instanceof HttpsServer https) {
       https.setHttpsConfigurator(new HttpsConfigurator(tls));
@@ -129,9 +129,9 @@ public final class FakeBucket implements AutoCloseable {
       var _ =
           switch (exchange.getRequestMethod()) {
             case "PUT" ->
-                isConditional() && present != null
+                (isConditional() && present != null)
                     ? refuse(412, "PreconditionFailed", "")
-                    : store() && answer(200, "");
+                    : (store() && answer(200, ""));
             case "POST" -> {
               Pattern.compile("<Key>(.*?)</Key>")
                   .matcher(new String(exchange.getRequestBody().readAllBytes(), UTF_8))

@@ -1,4 +1,4 @@
-package toystore.toyctl.cli.backup;
+package toystore.toyctl.cli.context;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -7,21 +7,19 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.DataText;
-import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.backup.BackupNotes;
 import toystore.toyctl.cluster.backup.DroppedSales;
 import toystore.toyctl.cluster.backup.Moment;
 import toystore.toyctl.cluster.backup.MoneyRows;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
 /** Shows an operator the sales that a store loses or has lost. */
-record LossList(CommandContext context, DroppedSales sales) {
+public record LossList(CommandContext context, DroppedSales sales) {
   private static final int SHOWN = 20;
 
   /** Such as "3 sales for 90.00 and 0 refunds for 0.00". The sums are money that has moved. */
-  String summary() {
+  public String summary() {
     List<String> parts = new ArrayList<>();
     if (has(MoneyRows.HANDED_IN)) {
       BigDecimal net = moved(MoneyRows.EXCHANGE);
@@ -38,10 +36,16 @@ record LossList(CommandContext context, DroppedSales sales) {
     }
     if (sales.others() > 0) {
       parts.add(
-          Plural.of(sales.others(), "admission or other change", "admissions or other changes") + " of tickets or tokens");
+          Plural.of(sales.others(), "admission or other change", "admissions or other changes")
+              + " of tickets or tokens");
     }
-    return count(MoneyRows.SALE, "sale") + " for " + moved(MoneyRows.SALE) + " and "
-        + count(MoneyRows.REFUND, "refund") + " for " + moved(MoneyRows.REFUND).negate()
+    return count(MoneyRows.SALE, "sale")
+        + " for "
+        + moved(MoneyRows.SALE)
+        + " and "
+        + count(MoneyRows.REFUND, "refund")
+        + " for "
+        + moved(MoneyRows.REFUND).negate()
         + (parts.isEmpty() ? "" : ", and also " + WaitReason.enumerate(parts));
   }
 
@@ -62,47 +66,68 @@ record LossList(CommandContext context, DroppedSales sales) {
   }
 
   /** Writes the whole list, and returns the end of a sentence that names the file. */
-  String save(Path file) {
+  public String save(Path file) {
     return !sales.rows().isEmpty()
-            && BackupCommand.notes(context)
-                .savePrivately(file, DataText.csv(sales.rows(), true, context.output().csvForm()) + "\n")
+            && BackupNotes.ofCreate(context.dataDirectory(), context.output()::warn)
+                .savePrivately(
+                    file, DataText.csv(sales.rows(), true, context.output().csvForm()) + "\n")
         ? "; " + file + " lists them all"
         : "";
   }
 
   /** What the operator must know beside the list. */
-  List<String> warnings() {
+  public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (has(MoneyRows.PAYOUT)) {
-      warnings.add("record each payout again with 'toyctl order payout', or the counter pays twice");
+      warnings.add(
+          "record each payout again with 'toyctl order payout', or the counter pays twice");
     }
     for (String pool : sales.callOffs()) {
       warnings.add(
-          "all or part of the call-off of " + pool + " is lost; repeat it, but pay no listed refund twice");
+          "all or part of the call-off of "
+              + pool
+              + " is lost; repeat it, but pay no listed refund twice");
     }
     sales.doubts().forEach(why -> warnings.add("more may be lost than is listed, because " + why));
     return warnings;
   }
 
   /** The first rows. */
-  String table() {
+  public String table() {
     return table(SHOWN);
   }
 
-  String table(int limit) {
+  public String table(int limit) {
     TextTable table =
-        new TextTable("DROPPED", "ORDER", "TIME", "PRODUCT", "QUANTITY", "AMOUNT", "BUYER PAID", "PAID BY", "CUSTOMER");
+        new TextTable(
+            "DROPPED",
+            "ORDER",
+            "TIME",
+            "PRODUCT",
+            "QUANTITY",
+            "AMOUNT",
+            "BUYER PAID",
+            "PAID BY",
+            "CUSTOMER");
     sales.rows().stream()
         .limit(limit)
         .forEach(
             row ->
-                table.row(row.kind(), row.order(), row.time(), row.name(), row.quantity(), row.amount(),
-                    row.buyerPaid(), row.paidBy(), row.customer()));
+                table.row(
+                    row.kind(),
+                    row.order(),
+                    row.time(),
+                    row.name(),
+                    row.quantity(),
+                    row.amount(),
+                    row.buyerPaid(),
+                    row.paidBy(),
+                    row.customer()));
     return table.render();
   }
 
   /** The moment after which the backups know nothing. */
-  static Moment last(List<Moment> ends) {
+  public static Moment last(List<Moment> ends) {
     return Collections.max(ends, Comparator.comparingLong(end -> end.state().timeMs()));
   }
 }
