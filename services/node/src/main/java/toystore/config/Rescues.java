@@ -75,6 +75,15 @@ public record Rescues(StoreConfig config, Path data) {
         "toyctl verify");
   }
 
+  /** Saves a store on one host, and replaces it. The arguments follow the two commands. */
+  public String saveAndRestore(String place, String moment) {
+    return line(
+        "toyctl down",
+        "toyctl backup create --stopped" + place,
+        replaceStore() + " " + moment,
+        "toyctl up");
+  }
+
   /** Where the last backup went, or else a word that the operator replaces. */
   private String backupDirectory() {
     String last = BackupState.read(data).create().place();
@@ -111,7 +120,10 @@ public record Rescues(StoreConfig config, Path data) {
     Path settings = RememberedSettings.file(data);
     boolean stays = settings != null && !absolute(settings).startsWith(absolute(data));
     return line(moveAside(data), "toyctl backup restore")
-        + (stays ? " --config " + word(String.valueOf(settings)) : "");
+        // The file replaces the settings of the backup, and may lack the port base.
+        + (stays
+            ? " --config " + word(String.valueOf(settings)) + " --port-base " + config.portBase()
+            : "");
   }
 
   private String startOthers(Role role, Node replica) {

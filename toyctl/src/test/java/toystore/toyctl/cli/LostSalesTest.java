@@ -86,7 +86,7 @@ class LostSalesTest extends FakeFollowedStore {
 
     assertThat(backup("create").err())
         .contains("gone back in time", "3 sales for 47.97", "after " + lost.time())
-        .contains("backup restore " + lost.name(), "backup compare --accept");
+        .contains("backup create --stopped", "backup restore " + lost.name(), "backup compare --accept");
     assertThat(Files.readAllLines(cli.data.resolve("missing-sales-" + base(lost) + ".csv")))
         .hasSize(4);
     assertThat(cli.run("status", "-o", "json").json().at("/backup/failures/0").asText())
@@ -130,7 +130,7 @@ class LostSalesTest extends FakeFollowedStore {
     }
     goBack(2, 1);
     append(new JournalEntry.Restored());
-    assertThat(backup("compare").exitCode()).isZero();
+    assertThat(backup("compare", "--accept").exitCode()).isZero();
     assertThat(abandoned.backup().directory().resolve("dropped")).doesNotExist();
     assertThat(backup("create").err()).as("a listed loss is no news").doesNotContain("gone back");
     place(2, "since");
@@ -147,6 +147,46 @@ class LostSalesTest extends FakeFollowedStore {
             "no sales after " + Instant.ofEpochMilli(orders.getFirst().placedAtMs()),
             "ends at " + since.name());
     assertThat(dropped(restore(abandoned.name()), "order")).containsExactly("2", "3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  @DisplayName("A time after a restore means the restored store, also before its first backup")
+  void timeAfterRestore(int mistakenSales) throws Exception {
+    BackupFollower first = follower();
+    sell(first, 2);
+    price(1);
+    Moment abandoned = sell(first, mistakenSales);
+    String beforeRestore = pause();
+    pause();
+    goBack(2, 1);
+    prices.clear();
+    priceCents = 1599;
+    append(new JournalEntry.Restored());
+    append(new JournalEntry.Begun());
+    place(2, "since");
+    String time = pause();
+    pause();
+    place(1, "since");
+    var _ = follower().copy();
+
+    BackupFiles files = at(time);
+    assertThat(read(files)).isEqualTo(orders.subList(0, 4));
+    assertThat(files.products().getFirst().priceCents()).isEqualTo(1599);
+    assertThat(files.manifest().changes().count()).isZero();
+    assertThat(find(BackupDirectory.name(files)).manifest()).isEqualTo(files.manifest());
+    assertThat(BackupDirectory.name(at(beforeRestore))).isEqualTo(abandoned.name());
+  }
+
+  @Test
+  @DisplayName("A history whose loss was accepted is restored only by its name")
+  void acceptedLoss() throws Exception {
+    Moment lost = sell(follower(), 2);
+    goBack(1, 1);
+    assertThat(backup("compare", "--accept").err()).contains("backup create");
+
+    assertThat(backup("restore").err()).contains("has given up", "backup restore " + lost.name());
+    assertThat(cli.data).doesNotExist();
   }
 
   @Test

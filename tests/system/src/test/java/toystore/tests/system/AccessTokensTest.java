@@ -176,6 +176,7 @@ class AccessTokensTest {
             "GET /tickets/{code}",
             "GET /access",
             "GET /seller",
+            "GET /lost-periods",
             "GET /door",
             "GET /page/summary.js",
             "GET /products",

@@ -57,7 +57,7 @@ public final class CompareCommand implements Callable<Integer> {
           place.path() + " contains no backup",
           "toyctl backup compare --dir DIRECTORY");
     }
-    LossWatch watch = new LossWatch(context, place, accept);
+    LossWatch watch = new LossWatch(context, place, false);
     LossWatch.Found found = watch.list(watch.ends());
     LossNote loss = watch.note(found);
     context
@@ -85,6 +85,7 @@ public final class CompareCommand implements Callable<Integer> {
             "the store continues without "
                 + found.list().summary()
                 + ", and gives their order numbers to other buyers");
+    context.output().warn("unless a follower runs, save this history now with 'toyctl backup create" + watch.placeOptions() + "'");
     return ExitCode.OK;
   }
 }

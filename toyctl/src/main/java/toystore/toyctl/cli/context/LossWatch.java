@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.config.BackupState;
 import toystore.config.LossNote;
 import toystore.config.Rescues;
 import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.OrderHead;
 import toystore.toyctl.cluster.ToyctlException;
@@ -148,36 +148,38 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
       return null;
     }
     Moment last = LossList.last(found.ends());
-    String address = place.target().address();
-    String from =
-        " --dir "
-            + Rescues.word(address)
-            + (BackupTarget.isBucket(address) ? " --credentials FILE" : "");
     Path file =
         context
             .dataDirectory()
             .toAbsolutePath()
             .resolve("missing-sales-" + BackupDirectory.name(last.backup()) + ".csv");
-    String sentence =
-        "the store has gone back in time, or was replaced. It lacks what its backup has: "
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "the store has gone back in time, or was replaced, so close your shop. It lacks what its backup has: "
             + found.list().summary()
-            + found.list().save(file)
-            + found.list().warnings().stream()
-                .map(text -> "; " + place.shown(text))
-                .collect(Collectors.joining())
-            + ". Sales after "
-            + last.time()
-            + " may be lost too. Either return to the backup, which drops and lists what was sold since: 'toyctl down && "
-            + Rescues.moveAside(context.dataDirectory())
-            + " && toyctl backup restore "
-            + Rescues.word(last.name())
-            + from
-            + "'. Or keep this store, and settle with those buyers: 'toyctl backup compare --accept"
-            + from
-            + "'";
-    LossNote note = new LossNote(address, names(found.ends()), sentence);
+            + found.list().save(file));
+    found.list().warnings().forEach(text -> lines.add(place.shown(text)));
+    lines.add("sales after " + last.time() + " may be lost too, and are on no list");
+    lines.add("either return to the backup, which drops and lists what was sold since: " + wayBack(last));
+    lines.add("or keep this store, and settle with those buyers: 'toyctl backup compare --accept" + placeOptions() + "'");
+    LossNote note = new LossNote(place.target().address(), names(found.ends()), String.join("\n  ", lines));
     notes().note(note);
     return note;
+  }
+
+  /** The backup of the present store comes first, because the restore lists what it drops from that. */
+  private String wayBack(Moment moment) {
+    StoreConfig config = context.settings();
+    String from = Rescues.word(moment.name()) + placeOptions();
+    return config.nodes().stream().map(Node::host).distinct().count() > 1
+        ? "make a backup, stop the store or its service on each host, move its data away, and run 'toyctl backup restore " + from + "' there"
+        : "'" + new Rescues(config, context.dataDirectory()).saveAndRestore(placeOptions(), from) + "'. With systemd, stop and start the service in place of down and up";
+  }
+
+  /** The options that name the place in a command within single quotes. */
+  public String placeOptions() {
+    String address = place.target().address();
+    return " --dir " + Rescues.word(address) + (BackupTarget.isBucket(address) ? " --credentials FILE" : "");
   }
 
   private static List<String> names(List<Moment> ends) {

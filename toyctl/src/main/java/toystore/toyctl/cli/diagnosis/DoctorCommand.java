@@ -6,6 +6,7 @@ import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import toystore.config.ConfigException;
@@ -82,7 +83,9 @@ public final class DoctorCommand implements Callable<Integer> {
                 : Finding.Result.OK,
         status == null
             ? "none is known; run " + Hints.program() + " backup follow"
-            : String.join("; ", status.sentences()));
+            : status.sentences().stream()
+                .map(text -> text.replaceFirst("(?s)\\n.*", "; 'toyctl status' names both ways out"))
+                .collect(Collectors.joining("; ")));
   }
 
   private Finding caches(StoreConfig config) {

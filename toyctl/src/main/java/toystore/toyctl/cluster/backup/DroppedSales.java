@@ -42,8 +42,7 @@ public record DroppedSales(
   /** What the restore of these files drops from the moments. */
   public static DroppedSales byRestoring(
       BackupFiles files, BackupDirectory directory, List<Moment> ends) throws IOException {
-    RowSources rows = new RowSources(_ -> {}).ordersOf(List.of(files)).recordsOf(List.of(files));
-    return of(directory, ends, new KeptRows(files.manifest().head(), 0, rows));
+    return of(directory, ends, KeptRows.of(files));
   }
 
   /** Reads the longest history first, so that the backups within it need not be read. */

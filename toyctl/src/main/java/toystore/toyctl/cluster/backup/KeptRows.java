@@ -4,6 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
@@ -27,6 +29,11 @@ final class KeptRows implements Closeable {
     this.archived = archived;
     this.orders = sources.orders();
     this.records = sources.records();
+  }
+
+  static KeptRows of(BackupFiles files) {
+    RowSources rows = new RowSources(_ -> {}).ordersOf(List.of(files)).recordsOf(List.of(files));
+    return new KeptRows(files.manifest().head(), 0, rows);
   }
 
   boolean hasOrder(long number, String hash) {

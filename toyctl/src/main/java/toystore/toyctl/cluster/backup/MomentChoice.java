@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -112,41 +111,10 @@ public record MomentChoice(BackupDirectory directory) {
     return new Chosen(moment, PieceJoin.open(directory, moment));
   }
 
-  /** Adds to a moment what the next piece, or else the next backup, has from before a time. */
   private Chosen cut(Chosen chosen, List<BackupFiles> backups, long untilMs)
       throws IOException, InterruptedException {
-    Moment moment = chosen.moment();
-    Pieces pieces = new Pieces(directory, moment.backup());
-    Optional<Moment> next =
-        moment.piece() < pieces.last()
-            ? Optional.of(
-                pieces.replay(moment, moment.piece() + 1, Long.MAX_VALUE, PieceFile.Sink.NONE))
-            : backups.stream()
-                .map(Moment::of)
-                .filter(one -> one.state().timeMs() > untilMs)
-                .findFirst();
-    if (next.isEmpty()) {
-      return chosen;
-    }
-    try {
-      BackupFiles later = PieceJoin.open(directory, next.get());
-      BackupProof.requireUnchanged(later);
-      if (!BackupHistory.notContainedIn(later, List.of(moment)).isEmpty()) {
-        return chosen;
-      }
-      return new Chosen(
-          moment,
-          new MomentCut(chosen.files(), later).at(untilMs, directory, nameAt(moment, untilMs)));
-    } catch (IOException e) {
-      directory
-          .warnings()
-          .accept(
-              "what happened after "
-                  + moment.time()
-                  + " cannot be restored: "
-                  + FailureText.reasonWithPath(e));
-      return chosen;
-    }
+    String name = nameAt(chosen.moment(), untilMs);
+    return new Chosen(chosen.moment(), new TimeChoice(directory, backups, untilMs, name).after(chosen));
   }
 
   private Moment named(String name) throws IOException {
@@ -221,6 +189,14 @@ public record MomentChoice(BackupDirectory directory) {
     }
     others.remove(newest);
     if (untilMs == Long.MAX_VALUE) {
+      if (new LeftBehind(directory).isAccepted(newest)) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "backups in " + directory.path(),
+            "the store has given up the newest moment, " + BackupHistory.describe(newest)
+                + ", and has made no backup since. Name the moment that you mean",
+            directory.hint("restore " + ShellWord.quoted(newest.name())));
+      }
       return containingAll(newest, others, untilMs);
     }
     Moment last =
