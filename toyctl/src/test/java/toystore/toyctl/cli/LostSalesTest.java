@@ -86,7 +86,8 @@ class LostSalesTest extends FakeFollowedStore {
 
     assertThat(backup("create").err())
         .contains("gone back in time", "3 sales for 47.97", "after " + lost.time())
-        .contains("backup create --stopped", "backup restore " + lost.name(), "backup compare --accept");
+        .contains(
+            "backup create --stopped", "backup restore " + lost.name(), "backup compare --accept");
     assertThat(Files.readAllLines(cli.data.resolve("missing-sales-" + base(lost) + ".csv")))
         .hasSize(4);
     assertThat(cli.run("status", "-o", "json").json().at("/backup/failures/0").asText())

@@ -85,7 +85,12 @@ public final class CompareCommand implements Callable<Integer> {
             "the store continues without "
                 + found.list().summary()
                 + ", and gives their order numbers to other buyers");
-    context.output().warn("unless a follower runs, save this history now with 'toyctl backup create" + watch.placeOptions() + "'");
+    context
+        .output()
+        .warn(
+            "unless a follower runs, save this history now with 'toyctl backup create"
+                + watch.placeOptions()
+                + "'");
     return ExitCode.OK;
   }
 }

@@ -160,26 +160,39 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
             + found.list().save(file));
     found.list().warnings().forEach(text -> lines.add(place.shown(text)));
     lines.add("sales after " + last.time() + " may be lost too, and are on no list");
-    lines.add("either return to the backup, which drops and lists what was sold since: " + wayBack(last));
-    lines.add("or keep this store, and settle with those buyers: 'toyctl backup compare --accept" + placeOptions() + "'");
-    LossNote note = new LossNote(place.target().address(), names(found.ends()), String.join("\n  ", lines));
+    lines.add(
+        "either return to the backup, which drops and lists what was sold since: " + wayBack(last));
+    lines.add(
+        "or keep this store, and settle with those buyers: 'toyctl backup compare --accept"
+            + placeOptions()
+            + "'");
+    LossNote note =
+        new LossNote(place.target().address(), names(found.ends()), String.join("\n  ", lines));
     notes().note(note);
     return note;
   }
 
-  /** The backup of the present store comes first, because the restore lists what it drops from that. */
+  /**
+   * The backup of the present store comes first, because the restore lists what it drops from that.
+   */
   private String wayBack(Moment moment) {
     StoreConfig config = context.settings();
     String from = Rescues.word(moment.name()) + placeOptions();
     return config.nodes().stream().map(Node::host).distinct().count() > 1
-        ? "make a backup, stop the store or its service on each host, move its data away, and run 'toyctl backup restore " + from + "' there"
-        : "'" + new Rescues(config, context.dataDirectory()).saveAndRestore(placeOptions(), from) + "'. With systemd, stop and start the service in place of down and up";
+        ? "make a backup, stop the store or its service on each host, move its data away, and run 'toyctl backup restore "
+            + from
+            + "' there"
+        : "'"
+            + new Rescues(config, context.dataDirectory()).saveAndRestore(placeOptions(), from)
+            + "'. With systemd, stop and start the service in place of down and up";
   }
 
   /** The options that name the place in a command within single quotes. */
   public String placeOptions() {
     String address = place.target().address();
-    return " --dir " + Rescues.word(address) + (BackupTarget.isBucket(address) ? " --credentials FILE" : "");
+    return " --dir "
+        + Rescues.word(address)
+        + (BackupTarget.isBucket(address) ? " --credentials FILE" : "");
   }
 
   private static List<String> names(List<Moment> ends) {

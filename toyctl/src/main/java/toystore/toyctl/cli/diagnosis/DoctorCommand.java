@@ -84,7 +84,8 @@ public final class DoctorCommand implements Callable<Integer> {
         status == null
             ? "none is known; run " + Hints.program() + " backup follow"
             : status.sentences().stream()
-                .map(text -> text.replaceFirst("(?s)\\n.*", "; 'toyctl status' names both ways out"))
+                .map(
+                    text -> text.replaceFirst("(?s)\\n.*", "; 'toyctl status' names both ways out"))
                 .collect(Collectors.joining("; ")));
   }
 

@@ -114,7 +114,8 @@ public record MomentChoice(BackupDirectory directory) {
   private Chosen cut(Chosen chosen, List<BackupFiles> backups, long untilMs)
       throws IOException, InterruptedException {
     String name = nameAt(chosen.moment(), untilMs);
-    return new Chosen(chosen.moment(), new TimeChoice(directory, backups, untilMs, name).after(chosen));
+    return new Chosen(
+        chosen.moment(), new TimeChoice(directory, backups, untilMs, name).after(chosen));
   }
 
   private Moment named(String name) throws IOException {
@@ -193,7 +194,8 @@ public record MomentChoice(BackupDirectory directory) {
         throw new ToyctlException(
             ExitCode.USAGE,
             "backups in " + directory.path(),
-            "the store has given up the newest moment, " + BackupHistory.describe(newest)
+            "the store has given up the newest moment, "
+                + BackupHistory.describe(newest)
                 + ", and has made no backup since. Name the moment that you mean",
             directory.hint("restore " + ShellWord.quoted(newest.name())));
       }

@@ -34,10 +34,17 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
           continues(later, last.moment())
               ? last.files()
               : partingMs(later, last.files()) <= untilMs ? ancestor(later) : null;
-      return before == null ? last.files() : new MomentCut(before, later).at(untilMs, directory, name);
+      return before == null
+          ? last.files()
+          : new MomentCut(before, later).at(untilMs, directory, name);
     } catch (IOException e) {
-      directory.warnings().accept(
-          "what happened after " + last.moment().time() + " cannot be restored: " + FailureText.reasonWithPath(e));
+      directory
+          .warnings()
+          .accept(
+              "what happened after "
+                  + last.moment().time()
+                  + " cannot be restored: "
+                  + FailureText.reasonWithPath(e));
       return last.files();
     }
   }
@@ -59,10 +66,15 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
     Moment.State state = moment.state();
     boolean hasChanges = state.lastChange().isEmpty();
     try (ChangesFile changes = later.changes()) {
-      for (var page = changes.nextPage(); !hasChanges && !page.isEmpty(); page = changes.nextPage()) {
+      for (var page = changes.nextPage();
+          !hasChanges && !page.isEmpty();
+          page = changes.nextPage()) {
         hasChanges =
             page.stream()
-                .anyMatch(line -> line.number() == state.changes() - 1 && line.identity().equals(state.lastChange()));
+                .anyMatch(
+                    line ->
+                        line.number() == state.changes() - 1
+                            && line.identity().equals(state.lastChange()));
       }
     }
     return hasChanges && BackupHistory.notContainedIn(later, List.of(moment)).isEmpty();
@@ -101,7 +113,8 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
     throw new ToyctlException(
         ExitCode.USAGE,
         "--at",
-        "at that time, the store had a history whose oldest moment is " + BackupHistory.describe(later)
+        "at that time, the store had a history whose oldest moment is "
+            + BackupHistory.describe(later)
             + ". Name the moment that you mean",
         directory.hint("list"));
   }
