@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.StoreException;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
@@ -170,6 +171,7 @@ class RollingUpgradeTest {
           assertThat(client.sales().create(basket, "cart " + host).id()).isEqualTo(reserved);
           assertThat(atThirdHost.sales().confirm(reserved, false).state())
               .isEqualTo(Checkout.State.CONFIRMED);
+          assertWrongProofFails(store, secret, first);
           assertThat(client.sales().cancel(first, 1, true, null, "refund " + host).remaining())
               .isEqualTo(3 - host);
           if (host == 1) {
@@ -182,6 +184,16 @@ class RollingUpgradeTest {
         orders += season == null ? 0 : season.orders();
         assertThat(store.verify(3, orders).get("pools"))
             .hasSize(pools.pools() + (season == null ? 0 : season.pools()));
+      }
+    }
+
+    /** An old leader cannot check a proof, so the new front end must not let it refund. */
+    private void assertWrongProofFails(DeployedStore store, String secret, long order)
+        throws Exception {
+      try (ToyStore stranger = store.client(Duration.ofSeconds(1), secret, 1)) {
+        assertThatThrownBy(
+                () -> stranger.sales().cancel(order, "0".repeat(16), 1, true, null, "stranger"))
+            .isInstanceOf(StoreException.class);
       }
     }
 
