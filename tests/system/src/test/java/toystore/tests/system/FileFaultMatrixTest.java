@@ -11,8 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -257,11 +259,23 @@ class FileFaultMatrixTest {
     disk.free();
   }
 
-  private void fillBefore(String command) throws IOException, InterruptedException {
+  /** Fills the disk again and again, because the running nodes sometimes shorten a file. */
+  private void fillBefore(String command) throws Exception {
+    LoopDisk disk = store().disk();
     store().crash(ORDERS);
-    store().disk().fill();
-    assertThat(operator().type(command).out()).containsIgnoringCase("no space left");
-    store().disk().free();
+    disk.fill();
+    FutureTask<String> typed = new FutureTask<>(() -> operator().type(command).out());
+    Thread.ofPlatform().start(typed);
+    Awaitility.await("the end of " + command)
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(5))
+        .until(
+            () -> {
+              disk.fill();
+              return typed.isDone();
+            });
+    assertThat(typed.get()).containsIgnoringCase("no space left");
+    disk.free();
   }
 
   private Path copy() {
