@@ -79,7 +79,7 @@ public record Rescues(StoreConfig config, Path data) {
   public String saveAndRestore(String place, String moment) {
     return line(
         "toyctl down",
-        "toyctl backup create --stopped" + place,
+        "toyctl backup create --stopped " + place,
         replaceStore() + " " + moment,
         "toyctl up");
   }

@@ -88,7 +88,7 @@ public final class CompareCommand implements Callable<Integer> {
     context
         .output()
         .warn(
-            "unless a follower runs, save this history now with 'toyctl backup create"
+            "unless a follower runs, save this history now with 'toyctl backup create "
                 + watch.placeOptions()
                 + "'");
     return ExitCode.OK;

@@ -163,7 +163,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     lines.add(
         "either return to the backup, which drops and lists what was sold since: " + wayBack(last));
     lines.add(
-        "or keep this store, and settle with those buyers: 'toyctl backup compare --accept"
+        "or keep this store, and settle with those buyers: 'toyctl backup compare --accept "
             + placeOptions()
             + "'");
     LossNote note =
@@ -177,7 +177,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    */
   private String wayBack(Moment moment) {
     StoreConfig config = context.settings();
-    String from = Rescues.word(moment.name()) + placeOptions();
+    String from = Rescues.word(moment.name()) + " " + placeOptions();
     return config.nodes().stream().map(Node::host).distinct().count() > 1
         ? "make a backup, stop the store or its service on each host, move its data away, and run 'toyctl backup restore "
             + from
@@ -190,7 +190,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   /** The options that name the place in a command within single quotes. */
   public String placeOptions() {
     String address = place.target().address();
-    return " --dir "
+    return "--dir "
         + Rescues.word(address)
         + (BackupTarget.isBucket(address) ? " --credentials FILE" : "");
   }
