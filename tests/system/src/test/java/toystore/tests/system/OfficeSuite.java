@@ -78,7 +78,7 @@ abstract class OfficeSuite {
           shown += await after(false);
           await new Promise((resume) => setTimeout(resume, 50));
         }
-        return `hidden: ${hidden}, others: ${shown.replaceAll(/\\/access|\\/orders|\\/(products|pools)\\/[^/ ]+| /g, '')}`;
+        return `hidden: ${hidden}, others: ${shown.replaceAll(/\\/access|\\/lost-periods|\\/orders|\\/(products|pools)\\/[^/ ]+| /g, '')}`;
       }
       """;
 

@@ -230,7 +230,7 @@ class UnusualStoreTest {
           assertThat(status(nobody, port, route)).as(route.toString()).isEqualTo(401);
           assertThat(status(nobody, port, route, bearer("toystore_x"))).isEqualTo(401);
           boolean maySell = !ONLY_OPERATORS.contains(route.path());
-          boolean atDoor = route.path().matches("/(admissions|tickets/1|door)");
+          boolean atDoor = route.path().matches("/(admissions|tickets/1|door|lost-periods)");
           boolean mayBuy =
               maySell
                   && !atDoor
