@@ -137,7 +137,7 @@ async function send(write, repeated) {
       // A front end of release 1.2.0 does not know this field.
       const isTooNew = isNotUpgraded(error) || (error instanceof Failure && error.details.requested === 'paid_by');
       const {paid_by: paidBy, ...older} = /** @type {{paid_by?: string}} */ (write.body);
-      if (paidBy && !write.proof && /\/(checkouts|cancellations)$/.test(write.path) && (phase === 'repeating' ? isNotUpgraded(error) : isTooNew)) {
+      if (paidBy && /\/(checkouts|cancellations)$/.test(write.path) && (phase === 'repeating' ? isNotUpgraded(error) : isTooNew)) {
         // The store then takes the label from the reference of the sale.
         return send({...write, body: older}, phase === 'repeating');
       }

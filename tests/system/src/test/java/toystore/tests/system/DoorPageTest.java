@@ -280,8 +280,8 @@ class DoorPageTest {
         "{\"data\": [{\"from_ms\": %d, \"until_ms\": %d}]}"
             .formatted(
                 Instant.parse("2026-01-01T05:04:59Z").toEpochMilli(), System.currentTimeMillis());
-    for (String path : List.of("/door?at=Tempest", "/office")) {
-      Page page = DoorPage.open(browser, camera, url(1, "/door?at=Tempest"), boss).page();
+    for (String path : List.of("/door?at=Friday", "/office")) {
+      Page page = DoorPage.open(browser, camera, url(1, "/door?at=Friday"), boss).page();
       page.route(
           "**/lost-periods", route -> route.fulfill(new Route.FulfillOptions().setBody(periods)));
       page.navigate(url(1, path));
