@@ -17,7 +17,10 @@
     <module>db/ratis</module>
     <module>services/protocol</module>
     <module>services/client</module>
+    <module>services/settings</module>
+    <module>services/productfile</module>
     <module>services/node</module>
+    <module>services/replica</module>
     <module>services/catalog</module>
     <module>services/order</module>
     <module>services/frontend</module>
@@ -116,7 +119,10 @@
       <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-productfile</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-replica</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><version>${project.version}</version></dependency>

@@ -6,7 +6,8 @@
   <description>The commands of operators and sellers (cli), and the library that runs a store (cluster).</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-productfile</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
@@ -21,6 +22,7 @@
       </exclusions>
     </dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws.version}</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

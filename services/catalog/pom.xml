@@ -5,7 +5,8 @@
   <artifactId>toystore-catalog</artifactId>
   <description>The catalog service: products, holds on stock, and restocking.</description>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-replica</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-productfile</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>

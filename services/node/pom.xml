@@ -3,21 +3,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.4.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-node</artifactId>
-  <description>What all nodes share: settings, the process, HTTP, calls between nodes, membership in a replicated group, and both sides of the cache protocol.</description>
+  <description>The process of a node: HTTP, admission, calls between nodes, and both sides of the cache protocol.</description>
   <properties>
     <!-- CacheProtocolTest keeps a hundred thousand states of the protocol in memory.
          BatcherInterleavingTest runs virtual threads on a scheduler of its own. -->
     <test.jvm>-Xms1g -Xmx1g ${computing.jvm} --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm>
   </properties>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
-    <!-- Only the replicas need H2, and only the front end needs Conscrypt. -->
-    <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId></dependency>
+    <!-- Only the front end needs Conscrypt. -->
     <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
     <dependency>
@@ -33,11 +28,4 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <!-- The settings files of the distribution also contain the default values, so the JAR includes these files. -->
-      <resource><directory>${project.basedir}/../../config</directory><includes><include>toystore.yaml</include><include>profiles/*.yaml</include></includes><targetPath>toystore/config</targetPath></resource>
-    </resources>
-  </build>
 </project>

@@ -10,7 +10,7 @@
     <test.jvm>-Xmx512m ${computing.jvm}</test.jvm>
   </properties>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-replica</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>

@@ -57,7 +57,7 @@ import toystore.node.access.TokenRegistry;
 import toystore.node.admission.ConnectionLimit;
 import toystore.node.admission.Entrance;
 import toystore.node.admission.LongBodies;
-import toystore.node.heap.HeapGrowthLimit;
+import toystore.node.heap.RushHeap;
 import toystore.node.http.NodeRoutes;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
@@ -88,7 +88,7 @@ public final class FrontendMain {
   private static void assemble(Node node) throws GeneralSecurityException {
     StoreConfig config = node.config();
     Entrance entrance = entrance(config);
-    node.limitHeap(() -> HeapGrowthLimit.startWith(entrance));
+    node.limitHeap(() -> RushHeap.limitWith(entrance));
     SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, leaderMetrics);

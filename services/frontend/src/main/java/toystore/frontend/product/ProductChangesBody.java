@@ -9,7 +9,6 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.ParsedBody;
-import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Price;
@@ -144,16 +143,16 @@ final class ProductChangesBody {
     }
     String name = change.text("name");
     long least =
-        action == Action.ADJUST ? -ProductCsv.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
+        action == Action.ADJUST ? -ProductChanges.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
     return new ProductChanges.Change(
         action,
         action == Action.ADD || action == Action.ADD_POOL
             ? InputLimits.checkNewName(name)
             : InputLimits.checkName(name),
         action == Action.ADD || action == Action.PRICE ? priceCents(change.decimal("price")) : 0,
-        action.hasQuantity() ? change.number("quantity", least, ProductCsv.MAX_QUANTITY) : 0,
+        action.hasQuantity() ? change.number("quantity", least, ProductChanges.MAX_QUANTITY) : 0,
         change.has("restock") ? RestockPolicy.named(node.path("restock").textValue()) : null,
-        change.has("limit") ? change.number("limit", 0, ProductCsv.MAX_QUANTITY) : null,
+        change.has("limit") ? change.number("limit", 0, ProductChanges.MAX_QUANTITY) : null,
         action == Action.COUNT && (change.has("if_version") || !hasJustAdded(earlier, name))
             ? change.number("if_version", 0, Long.MAX_VALUE)
             : null,

@@ -3,13 +3,15 @@ package toystore.node.heap;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.function.BooleanSupplier;
+import toystore.heap.HeapGrowthLimit;
+import toystore.node.admission.Entrance;
 
 /**
  * Gives the serial collector a large young generation for a rush. In a small one, the requests of
  * thousands of connections outlive every collection. Only a full collection resizes it, so that
  * happens at the beginning, while it is short. Not thread-safe.
  */
-final class RushHeap {
+public final class RushHeap {
   /** The heap shrinks after this number of checks without a rush. */
   static final int QUIET_CHECKS = 20;
 
@@ -22,6 +24,15 @@ final class RushHeap {
     this.rush = rush;
     this.grow = grow;
     this.shrink = shrink;
+  }
+
+  /** Starts a limit that keeps the heap small, except during a rush at this entrance. */
+  public static HeapGrowthLimit limitWith(Entrance entrance) {
+    boolean serial = HeapGrowthLimit.hasSerialCollector();
+    RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
+    HeapGrowthLimit limit = HeapGrowthLimit.startExceptIn(rush::check);
+    entrance.whenRushBegins(() -> limit.execute(rush::check));
+    return limit;
   }
 
   /** Resizes the heap if that is due, and returns whether it is large. */

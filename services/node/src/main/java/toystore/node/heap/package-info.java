@@ -1,4 +1,4 @@
-/** Keeps the heap of a node small, and enlarges it for a rush. */
+/** Enlarges the heap of a node for a rush, and frees the buffers of its connections. */
 @NullMarked
 package toystore.node.heap;
 

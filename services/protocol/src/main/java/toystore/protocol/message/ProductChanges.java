@@ -26,6 +26,9 @@ import toystore.protocol.pool.TermsChange;
  * @param user who requested the changes
  */
 public record ProductChanges(UUID id, String user, List<Change> changes) {
+  /** The most units that one change adds. */
+  public static final long MAX_QUANTITY = 1_000_000_000L;
+
   /** The id under which the catalog records its automatic restocks. No request has it. */
   public static final UUID AUTOMATIC = new UUID(-1, -1);
 

@@ -384,9 +384,7 @@ class ConventionsTest {
                             "toystore.call..",
                             "toystore.cluster..",
                             "toystore.productfile..",
-                            // The follower runs as long as a node, and limits its heap in the same
-                            // way.
-                            "toystore.node.heap..",
+                            "toystore.heap..",
                             "toystore.rehearsal..",
                             "toystore.client..",
                             "toystore.config..",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import toystore.client.Deadline;
 import toystore.config.FollowerNote;
 import toystore.config.StoreConfig;
-import toystore.node.heap.HeapGrowthLimit;
+import toystore.heap.HeapGrowthLimit;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cli.context.BackupPlace;

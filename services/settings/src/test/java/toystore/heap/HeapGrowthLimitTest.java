@@ -1,4 +1,4 @@
-package toystore.node.heap;
+package toystore.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

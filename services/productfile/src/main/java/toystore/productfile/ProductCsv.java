@@ -17,6 +17,7 @@ import toystore.config.UnicodeText;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.TermsChange;
 
@@ -26,7 +27,7 @@ public final class ProductCsv {
   public static final int MAX_PRODUCTS = 100_000;
 
   /** The most units that a product starts with, or that one change adds. */
-  public static final long MAX_QUANTITY = 1_000_000_000L;
+  public static final long MAX_QUANTITY = ProductChanges.MAX_QUANTITY;
 
   /** The column of an export with the reserved units, which its quantity does not include. */
   static final String RESERVED = "plus_reserved";

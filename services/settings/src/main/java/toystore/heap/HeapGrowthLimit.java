@@ -1,4 +1,4 @@
-package toystore.node.heap;
+package toystore.heap;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -10,7 +10,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import toystore.node.admission.Entrance;
 
 /**
  * Keeps a heap small although its maximum is large. With the JVM profile {@code small}, the maximum
@@ -60,20 +59,17 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * collector than the serial one, the check does nothing.
    *
    * <p>The heap may grow twice as large while the process is busy. A full collection stops all
-   * requests, and on saturated cores for as long as an election timeout. During a rush at this
-   * entrance, the heap is large instead ({@link RushHeap}).
+   * requests, and on saturated cores for as long as an election timeout.
+   *
+   * @param rush is asked before each check, which is omitted if the answer is true
    */
-  public static HeapGrowthLimit startWith(Entrance entrance) {
-    boolean serial = OLD_GENERATION.isPresent();
-    RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
-    HeapGrowthLimit limit = start(collections(), rush::check);
-    entrance.whenRushBegins(() -> limit.timer.execute(rush::check));
-    return limit;
+  public static HeapGrowthLimit startExceptIn(BooleanSupplier rush) {
+    return start(collections(), rush);
   }
 
-  /** Like {@link #startWith}, for a process without an entrance. */
+  /** Like {@link #startExceptIn}, for a process without a rush. */
   public static HeapGrowthLimit startForReplica() {
-    return start(collections(), () -> false);
+    return startExceptIn(() -> false);
   }
 
   /** For a process that a full collection may stop at any time. */
@@ -100,6 +96,16 @@ public final class HeapGrowthLimit implements AutoCloseable {
         INTERVAL_MS,
         TimeUnit.MILLISECONDS);
     return limit;
+  }
+
+  /** Whether this process has the serial garbage collector. */
+  public static boolean hasSerialCollector() {
+    return OLD_GENERATION.isPresent();
+  }
+
+  /** Runs a task on the thread of the checks. */
+  public void execute(Runnable task) {
+    timer.execute(task);
   }
 
   /** The number of bytes in the old generation of the serial garbage collector, or 0. */

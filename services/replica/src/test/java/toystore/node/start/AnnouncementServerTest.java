@@ -17,11 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.call.SocketNodeCaller;
 import toystore.config.StoreConfig;
-import toystore.node.FreePorts;
+import toystore.tests.ports.TestPorts;
 
 @Timeout(240)
 class AnnouncementServerTest {
-  private static final StoreConfig CONFIG = FreePorts.config();
+  private static final StoreConfig CONFIG =
+      StoreConfig.load(null).withPortBase(TestPorts.storeBase());
   private static final int RUNS = 100;
 
   /** More connections than the server accepts. */

@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.4.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>toystore-settings</artifactId>
+  <description>What nodes and toyctl both need, without a web server: the settings, connections to nodes, and the state that nodes report.</description>
+  <dependencies>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The settings files of the distribution also contain the default values, so the JAR includes these files. -->
+      <resource><directory>${project.basedir}/../../config</directory><includes><include>toystore.yaml</include><include>profiles/*.yaml</include></includes><targetPath>toystore/config</targetPath></resource>
+    </resources>
+  </build>
+</project>
