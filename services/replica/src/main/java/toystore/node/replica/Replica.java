@@ -7,7 +7,6 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -15,15 +14,11 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.call.SocketNodeCaller;
-import toystore.config.EngineChange;
 import toystore.config.NodeChanges;
 import toystore.config.RecoveryFiles;
-import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Rescues;
-import toystore.config.Role;
 import toystore.config.StorageSettings;
 import toystore.config.Topology;
-import toystore.db.log.LogGroup;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
@@ -35,12 +30,10 @@ import toystore.node.DiskUsage;
 import toystore.node.Node;
 import toystore.node.SharedProcess;
 import toystore.node.engine.LogEngines;
-import toystore.node.engine.LogMove;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.rpc.CallAdmission;
-import toystore.node.start.AnnouncementServer;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.NodeStatus;
@@ -80,7 +73,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       Node node,
       ReplicaGroup group,
       StorageFailureHandler storageFailure,
-      ReplicaStartup.Ready<S> ready) {
+      MemberStorage.Ready<S> ready) {
     this.node = node;
     this.storageFailure = storageFailure;
     this.state = ready.opened().state();
@@ -114,10 +107,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
 
   /**
    * Opens the H2 file of a node and starts the node's log. Rebuilds damaged or missing files if a
-   * rebuild is safe. With {@code --heal yes} the node rejoins its group as a member that has lost
-   * its log. With {@code --convert-to ENGINE} this method moves the log to another engine, and ends
-   * the process. With {@code --restore DIR} it creates the files from a backup, and ends the
-   * process. With {@code --recover TASK} it does its part of a recovery, and ends the process.
+   * rebuild is safe. Some arguments of the process ask for other work on the files, and end the
+   * process ({@link ReplicaOpening}).
    *
    * @param engines the engines, of which the settings select one
    * @param name the name of the H2 file in the node's directory
@@ -144,71 +135,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
             ReplicaGroup.flushPolicy(storage),
             state,
             storageFailure);
-    ReplicaStartup.Ready<S> ready;
-    String target = node.argument("--convert-to");
-    String task = node.argument("--recover");
-    RecoveryFiles recoveryFiles = new RecoveryFiles(dataDirectory(node));
-    Rescues rescues = new Rescues(node.config(), dataDirectory(node));
-    if (task == null && recoveryFiles.hasPlan()) {
-      throw new StorageException(recoveryFiles.unfinished() + "; run '" + rescues.resume() + "'");
-    }
-
+    MemberStorage.Ready<S> ready;
     Path raft = node.directory().resolve(LOG_DIRECTORY);
     try (SocketNodeCaller caller = node.newCaller(CONNECT_TIMEOUT)) {
-      LogGroup members =
-          task == null
-              ? group.log()
-              : ReplicaRecovery.groupOf(raft, ReplicaGroup.alone(node.config(), node.self()));
-      LogMove move = new LogMove(raft);
-      Engine engine = target == null ? selected(node) : move.present();
-      ReplicaStartup<S> startup =
-          new ReplicaStartup<>(
-              engines.get(engine),
-              members,
-              raft,
-              MembershipMarker.of(node.directory()),
-              data,
-              new RejoinPeers(node.config(), node.self(), caller),
-              () ->
-                  AnnouncementServer.start(node.config(), node.self(), caller, () -> waiting(node)),
-              ReplicaStartup.Timeouts.DEFAULT,
-              () -> remedies(rescues, node.self(), task != null));
-      if (target != null) {
-        startup.moveLog(move, engines, EngineChange.engine(target));
-        throw node.end();
-      }
-      String backup = node.argument("--backup");
-      if (task != null
-          && backup != null
-          && reconciliation instanceof ReplicaRebuild.FromBackup<S> rows) {
-        ReplicaRebuild<S> rebuild =
-            new ReplicaRebuild<>(startup, raft, data, rows, Path.of(backup));
-        if (RecoveryFiles.Task.valueOf(task) == RecoveryFiles.Task.REBUILD) {
-          rebuild.run(recoveryFiles);
-        } else {
-          rebuild.requireNeedless();
-        }
-        throw node.end();
-      }
-      if (task != null) {
-        ReplicaRecovery<S> recovery =
-            new ReplicaRecovery<>(engines.get(engine), members, raft, data, recoveryFiles);
-        if (RecoveryFiles.Task.valueOf(task) == RecoveryFiles.Task.INSPECT) {
-          recovery.inspect();
-        } else if (RecoveryFiles.Task.valueOf(task) == RecoveryFiles.Task.CHECK) {
-          recovery.check(startup, reconciliation);
-        } else {
-          LogGroup next =
-              ReplicaGroup.alone(node.config().withChanges(recoveryFiles.plan()), node.self());
-          recovery.recover(startup, next, RecoveryFiles.Task.valueOf(task), reconciliation);
-        }
-        throw node.end();
-      }
-      if (node.backup() != null) {
-        startup.restore();
-        throw node.end();
-      }
-      ready = node.argument("--heal") == null ? startup.start() : startup.heal();
+      ready =
+          new ReplicaOpening<>(node, engines, reconciliation).open(group.log(), raft, data, caller);
     } catch (IOException e) {
       throw new StorageException("the Raft directory " + raft + " cannot be used", e);
     }
@@ -226,19 +157,12 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     } catch (IOException | LogStorageException e) {
       LOG.log(Level.WARNING, "cannot quarantine the copy of the Raft log", e);
     }
-    String heal = new Rescues(node.config(), dataDirectory(node)).heal(node.self());
+    String heal = new Rescues(node.config(), ReplicaOpening.dataDirectory(node)).heal(node.self());
     node.haltAlone(
         loss
             + ", but the other replicas have all changes. It can rejoin while they run: '"
             + (SharedProcess.isActive() ? "toyctl down && " + heal + " && toyctl up" : heal)
             + "'");
-  }
-
-  /** In a recovery, toyctl chooses what to restore, because it knows the state of both groups. */
-  private static ReplicaStartup.Remedies remedies(
-      Rescues rescues, Topology.Node self, boolean inRecovery) {
-    return new ReplicaStartup.Remedies(
-        rescues.heal(self), inRecovery ? Rescues.RESTORE : rescues.withBackup(self));
   }
 
   /**
@@ -248,11 +172,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
    * @param loss what shows that the order replica has lost acknowledged changes
    */
   public void requireHeal(String loss) {
-    Rescues rescues = new Rescues(node.config(), dataDirectory(node));
+    Rescues rescues = new Rescues(node.config(), ReplicaOpening.dataDirectory(node));
     if (rescues.healsBothGroups()) {
       try {
         // New records would soon hide the loss from the next start.
-        new RecoveryFiles(dataDirectory(node)).writePlan(NodeChanges.NONE);
+        new RecoveryFiles(ReplicaOpening.dataDirectory(node)).writePlan(NodeChanges.NONE);
         node.halt(
             loss
                 + ". Take from the last backup what it has, and continue without the rest: '"
@@ -268,37 +192,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
 
   /** Whether {@link #requireHeal} has an effect in this store. */
   public boolean haltsAtLoss() {
-    return new Rescues(node.config(), dataDirectory(node)).healsBothGroups();
-  }
-
-  /** The status of a node that waits for other members before it creates its files. */
-  private static NodeStatus waiting(Node node) {
-    return NodeStatus.withoutLog(
-        node.name(),
-        node.self().role() == Role.CATALOG ? "catalog" : "follower",
-        "starting",
-        node.config().cluster(),
-        null,
-        ProcessHandle.current().pid(),
-        node.uptimeSeconds(),
-        System.currentTimeMillis());
-  }
-
-  private static Path dataDirectory(Node node) {
-    return Objects.requireNonNull(node.directory().toAbsolutePath().getParent());
-  }
-
-  /** The engine that the settings select. Fails if the store is being moved to another engine. */
-  private static Engine selected(Node node) throws IOException {
-    Engine unfinished = EngineChange.read(dataDirectory(node));
-    if (unfinished != null) {
-      throw new StorageException(
-          "the change of this store to the engine "
-              + EngineChange.name(unfinished)
-              + " was interrupted. Complete it first: "
-              + EngineChange.command(unfinished));
-    }
-    return node.config().replication().engine();
+    return new Rescues(node.config(), ReplicaOpening.dataDirectory(node)).healsBothGroups();
   }
 
   /**

@@ -55,15 +55,15 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
    */
   public record Outcome(boolean logContinues, List<String> warnings) {}
 
-  private final ReplicaStartup<S> startup;
+  private final ReplicaRemains<S> remains;
   private final Path raft;
   private final DataFile<S> data;
   private final FromBackup<S> rows;
   private final Path backup;
 
   ReplicaRebuild(
-      ReplicaStartup<S> startup, Path raft, DataFile<S> data, FromBackup<S> rows, Path backup) {
-    this.startup = startup;
+      ReplicaRemains<S> remains, Path raft, DataFile<S> data, FromBackup<S> rows, Path backup) {
+    this.remains = remains;
     this.raft = raft;
     this.data = data;
     this.rows = rows;
@@ -74,7 +74,7 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
   void requireNeedless() throws IOException {
     BackupManifest manifest = BackupFiles.open(backup).manifest();
     DataFileState found =
-        startup.requireHealable(
+        remains.requireHealable(
             state -> {
               if (!rows.contains(state, manifest)) {
                 throw new StorageException("its H2 file lacks rows of the backup");
@@ -105,7 +105,7 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
           Database _ = empty.database();
           Database old = unreadable ? null : data.openRemains()) {
         outcome =
-            rows.rebuild(empty.state(), backup, old, index -> startup.intactEntries(work, index));
+            rows.rebuild(empty.state(), backup, old, index -> remains.intactEntries(work, index));
         var _ = empty.state().persist().join();
       }
 

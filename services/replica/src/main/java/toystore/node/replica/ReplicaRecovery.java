@@ -104,13 +104,13 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
   }
 
   /** Fails if {@link #recover} would refuse the files. Moves none of them. */
-  void check(ReplicaStartup<S> startup, Reconciliation<S> reconciliation) {
+  void check(ReplicaRemains<S> remains, Reconciliation<S> reconciliation) {
     long logEnd =
         engine.open(old, raft) instanceof CheckedLogFiles.Intact log
             ? log.lastIndex()
             : Long.MAX_VALUE;
     DataFileState found =
-        startup.requireHealable(
+        remains.requireHealable(
             state -> {
               try {
                 reconciliation.check(state, state.recoveredPosition().index() >= logEnd);
@@ -128,13 +128,10 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
   /**
    * Applies all entries, committed or not, and begins the log of the new group after them.
    *
-   * @param startup opens what is left of the files, as for the only member of the old group
+   * @param heal opens what is left of the files, as for the only member of the old group
    */
   void recover(
-      ReplicaStartup<S> startup,
-      LogGroup next,
-      RecoveryFiles.Task task,
-      Reconciliation<S> reconciliation)
+      ReplicaHeal<S> heal, LogGroup next, RecoveryFiles.Task task, Reconciliation<S> reconciliation)
       throws IOException {
 
     if (!(engine.open(old, raft) instanceof CheckedLogFiles.Intact)) {
@@ -144,7 +141,7 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
                   + old.self().name()
                   + " was damaged or missing, so its last changes may be lost"));
     }
-    ReplicaStartup.Ready<S> ready = startup.heal();
+    MemberStorage.Ready<S> ready = heal.heal();
     try (Database _ = ready.opened().database()) {
       S state = ready.opened().state();
       replay(ready.log(), state);

@@ -34,4 +34,20 @@ sealed interface StartDecision {
    * @param message the reason for the refusal
    */
   record Refuse(String message) implements StartDecision {}
+
+  /** Throws a {@link RefusedException} if this decision is a refusal. */
+  default void requireAllowed() {
+    if (this instanceof Refuse refusal) {
+      throw new RefusedException(refusal.message());
+    }
+  }
+
+  /** A refusal of the {@link StartPolicy}. Other failures, such as a full disk, show no loss. */
+  final class RefusedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    RefusedException(String reason) {
+      super(reason);
+    }
+  }
 }

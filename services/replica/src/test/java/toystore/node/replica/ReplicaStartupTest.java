@@ -63,6 +63,25 @@ class ReplicaStartupTest {
   /** The H2 files that were created, by their description. A copy is cheaper than a new file. */
   private static final Map<String, byte[]> DATA_FILES = new ConcurrentHashMap<>();
 
+  /** The classes that work on the files of one member. */
+  private record Parts(
+      MemberStorage<FetchedState> storage,
+      ReplicaRemains<FetchedState> remains,
+      ReplicaStartup<FetchedState> normal,
+      ReplicaHeal<FetchedState> healing) {
+    MemberStorage.Ready<FetchedState> start() {
+      return normal.start();
+    }
+
+    MemberStorage.Ready<FetchedState> heal() {
+      return healing.heal();
+    }
+
+    void restore() {
+      ReplicaRestore.restore(storage);
+    }
+  }
+
   /** The files of one member, and simulated other members. */
   private final class Fixture {
     final Path home;
@@ -132,22 +151,22 @@ class ReplicaStartupTest {
       }
     }
 
-    ReplicaStartup<FetchedState> startup(CheckedLogFiles log) {
+    Parts startup(CheckedLogFiles log) {
       return startup(log, log instanceof CheckedLogFiles.Intact ? log : log("empty, term 3"));
     }
 
-    ReplicaStartup<FetchedState> startup(CheckedLogFiles log, CheckedLogFiles remains) {
-      return new ReplicaStartup<>(
-          new FakeLogEngine(log, remains),
-          group,
-          raft,
-          marker,
-          data(),
-          peers,
-          () -> peers,
-          new ReplicaStartup.Timeouts(
-              Duration.ofMillis(200), Duration.ofMillis(200), Duration.ofMillis(200)),
-          () -> new ReplicaStartup.Remedies("toyctl heal order-2", "Restore a backup"));
+    Parts startup(CheckedLogFiles log, CheckedLogFiles salvaged) {
+      Duration limit = Duration.ofMillis(200);
+      var timeouts = new StartTimeouts(limit, limit, limit);
+      var storage =
+          new MemberStorage<>(new FakeLogEngine(log, salvaged), group, raft, marker, data());
+      var remains =
+          new ReplicaRemains<>(
+              storage,
+              () -> new ReplicaRemains.Remedies("toyctl heal order-2", "Restore a backup"));
+      var join = new ReplicaJoin<>(storage, peers, () -> peers, timeouts);
+      var normal = new ReplicaStartup<>(storage, join, remains, timeouts);
+      return new Parts(storage, remains, normal, new ReplicaHeal<>(storage, normal, join, remains));
     }
 
     /** The message of the exception for the damaged file. */
@@ -511,7 +530,7 @@ class ReplicaStartupTest {
     Function<Boolean, ReplicaRebuild<FetchedState>> rebuild =
         refuses ->
             new ReplicaRebuild<>(
-                fixture.startup(log("damaged")),
+                fixture.startup(log("damaged")).remains(),
                 fixture.raft,
                 fixture.data(),
                 new PlayedBackup(refuses),
@@ -820,7 +839,7 @@ class ReplicaStartupTest {
   }
 
   /** Runs a start, and describes its result: the position of the data, or the refusal. */
-  private static String run(Supplier<ReplicaStartup.Ready<FetchedState>> start) {
+  private static String run(Supplier<MemberStorage.Ready<FetchedState>> start) {
     try {
       DataFile.Opened<FetchedState> opened = start.get().opened();
       String result = "starts after " + opened.state().recoveredPosition().index();

@@ -1,0 +1,47 @@
+package toystore.node.replica;
+
+import java.nio.file.Path;
+import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.LogEngine;
+import toystore.db.log.LogGroup;
+import toystore.db.log.ReplicatedState;
+import toystore.db.storage.LogPositionTable;
+
+/**
+ * The files of a member that has not started yet: its Raft log, its membership marker and its H2
+ * file.
+ *
+ * @param raft the directory of the member's Raft log
+ * @param <S> the type of the state to which the log applies its entries
+ */
+record MemberStorage<S extends ReplicatedState>(
+    LogEngine engine, LogGroup group, Path raft, MembershipMarker marker, DataFile<S> data) {
+  /**
+   * The open files of a member that may start.
+   *
+   * @param log the files of the member's own Raft log
+   */
+  record Ready<S>(DataFile.Opened<S> opened, CheckedLogFiles.Intact log) {}
+
+  String node() {
+    return group.self().name();
+  }
+
+  StartPolicy policy() {
+    return new StartPolicy(group, raft, data.path());
+  }
+
+  CheckedLogFiles openLog() {
+    return engine.open(group, raft);
+  }
+
+  DataFileState dataState() {
+    return data.exists() ? new DataFileState.Unopened() : new DataFileState.Absent();
+  }
+
+  DataFileState openState(DataFile.Opened<S> opened) {
+    return new DataFileState.Open(
+        opened.state().recoveredPosition(),
+        opened.database().read(LogPositionTable::readInstalled));
+  }
+}
