@@ -24,6 +24,9 @@
     <module>services/catalog</module>
     <module>services/order</module>
     <module>services/frontend</module>
+    <module>services/pages</module>
+    <module>services/sales</module>
+    <module>services/rehearsal</module>
     <module>toyctl</module>
     <module>toyctl/lab</module>
     <module>toyctl/distribution</module>
@@ -126,6 +129,9 @@
       <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-pages</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-rehearsal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><version>${project.version}</version></dependency>
 

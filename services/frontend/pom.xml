@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.4.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-frontend</artifactId>
-  <description>The front end: the public API, cached product queries, forwarding of purchases to the order leader, and the pages for a browser.</description>
+  <description>The front end: the public API, cached product queries, and forwarding of purchases to the order leader.</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
@@ -21,30 +21,20 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
-    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties><jar.lists.libraries>true</jar.lists.libraries></properties>
   <build>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <!-- The add-ons are on the class path of the nodes, but no code of this module can import them. -->
+        <configuration><archive><manifestEntries><Class-Path>toystore-sales-${project.version}.jar toystore-pages-${project.version}.jar toystore-rehearsal-${project.version}.jar</Class-Path></manifestEntries></archive></configuration>
         <executions>
           <execution>
-            <id>qr-reader</id>
-            <phase>process-classes</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/src/main/npm/install.sh</argument>
-                <argument>${project.build.directory}</argument>
-              </arguments>
-            </configuration>
+            <id>fixtures-for-the-tests-of-add-ons</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>toystore/**/*.class</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -18,4 +18,20 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <!-- The add-ons are on the class path of the nodes, but no code of this module can import them. -->
+        <configuration><archive><manifestEntries><Class-Path>toystore-sales-${project.version}.jar</Class-Path></manifestEntries></archive></configuration>
+        <executions>
+          <execution>
+            <id>fixtures-for-the-tests-of-add-ons</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>toystore/**/*.class</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

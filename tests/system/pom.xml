@@ -14,6 +14,8 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-pages</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <!-- LogMoveTest needs both engines. In services/replica, it would make that module wait for their tests. -->
     <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>test</scope></dependency>

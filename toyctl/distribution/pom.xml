@@ -11,6 +11,9 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-pages</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-rehearsal</artifactId><scope>runtime</scope></dependency>
     <!-- The second engine. Its libraries are in a directory of their own, and only nodes that use this
          engine load them. -->
     <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>provided</scope></dependency>

@@ -13,6 +13,7 @@ import toystore.client.Deadline;
 import toystore.frontend.http.OrderView;
 import toystore.frontend.http.PathPrefix;
 import toystore.frontend.leader.OrderReader;
+import toystore.frontend.leader.RestoreReader;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.node.rpc.LeaderClient;

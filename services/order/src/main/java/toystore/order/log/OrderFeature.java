@@ -9,7 +9,7 @@ import toystore.order.journal.JournalWriter;
  * A feature as the order log knows it: the rules that add its entries to the journal, and the
  * tables that follow from them. The rules use no clock and no random number.
  *
- * <p>A new feature has a package of its own, and is listed in {@code OrderMain.features}. Its
+ * <p>A new feature has a package of its own, and is listed in {@code OrderSalesAddOn.features}. Its
  * commands implement {@code OrderLogCommand.ToJournal}. It can keep named values and lists in the
  * journal's tables, or write tables of its own, whose script {@code OrderTables} lists. {@code
  * TokenFeature} is a small example. The hash, catch-up, backup, restore and {@code verify} need no

@@ -8,8 +8,8 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.replica.Replica;
 import toystore.node.rpc.RecentRefusals;
 import toystore.order.log.OrderLog;
-import toystore.order.log.leader.BatchDecider;
 import toystore.order.log.leader.OrderProposer;
+import toystore.order.token.ClientKeys;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.journal.CheckoutEntry;
@@ -20,9 +20,7 @@ import toystore.tls.PeerRole;
 
 /** The endpoints of the order leader for purchases and their doubtful holds. */
 public record PurchaseRoutes(
-    Replica<OrderLog> replica,
-    BatchDecider<PurchaseRequest, PurchaseRequest.Answer> service,
-    OrderProposer proposer) {
+    Replica<OrderLog> replica, ClientKeys keys, PurchaseService service, OrderProposer proposer) {
   public NodeRoutes addTo(NodeRoutes routes) {
     RecentRefusals<PurchaseRequest, PurchaseRequest.Answer> refusals =
         new RecentRefusals<>(
@@ -51,7 +49,7 @@ public record PurchaseRoutes(
       throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     return new PurchaseRequest.Answers(
-        refusals.decide(batch.purchases(), open -> service.decide(open, deadline)).stream()
+        refusals.decide(batch.purchases(), open -> keys.buy(open, service, deadline)).stream()
             .map(this::unlessBoughtByCustomer)
             .toList());
   }

@@ -33,7 +33,8 @@ import toystore.protocol.message.PurchaseRequest;
  * <p>If a step fails, the purchase stays undecided. The catalog later asks whether an order refers
  * to the hold. A client that got no answer can find its order, if there is one, by the order id.
  */
-public final class PurchaseService {
+public final class PurchaseService
+    implements BatchDecider<PurchaseRequest, PurchaseRequest.Answer> {
   private static final System.Logger LOG = System.getLogger(PurchaseService.class.getName());
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
@@ -73,7 +74,8 @@ public final class PurchaseService {
    * @return one answer for each purchase, in order; each is final, except {@link
    *     PurchaseRequest.Undecided}
    */
-  public List<PurchaseRequest.Answer> buy(List<PurchaseRequest> batch, Deadline deadline) {
+  @Override
+  public List<PurchaseRequest.Answer> decide(List<PurchaseRequest> batch, Deadline deadline) {
     Map<UUID, PlacedOrder> existing = existing(batch);
     List<CompletableFuture<PurchaseRequest.Answer>> answers = new ArrayList<>(batch.size());
     List<PendingPurchase> started = new ArrayList<>();
@@ -84,7 +86,7 @@ public final class PurchaseService {
               ? CompletableFuture.completedFuture(OrderNumbering.replay(row, purchase))
               : pendingPurchases.joinOrStart(purchase, started));
     }
-    decide(started, deadline);
+    decideStarted(started, deadline);
     return answers.stream().map(answer -> answerBy(deadline, answer)).toList();
   }
 
@@ -104,7 +106,7 @@ public final class PurchaseService {
    * Decides the given purchases. The caller ensures that no other thread is deciding them. Each
    * purchase gets an answer, even on failure.
    */
-  private void decide(List<PendingPurchase> started, Deadline deadline) {
+  private void decideStarted(List<PendingPurchase> started, Deadline deadline) {
     PurchaseRequest.Answer defaultAnswer =
         new PurchaseRequest.Undecided(AwaitedResult.DEADLINE_PASSED);
     try {

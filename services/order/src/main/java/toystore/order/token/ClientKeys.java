@@ -5,8 +5,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
 import toystore.node.replica.UpgradeGate;
 import toystore.order.log.OrderLog;
+import toystore.order.log.leader.BatchDecider;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.KeyIds;
@@ -36,14 +38,13 @@ public final class ClientKeys {
     this.encrypted = encrypted;
   }
 
-  /** Returns one answer for each request. */
-  @FunctionalInterface
-  public interface Service<R, A> {
-    List<A> decide(List<R> requests) throws Exception;
-  }
-
+  /**
+   * Gives each purchase the order id of its client's key, and lets the service decide the batch.
+   */
   public List<PurchaseRequest.Answer> buy(
-      List<PurchaseRequest> batch, Service<PurchaseRequest, PurchaseRequest.Answer> service)
+      List<PurchaseRequest> batch,
+      BatchDecider<PurchaseRequest, PurchaseRequest.Answer> service,
+      Deadline deadline)
       throws Exception {
     TokenTable before = table();
     if (before.takenOver()
@@ -59,12 +60,15 @@ public final class ClientKeys {
         batch,
         p -> new PurchaseRequest(orderId(before, p.orderId(), p.client()), p.name(), p.quantity()),
         service,
+        deadline,
         answer -> answer instanceof PurchaseRequest.Placed,
         new PurchaseRequest.Undecided(AGAIN));
   }
 
   public List<CheckoutAnswer> sell(
-      List<CheckoutRequest> batch, Service<CheckoutRequest, CheckoutAnswer> service)
+      List<CheckoutRequest> batch,
+      BatchDecider<CheckoutRequest, CheckoutAnswer> service,
+      Deadline deadline)
       throws Exception {
     TokenTable before = table();
     return decide(
@@ -76,6 +80,7 @@ public final class ClientKeys {
                     orderId(before, p.keyId(), p.client()), p.line(), p.customer())
                 : request,
         service,
+        deadline,
         answer ->
             answer instanceof CheckoutAnswer.Done
                 || answer instanceof CheckoutAnswer.Cancelled
@@ -96,11 +101,12 @@ public final class ClientKeys {
       TokenTable before,
       List<R> batch,
       UnaryOperator<R> withOrderId,
-      Service<R, A> service,
+      BatchDecider<R, A> service,
+      Deadline deadline,
       Predicate<A> succeeded,
       A undecided)
       throws Exception {
-    List<A> answers = service.decide(batch.stream().map(withOrderId).toList());
+    List<A> answers = service.decide(batch.stream().map(withOrderId).toList(), deadline);
     return before.takenOver() == tokens.table().takenOver()
         ? answers
         : answers.stream().map(answer -> succeeded.test(answer) ? answer : undecided).toList();

@@ -31,7 +31,6 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.order.OrderMain;
 import toystore.order.journal.Journal;
 import toystore.order.log.catchup.OrderBackup;
 import toystore.order.log.catchup.OrderPage;
@@ -56,7 +55,7 @@ public final class InstantLog implements ReplicatedLog {
       };
 
   public InstantLog(Path directory) {
-    this(directory, OrderMain::features);
+    this(directory, TestFeatures::of);
   }
 
   public InstantLog(Path directory, Function<Journal, List<OrderFeature>> features) {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
-import toystore.order.OrderMain;
 import toystore.order.log.table.LogTerms;
 import toystore.order.log.table.OrderRowChange.TermStarted;
 import toystore.order.log.table.OrderTables;
@@ -47,7 +46,7 @@ class LogTermsTest {
         (leader, after) -> {
           throw new IOException("there is no other replica");
         },
-        OrderMain::features);
+        TestFeatures::of);
   }
 
   @AfterEach

@@ -26,7 +26,6 @@ import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.order.OrderMain;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.order.log.catchup.OrderPage;
@@ -79,7 +78,7 @@ class OrderArchiveTest {
               database,
               new WriteBehind.FlushPolicy(Duration.ofHours(1), 5_000, 20_000),
               source,
-              OrderMain::features);
+              TestFeatures::of);
     }
 
     /** Adds a command to the log, and applies it. */

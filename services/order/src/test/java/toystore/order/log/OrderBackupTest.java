@@ -16,7 +16,6 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.order.OrderMain;
 import toystore.order.log.catchup.OrderBackup;
 import toystore.order.log.table.LogPrefix;
 import toystore.order.log.table.OrderTables;
@@ -67,7 +66,7 @@ class OrderBackupTest {
               database,
               new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000),
               new OrderBackup(directory),
-              OrderMain::features);
+              TestFeatures::of);
       assertThat(log.install("the backup")).isEqualTo(new LogPosition(1, LOG_INDEX));
       test.accept(log);
     } finally {

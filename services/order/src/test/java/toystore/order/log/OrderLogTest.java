@@ -38,7 +38,6 @@ import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.node.requestlog.RequestLog;
-import toystore.order.OrderMain;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.order.log.OrderLogCommand.Numbered;
@@ -102,7 +101,7 @@ class OrderLogTest {
                 database,
                 new WriteBehind.FlushPolicy(interval, 5_000, 20_000),
                 otherReplicas,
-                OrderMain::features);
+                TestFeatures::of);
       } catch (RuntimeException e) {
         database.close();
         throw e;

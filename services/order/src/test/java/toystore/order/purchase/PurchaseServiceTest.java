@@ -34,10 +34,10 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
-import toystore.order.OrderMain;
 import toystore.order.log.EmptyOrderFile;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
+import toystore.order.log.TestFeatures;
 import toystore.order.log.leader.OrderProposer;
 import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Uuids;
@@ -164,7 +164,7 @@ class PurchaseServiceTest {
             (member, after) -> {
               throw new IOException("there is no other replica");
             },
-            OrderMain::features);
+            TestFeatures::of);
     GatedOrderLog state = new GatedOrderLog(log);
     gated = state;
     Member self = new Member("order-1", 1, "127.0.0.1", TestPorts.next());
@@ -223,7 +223,9 @@ class PurchaseServiceTest {
   }
 
   private PurchaseRequest.Answer buy(PurchaseRequest purchase, Duration timeout) {
-    return Objects.requireNonNull(service).buy(List.of(purchase), Deadline.in(timeout)).getFirst();
+    return Objects.requireNonNull(service)
+        .decide(List.of(purchase), Deadline.in(timeout))
+        .getFirst();
   }
 
   private CompletableFuture<PurchaseRequest.Answer> buyAsync(PurchaseRequest purchase) {
@@ -424,7 +426,7 @@ class PurchaseServiceTest {
 
     assertThat(
             Objects.requireNonNull(service)
-                .buy(List.of(TUX, soldOut, more), Deadline.in(Duration.ofSeconds(30))))
+                .decide(List.of(TUX, soldOut, more), Deadline.in(Duration.ofSeconds(30))))
         .containsExactly(
             placed(0, 7, false), new PurchaseRequest.OutOfStock(0), placed(1, 7, false));
   }

@@ -16,8 +16,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -429,7 +431,7 @@ class ConventionsTest {
   }
 
   @Test
-  @DisplayName("In the order service, only the main class depends on a feature")
+  @DisplayName("In the order service, only the lists of parts depend on a feature")
   void orderFeaturesMeetInTheMainClass() {
     slices()
         .matching("toystore.order.(*)..")
@@ -438,6 +440,10 @@ class ConventionsTest {
         .ignoreDependency(
             DescribedPredicate.alwaysTrue(),
             resideInAnyPackage("toystore.order.log..", "toystore.order.journal.."))
+        .ignoreDependency(
+            resideInAPackage("toystore.order.sales.."), resideInAPackage("toystore.order.."))
+        // A purchase gets its order id from the key of its client.
+        .ignoreDependency(named("PurchaseRoutes"), named("ClientKeys"))
         // A waiting checkout is a checkout. Checkouts know the queues only as interfaces.
         .ignoreDependency(
             resideInAPackage("toystore.order.queue.."),
@@ -455,22 +461,34 @@ class ConventionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "catalog, toystore-order toystore-frontend conscrypt opentelemetry preact uplot",
-    "order, toystore-catalog toystore-frontend conscrypt opentelemetry preact uplot",
+    "catalog, toystore-order toystore-frontend toystore-sales toystore-pages conscrypt opentelemetry preact uplot",
+    "order, toystore-catalog toystore-frontend toystore-pages toystore-rehearsal conscrypt opentelemetry preact uplot",
     "frontend, toystore-catalog toystore-order toystore-raft toystore-storage h2- HikariCP"
   })
   @DisplayName("A node's class path has neither toyctl, nor the laboratory, nor another service")
   void nodeHasOnlyWhatItNeeds(String service, String foreign) throws IOException {
     Path lib = HOME.resolve("toyctl/target/dist/lib");
-    try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "toystore-" + service + "-*");
-        JarFile jar = new JarFile(jars.iterator().next().toFile())) {
-      String[] libraries =
-          jar.getManifest().getMainAttributes().getValue("Class-Path").split(" ", -1);
+    Set<String> libraries = new HashSet<>();
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "toystore-" + service + "-*")) {
+      addWithLibraries(jars.iterator().next(), libraries);
+    }
 
-      assertThat(libraries).allSatisfy(name -> assertThat(lib.resolve(name)).exists());
-      for (String unwanted : (foreign + " toyctl toystore-lab picocli").split(" ", -1)) {
-        assertThat(lib).isDirectoryContaining("glob:**/" + unwanted + "*");
-        assertThat(libraries).noneMatch(name -> name.startsWith(unwanted));
+    for (String unwanted : (foreign + " toyctl toystore-lab picocli").split(" ", -1)) {
+      assertThat(lib).isDirectoryContaining("glob:**/" + unwanted + "*");
+      assertThat(libraries).noneMatch(name -> name.startsWith(unwanted));
+    }
+  }
+
+  /** Follows the manifests of the store's jars, as a JVM does. Each listed jar must exist. */
+  private static void addWithLibraries(Path file, Set<String> names) throws IOException {
+    assertThat(file).exists();
+    String name = String.valueOf(file.getFileName());
+    if (names.add(name) && name.startsWith("toystore-")) {
+      try (JarFile jar = new JarFile(file.toFile())) {
+        String listed = jar.getManifest().getMainAttributes().getValue("Class-Path");
+        for (String library : listed == null ? new String[0] : listed.split(" ", -1)) {
+          addWithLibraries(file.resolveSibling(library), names);
+        }
       }
     }
   }

@@ -35,7 +35,7 @@ class LauncherTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final Path LIB = Path.of("toyctl", "target", "dist", "lib");
   private static final Path CACHES = Path.of("toyctl", "target", "dist", "aot");
-  private static final Path FRONT_END = LIB.resolve("toystore-frontend-1.jar");
+  private static final Path PAGES = LIB.resolve("toystore-pages-1.jar");
   private static final String QR_READER = "toystore/qr/decode.js";
   private static final String UNUSED_PORTS = "29300";
 
@@ -326,8 +326,8 @@ class LauncherTest {
         .contains("/aot/classpath.jar toystore.toyctl.cli.ToyctlMain version");
   }
 
-  /** A built checkout with all that an archive needs. Its front end's jar has this content. */
-  private Path packable(String frontEnd) throws IOException {
+  /** A built checkout with all that an archive needs. The jar of its pages has this content. */
+  private Path packable(String pages) throws IOException {
     Path home = copy("checkout");
     for (String file : List.of("LICENSE", "README.md", "CONTRIBUTING.md")) {
       Files.writeString(home.resolve(file), "text");
@@ -339,10 +339,10 @@ class LauncherTest {
     for (String directory : List.of("ratis", "man")) {
       Files.createDirectories(home.resolve(LIB).resolveSibling(directory));
     }
-    try (var jars = Files.newDirectoryStream(home.resolve(LIB), "toystore-frontend-*")) {
+    try (var jars = Files.newDirectoryStream(home.resolve(LIB), "toystore-pages-*")) {
       Files.delete(jars.iterator().next());
     }
-    Files.writeString(home.resolve(FRONT_END), frontEnd);
+    Files.writeString(home.resolve(PAGES), pages);
     return home;
   }
 
@@ -362,7 +362,7 @@ class LauncherTest {
     assertThat(without.exitCode()).as(without.err()).isZero();
     assertThat(without.err()).contains("the archive has no QR reader", "install npm");
 
-    script(tools.resolve("npm"), "echo " + QR_READER + " >" + FRONT_END);
+    script(tools.resolve("npm"), "echo " + QR_READER + " >" + PAGES);
     assertThat(run(home, environment, pack).err()).contains("built in").doesNotContain("QR");
     assertThat(run(home, environment, pack).err()).as("no further build").isEmpty();
   }

@@ -1,0 +1,123 @@
+package toystore.catalog;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import toystore.cache.CacheSessions;
+import toystore.cache.ChangePublisher;
+import toystore.call.SocketNodeCaller;
+import toystore.catalog.state.CatalogState;
+import toystore.config.StoreConfig;
+import toystore.node.Node;
+import toystore.node.SharedProcess;
+import toystore.node.http.NodeRoutes;
+import toystore.node.metrics.Meters;
+import toystore.node.replica.Replica;
+import toystore.node.rpc.LeaderClient;
+import toystore.productfile.ProductCsv;
+import toystore.protocol.message.NodeStatus;
+
+/** The parts that change and publish the products while this catalog leads. */
+record CatalogLeader(
+    Replica<CatalogState> replica,
+    CatalogService service,
+    CatalogOpening opening,
+    OrderComparison comparison,
+    SaleClock clock,
+    CacheSessions sessions,
+    ChangePublisher publisher) {
+
+  static CatalogLeader start(
+      Node node, Replica<CatalogState> replica, SocketNodeCaller caller, LeaderClient orders)
+      throws IOException {
+    StoreConfig config = node.config();
+    // An invalid file ends the process here, before it accepts requests.
+    List<ProductCsv.Item> firstProducts =
+        replica.state().isEmpty() ? readFirstProducts(node) : List.of();
+    CacheSessions sessions = new CacheSessions(Ticker.systemTicker(), config.cache().lease());
+    ChangePublisher publisher =
+        node.onStop(
+            "publisher", new ChangePublisher(caller, sessions, config.batch(), node.metrics()));
+    CatalogProposer proposer = new CatalogProposer(replica.state(), replica.log());
+    StockMetrics stock =
+        new StockMetrics(replica.state(), config.catalog().productMetrics(), node.metrics());
+    CatalogOpening opening =
+        new CatalogOpening(
+            replica.state(), proposer, publisher, sessions, firstProducts, stock::addNewProducts);
+    AccountedOrders accounted = new AccountedOrders();
+    SaleClock clock = new SaleClock(replica.state(), proposer, System::currentTimeMillis);
+    CatalogService service =
+        new CatalogService(
+            replica.state(), proposer, opening, publisher, accounted, clock, node.metrics());
+    OrderComparison comparison =
+        new OrderComparison(
+            service, opening, replica.state(), accounted, orders, replica::requireHeal);
+    service.onUnknownHold(comparison::start);
+    replica.onLeadership(opening);
+    replica.onLeadership(comparison);
+    replica.onLeadership(new TransferPreparation(opening, sessions, replica.state(), proposer));
+    node.onStop(
+        "maintenance",
+        new CatalogMaintenance(
+            service,
+            opening,
+            proposer,
+            replica.state(),
+            comparison,
+            orders,
+            stock,
+            clock,
+            publisher,
+            config.catalog(),
+            node.metrics()));
+    return new CatalogLeader(replica, service, opening, comparison, clock, sessions, publisher);
+  }
+
+  private static List<ProductCsv.Item> readFirstProducts(Node node) throws IOException {
+    String file = node.argument("--catalog");
+    if (file != null) {
+      return ProductCsv.read(Path.of(file));
+    }
+    try (InputStream in = CatalogLeader.class.getResourceAsStream("catalog.csv")) {
+      if (in == null) {
+        throw new IllegalStateException("catalog.csv is missing from the distribution");
+      }
+      return ProductCsv.read(in, "catalog.csv");
+    }
+  }
+
+  NodeRoutes routes(StoreConfig config) {
+    ProductViews views = new ProductViews(replica.state(), publisher);
+    NodeRoutes routes =
+        new CatalogRoutes(replica, service, opening, comparison, views, clock, sessions, config)
+            .routes();
+    return new PoolRoutes(replica, service, opening, clock, config).addTo(routes);
+  }
+
+  NodeStatus status() {
+    // A start must not report success for a process that halts a moment later.
+    boolean mayHalt =
+        !comparison.hasRuledOutLoss() && SharedProcess.isActive() && replica.haltsAtLoss();
+    boolean ready = opening.isReady() && !mayHalt;
+    NodeStatus status = replica.status(ready, "catalog", "catalog", null, null, null);
+    return status.withDetails(status.details().withRestock(service.lastRestock()));
+  }
+
+  void showMetrics(MeterRegistry metrics) {
+    CatalogState state = replica.state();
+    replica.showMetrics(state::pendingRows);
+    Meters.gauge(
+        metrics,
+        "toystore.holds.open",
+        "Holds that are neither settled nor released.",
+        state::openHolds);
+    Meters.gauge(
+        metrics,
+        "toystore.cache.sessions",
+        "Front ends that have a cache session.",
+        sessions::size);
+  }
+}

@@ -1,0 +1,64 @@
+package toystore.frontend;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import toystore.cache.ProductCache;
+import toystore.frontend.leader.Leaders;
+import toystore.frontend.purchase.PurchaseMetrics;
+import toystore.node.Node;
+import toystore.node.admission.Entrance;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.message.NodeDetails;
+import toystore.protocol.message.NodeStatus;
+
+/** What a front end says about itself: whether it is ready or busy, its cache and its purchases. */
+record FrontendStatus(
+    Node node,
+    LeaderClient orders,
+    PurchaseReadiness readiness,
+    BusyState busy,
+    PurchaseMetrics purchases,
+    @Nullable ProductCache cache)
+    implements Supplier<NodeStatus> {
+
+  static FrontendStatus start(
+      Node node, Entrance entrance, Leaders leaders, @Nullable ProductCache cache) {
+    PurchaseReadiness readiness =
+        node.onStop(
+            "readiness",
+            new PurchaseReadiness(leaders.catalog(), leaders.orders(), entrance::isBusy));
+    BusyState busy = new BusyState(entrance, readiness::ready);
+    busy.show(node.metrics());
+    return new FrontendStatus(
+        node, leaders.orders(), readiness, busy, new PurchaseMetrics(node.metrics()), cache);
+  }
+
+  boolean isReady() {
+    return readiness.ready();
+  }
+
+  @Override
+  public NodeStatus get() {
+    return NodeStatus.withoutLog(
+            node.name(),
+            "frontend",
+            readiness.state(),
+            node.config().cluster(),
+            orders.leader(),
+            ProcessHandle.current().pid(),
+            node.uptimeSeconds(),
+            System.currentTimeMillis())
+        .withDetails(
+            new NodeDetails(
+                null,
+                null,
+                null,
+                null,
+                null,
+                cache == null ? null : cache.describe(node.config().cache().size()),
+                null,
+                purchases.successful(),
+                busy.describe(),
+                null));
+  }
+}

@@ -1,0 +1,52 @@
+package toystore.frontend;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import org.jspecify.annotations.Nullable;
+import toystore.cache.LeaseRenewer;
+import toystore.cache.ProductCache;
+import toystore.config.CacheSettings;
+import toystore.config.StoreConfig;
+import toystore.frontend.product.CatalogReader;
+import toystore.frontend.product.LastKnownProducts;
+import toystore.frontend.product.ProductReader;
+import toystore.node.Node;
+import toystore.node.rpc.LeaderClient;
+
+/**
+ * How a front end reads products: from its cache, or else from the catalog.
+ *
+ * @param cache null if the settings switch it off
+ */
+record Products(ProductReader reader, CatalogReader catalog, @Nullable ProductCache cache) {
+  static Products start(Node node, LeaderClient leader) {
+    StoreConfig config = node.config();
+    ProductCache cache =
+        config.cache().enabled()
+            ? ProductCache.create(config.cache(), Ticker.systemTicker(), node.metrics())
+            : null;
+    CatalogReader catalog =
+        node.onStop("products", new CatalogReader(leader, config, node.metrics()));
+    ProductReader reader =
+        new ProductReader(
+            cache, lastKnownProducts(node, cache), catalog, config, Ticker.systemTicker());
+    return new Products(reader, catalog, cache);
+  }
+
+  private static @Nullable LastKnownProducts lastKnownProducts(
+      Node node, @Nullable ProductCache cache) {
+    CacheSettings settings = node.config().cache();
+    return cache == null || !settings.serveStale()
+        ? null
+        : new LastKnownProducts(cache, settings, Ticker.systemTicker(), node.metrics());
+  }
+
+  /** The cache answers only while it has a lease from the catalog. */
+  void startLease(Node node, LeaderClient leader) {
+    if (cache != null) {
+      StoreConfig config = node.config();
+      node.onStop(
+          "lease",
+          new LeaseRenewer(cache, leader, config.url(node.self()), config.cache().lease()));
+    }
+  }
+}

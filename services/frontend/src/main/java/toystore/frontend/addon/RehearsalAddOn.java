@@ -1,0 +1,16 @@
+package toystore.frontend.addon;
+
+import java.util.function.BooleanSupplier;
+import toystore.call.NodeCaller;
+import toystore.node.Node;
+import toystore.node.http.NodeRoutes;
+
+/** What a front end needs of {@code services/rehearsal}, which warms up the nodes before a sale. */
+public interface RehearsalAddOn {
+  /**
+   * Adds the routes, and begins to wait for an occasion.
+   *
+   * @param ready whether people can buy
+   */
+  void start(Node node, NodeCaller caller, BooleanSupplier ready, NodeRoutes routes);
+}

@@ -1,0 +1,51 @@
+package toystore.frontend.leader;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.LostPeriod;
+import toystore.protocol.api.Restore;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+
+/** Reads the restores of the store, oldest first. Thread-safe. */
+public final class RestoreReader {
+  /** A restore stops, rewrites and starts the order replicas, which takes longer than this. */
+  private static final Duration REUSE = Duration.ofMillis(500);
+
+  private record Known(List<Restore> restores, Deadline until) {}
+
+  private final OrderReader orders;
+  private volatile Known known = new Known(List.of(), Deadline.in(Duration.ZERO));
+
+  public RestoreReader(OrderReader orders) {
+    this.orders = orders;
+  }
+
+  public List<Restore> all() throws IOException, InterruptedException {
+    Known last = known;
+    if (last.until().passed()) {
+      Deadline until = Deadline.in(REUSE);
+      NodeReply reply = orders.get(ApiPaths.RESTORES);
+      // A replica of an older version records no restores.
+      Restore[] restores =
+          reply.status() == 404
+              ? new Restore[0]
+              : Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.RESTORES, reply), Restore[].class);
+      last = new Known(List.of(restores), until);
+      known = last;
+    }
+    return last.restores();
+  }
+
+  /** A replica of an older version tells none. */
+  public List<LostPeriod> lostPeriods() throws IOException, InterruptedException {
+    NodeReply reply = all().isEmpty() ? null : orders.get(ApiPaths.LOST_PERIODS);
+    return reply == null || reply.status() == 404
+        ? List.of()
+        : List.of(
+            Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.LOST_PERIODS, reply), LostPeriod[].class));
+  }
+}

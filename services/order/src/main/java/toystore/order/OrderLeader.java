@@ -1,0 +1,84 @@
+package toystore.order;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import toystore.call.SocketNodeCaller;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology;
+import toystore.node.Node;
+import toystore.node.replica.PeerReader;
+import toystore.node.replica.ReachabilityMonitor;
+import toystore.node.replica.Replica;
+import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.order.log.OrderLog;
+import toystore.order.log.leader.BatchDecider;
+import toystore.order.log.leader.LeaderTasks;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.order.log.leader.OrderProposer;
+import toystore.order.log.leader.TombstonePruning;
+import toystore.order.purchase.HoldClient;
+import toystore.order.purchase.PurchaseService;
+import toystore.order.token.ClientKeys;
+import toystore.order.token.TokenService;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.message.FeatureLevel;
+
+/** The parts that all features use while this replica leads. */
+public record OrderLeader(
+    Replica<OrderLog> replica,
+    LeaderClient catalog,
+    HoldClient holds,
+    OrderProposer proposer,
+    LeaderTasks tasks,
+    LevelUpgrade upgrade,
+    ClientKeys keys) {
+
+  static OrderLeader start(Node node, Replica<OrderLog> replica, SocketNodeCaller caller) {
+    StoreConfig config = node.config();
+    OrderLog log = replica.state();
+    LeaderClient catalog = LeaderClient.of(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
+    HoldClient holds =
+        node.onStop(
+            "hold client",
+            new HoldClient(catalog, config.http().requestDeadline(), config.batch()));
+    OrderProposer proposer = new OrderProposer(log, replica.log(), node.metrics());
+    node.onStop(
+        "pruning",
+        new TombstonePruning(replica.log(), log, proposer, config.catalog().retention()));
+    node.onStop(
+        "reachability", ReachabilityMonitor.start(node, replica, caller, "the catalog", catalog));
+    LeaderTasks tasks = node.onStop("leader tasks", new LeaderTasks(replica.log()::leads));
+    replica.onLeadership(tasks);
+    proposer.afterEachChange(tasks::wake);
+    PeerReader peers = new PeerReader(caller, node::config);
+    LevelUpgrade upgrade = new LevelUpgrade(log.journal(), proposer, peers, node::config);
+    ClientKeys keys = new ClientKeys(log, config.security().encrypted());
+    return new OrderLeader(replica, catalog, holds, proposer, tasks, upgrade, keys);
+  }
+
+  PurchaseService purchases(
+      BatchDecider<CheckoutRequest, CheckoutAnswer> baskets, MeterRegistry metrics) {
+    return new PurchaseService(replica.state().lookup(), proposer, holds, baskets, metrics);
+  }
+
+  TokenService tokens(Node node) {
+    return new TokenService(
+        replica.state(),
+        proposer::changeTokens,
+        () -> node.config().nodes(Role.FRONTEND).stream().map(Topology.Node::name).toList(),
+        () -> replica.log().status().term(),
+        System::nanoTime);
+  }
+
+  /** Raises the store's feature level as soon as all replicas know the newest one. */
+  void keepRaisingLevel(SalesAddOn.Sales sales) {
+    tasks.repeat(
+        () -> {
+          upgrade.tryToRaise(FeatureLevel.NEWEST);
+          return !sales.tryToBegin() || replica.state().journal().level() < FeatureLevel.NEWEST;
+        },
+        () -> {});
+  }
+}

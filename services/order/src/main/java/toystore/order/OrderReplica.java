@@ -1,0 +1,100 @@
+package toystore.order;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import toystore.call.SocketNodeCaller;
+import toystore.node.Node;
+import toystore.node.engine.LogEngines;
+import toystore.node.metrics.Meters;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.node.replica.PeerReader;
+import toystore.node.replica.Replica;
+import toystore.order.journal.Journal;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLog;
+import toystore.order.log.catchup.OrderBackup;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.recovery.CatchUpReport;
+import toystore.order.log.recovery.OrderCatchUp;
+import toystore.order.log.recovery.OrderRecovery;
+import toystore.order.log.table.LogPrefix;
+import toystore.order.log.table.OrderLogScrub;
+import toystore.order.log.table.OrderTables;
+import toystore.order.read.OrderHistoryReader;
+import toystore.order.token.TokenFeature;
+import toystore.protocol.message.NodeStatus;
+
+/**
+ * What every order replica has, whether it leads or not: the order log, its checks and its status.
+ */
+record OrderReplica(
+    Replica<OrderLog> replica,
+    OrderHistoryReader histories,
+    AtomicReference<String> catchUpReport) {
+  /** Delays the scrub, so that it does not slow down a node that has just started. */
+  private static final Duration SCRUB_DELAY = Duration.ofMinutes(1);
+
+  /**
+   * Opens the files, and joins the group. Missed orders come from another replica, or from a
+   * backup.
+   */
+  static OrderReplica open(
+      Node node, LogEngines engines, SocketNodeCaller caller, SalesAddOn sales) {
+    Path backup = node.backup();
+    MissedStateFetcher.Source<OrderPage.Key, OrderPage> missedOrders =
+        backup == null
+            ? new OrderCatchUp(new PeerReader(caller, node::config))
+            : new OrderBackup(backup);
+    Function<Journal, List<OrderFeature>> features =
+        journal ->
+            Stream.concat(Stream.of(new TokenFeature(journal)), sales.features(journal).stream())
+                .toList();
+    Replica<OrderLog> replica =
+        Replica.open(
+            node,
+            engines,
+            "orders",
+            OrderTables.MIGRATIONS,
+            (database, flushPolicy) ->
+                new OrderLog(database, flushPolicy, missedOrders, features)
+                    .logTo(node.requestLog()),
+            new OrderRecovery());
+    OrderLog log = replica.state();
+    replica.onLeadership(log.leaderObserver());
+    replica.onLeadership(log);
+    return new OrderReplica(
+        replica,
+        new OrderHistoryReader(node.name(), log, replica.logEnd(), System.currentTimeMillis()),
+        new AtomicReference<>());
+  }
+
+  /** Starts the report of the catch-up, the scrub and the metrics. */
+  void startChecks(Node node) {
+    OrderLog log = replica.state();
+    replica.onceCaughtUp(
+        new CatchUpReport(log, replica.logEnd(), replica::otherLeader, catchUpReport::set));
+    node.onStop(
+        "scrub",
+        new OrderLogScrub(
+            log.verification(),
+            () -> log.head().orders() + log.journal().count(),
+            node.config().storage().scrubRowsPerSecond(),
+            SCRUB_DELAY,
+            replica::damaged));
+    replica.showMetrics(log::pendingRows);
+    Meters.gauge(
+        node.metrics(), "toystore.orders", "Orders in this replica.", () -> log.head().orders());
+  }
+
+  NodeStatus status() {
+    // Read first, so that "ready" never comes with orders or a report from before that.
+    boolean caughtUp = replica.caughtUp();
+    LogPrefix head = replica.state().head();
+    return replica.status(
+        caughtUp, "leader", "follower", head.orders(), head.hash(), catchUpReport.get());
+  }
+}

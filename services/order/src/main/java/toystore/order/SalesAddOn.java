@@ -1,0 +1,42 @@
+package toystore.order;
+
+import java.util.List;
+import toystore.client.Deadline;
+import toystore.node.Node;
+import toystore.node.http.NodeRoutes;
+import toystore.node.replica.Replica;
+import toystore.order.journal.Journal;
+import toystore.order.log.JournalReads;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLog;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+
+/**
+ * What an order replica needs of {@code services/sales}: checkouts, queues, tickets, call-offs,
+ * reports and the feed.
+ */
+public interface SalesAddOn {
+  /** The features that have entries in the journal, in the order in which they see a command. */
+  List<OrderFeature> features(Journal journal);
+
+  Sales start(Node node, Replica<OrderLog> replica, OrderLeader leader);
+
+  /** The add-on in one replica. */
+  interface Sales {
+    /** Decides the purchases of products with pools or sale times. */
+    List<CheckoutAnswer> buyAsBaskets(List<CheckoutRequest> batch, Deadline deadline)
+        throws Exception;
+
+    /** The cancelled units of the order with this number. */
+    int cancelled(long order);
+
+    /**
+     * Logs what the add-on needs once, if the feature level allows it. Returns whether that is
+     * done.
+     */
+    boolean tryToBegin() throws Exception;
+
+    void addTo(NodeRoutes routes, JournalReads reads);
+  }
+}

@@ -1,0 +1,58 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.4.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>toystore-pages</artifactId>
+  <description>Add-on of the front end: the web pages and the streams.</description>
+  <dependencies>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <properties><jar.lists.libraries>true</jar.lists.libraries></properties>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>qr-reader</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/src/main/npm/install.sh</argument>
+                <argument>${project.build.directory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures-for-the-tests-of-add-ons</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>toystore/**/*.class</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <!-- The quick build makes no jars of tests. -->
+    <profile>
+      <id>with-tests</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies>
+        <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,33 @@
+package toystore.order.sales;
+
+import java.util.List;
+import toystore.node.Node;
+import toystore.node.replica.Replica;
+import toystore.order.OrderLeader;
+import toystore.order.SalesAddOn;
+import toystore.order.calloff.CallOffFeature;
+import toystore.order.checkout.CheckoutFeature;
+import toystore.order.journal.Journal;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLog;
+import toystore.order.queue.QueueFeature;
+import toystore.order.ticket.RefundRules;
+import toystore.order.ticket.TicketFeature;
+
+/** The side of the add-on that runs in an order replica. */
+public final class OrderSalesAddOn implements SalesAddOn {
+  @Override
+  public List<OrderFeature> features(Journal journal) {
+    CheckoutFeature checkouts = new CheckoutFeature(journal, RefundRules.REFUNDS);
+    return List.of(
+        checkouts,
+        new QueueFeature(journal, checkouts),
+        new TicketFeature(journal),
+        new CallOffFeature(journal.forLog()));
+  }
+
+  @Override
+  public Sales start(Node node, Replica<OrderLog> replica, OrderLeader leader) {
+    return new OrderSales(node, replica, leader);
+  }
+}
