@@ -28,6 +28,9 @@
     <module>services/sales</module>
     <module>services/rehearsal</module>
     <module>toyctl</module>
+    <module>toyctl/sell</module>
+    <module>toyctl/backup</module>
+    <module>toyctl/deploy</module>
     <module>toyctl/lab</module>
     <module>toyctl/distribution</module>
     <module>tests/system</module>
@@ -133,6 +136,9 @@
       <dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-rehearsal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-sell</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-deploy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.4.0</version><relativePath>../pom.xml</relativePath></parent>
   <artifactId>toyctl</artifactId>
-  <description>The commands of operators and sellers (cli), and the library that runs a store (cluster).</description>
+  <description>The core of toyctl: its commands (cli), and the library that runs a store (cluster).</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId></dependency>
@@ -12,17 +12,6 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <!-- For backups in a bucket. The small client of the JDK replaces the SDK's own ones. -->
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws.version}</version>
-      <exclusions>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws.version}</version></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
@@ -31,7 +20,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>fakes-for-the-tests-of-the-laboratory</id>
+            <id>fakes-for-the-tests-of-add-ons</id>
             <goals><goal>test-jar</goal></goals>
           </execution>
         </executions>

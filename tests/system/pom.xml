@@ -9,6 +9,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-deploy</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-distribution</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><scope>test</scope></dependency>

@@ -7,6 +7,9 @@
   <description>Copies all jars to toyctl/target/dist, from where bin/toyctl runs them. It has no code.</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-sell</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-backup</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-deploy</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><scope>runtime</scope></dependency>

@@ -6,6 +6,7 @@
   <description>The laboratory: faults, checkers, load, demos and the simulation of Raft, with their commands. No node loads it.</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-sell</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
@@ -24,6 +25,8 @@
       <dependencies>
         <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <!-- Some tests here need every command. -->
+        <dependency><groupId>toystore</groupId><artifactId>toystore-deploy</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

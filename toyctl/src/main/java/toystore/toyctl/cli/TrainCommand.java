@@ -10,6 +10,7 @@ import toystore.config.ReplicationSettings.Engine;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.process.Distribution;
 
 /** {@code toyctl train}, which the build of the distribution runs. */
 @Command(
@@ -71,12 +72,13 @@ final class TrainCommand implements Callable<Integer> {
      */
     public static void main(String[] words) {
       List<String> global = List.of(words).subList(0, List.of(words).indexOf("up"));
-      int exitCode = ToyctlMain.run(words);
+      int exitCode = ToyctlMain.RUNNER.run(Distribution::installed, words);
       for (String command : COMMANDS) {
         if (exitCode == ExitCode.OK) {
           List<String> arguments = new ArrayList<>(global);
           arguments.addAll(List.of(command.split(" ")));
-          exitCode = ToyctlMain.run(arguments.toArray(String[]::new));
+          exitCode =
+              ToyctlMain.RUNNER.run(Distribution::installed, arguments.toArray(String[]::new));
         }
       }
       System.exit(exitCode);

@@ -1,6 +1,4 @@
-/**
- * The main class of {@code toyctl} and its list of commands. Each package below has one subject.
- */
+/** The main class of {@code toyctl} and the core's commands. Each package below has one subject. */
 @NullMarked
 package toystore.toyctl.cli;
 

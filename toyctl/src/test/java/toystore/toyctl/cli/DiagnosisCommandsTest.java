@@ -16,14 +16,12 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
 import toystore.toyctl.cluster.datadir.RunFile;
@@ -273,30 +271,6 @@ class DiagnosisCommandsTest {
         .containsPattern("version 20\\d\\d[a-z]");
     assertThat(result.json().get(1).get("result").asText()).isEqualTo("ok");
     assertThat(result.out()).contains("no node answers, so no clocks were compared");
-  }
-
-  @ParameterizedTest
-  @DisplayName("The completion script contains commands, options and the names of nodes")
-  @ValueSource(strings = {"bash", "zsh", "fish"})
-  void shellsCompleteNames(String shell) throws IOException, InterruptedException {
-    String script = CliHarness.plain("completion", shell).out();
-    assertThat(script).contains("order-3", "status", "since", "yaml");
-    if (!shell.equals("fish")) {
-      Path file = Files.writeString(directory.resolve("completion"), script);
-      Process check = new ProcessBuilder("bash", "-n", file.toString()).start();
-      assertThat(check.waitFor(Duration.ofSeconds(30).toMillis(), TimeUnit.MILLISECONDS)).isTrue();
-      assertThat(check.exitValue()).isZero();
-    }
-  }
-
-  @Test
-  @DisplayName("Each command has a manual page")
-  void manualPagesAreWritten() throws IOException {
-    assertThat(CliHarness.plain("manual", directory.resolve("man").toString()).exitCode()).isZero();
-    assertThat(directory.resolve("man/toyctl-order-export.1"))
-        .content()
-        .contains(".SH NAME\n\\&toyctl\\-order\\-export \\- Prints all orders")
-        .contains(".TP\n\\&\\-\\-after NUMBER\n");
   }
 
   @Test

@@ -14,17 +14,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,23 +29,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** Starts and stops real processes, each a {@link FakeNode}. */
 @Order(1)
-class ProcessesTest {
-  @TempDir private Path directory = Path.of("");
-
-  private CliHarness cli = new CliHarness(directory, 1);
-
-  @BeforeEach
-  void chooseFreePorts() {
-    cli = CliHarness.onFreePorts(directory);
-  }
-
-  @AfterEach
-  void killNodes() throws IOException {
-    for (String node : cli.runs().nodes()) {
-      cli.runs().process(node).ifPresent(process -> assertThat(process.destroyForcibly()).isTrue());
-    }
-  }
-
+class ProcessesTest extends FakeNodesFixture {
   @Test
   @DisplayName("up starts a store once, status shows it, and down --wipe removes it")
   void storeIsStartedOnceAndStopped() throws IOException {
@@ -167,37 +144,6 @@ class ProcessesTest {
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("frontends").contains("try: ");
     assertThat(cli.data).doesNotExist();
-  }
-
-  @Test
-  @Tag("slow")
-  @DisplayName("A store remembers its number of catalog replicas, and refuses to change it")
-  void numberOfCatalogReplicasIsRemembered() throws IOException {
-    String three = config("catalog:\n  replicas: 3\n").toString();
-    assertThat(cli.run("up", "--config", three, "-o", "json").json().get("started")).hasSize(7);
-    cli.succeeds("stop", "catalog-2");
-
-    for (String command : List.of("start catalog-2", "restart catalog-3", "up")) {
-      assertThat(cli.run(command.split(" ", -1))).as(command).matches(r -> r.exitCode() == 0);
-    }
-
-    CliHarness.Result status = cli.runWithoutPauses("status", "-o", "json");
-    assertThat(status.json().get("health").asText()).isEqualTo("healthy");
-    assertThat(status.json().get("catalog_leader").asText()).isEqualTo("catalog-3");
-    assertThat(states(status)).containsEntry("catalog-2", "ready");
-    String one = config("catalog:\n  replicas: 1\n").toString();
-    cli.succeeds("stop", "catalog-2");
-    for (String command : List.of("up", "start catalog-2", "restart catalog", "heal catalog")) {
-      CliHarness.Result refused = cli.run((command + " --config " + one).split(" ", -1));
-      assertThat(refused.exitCode()).as(command).isEqualTo(ExitCode.IN_USE);
-      assertThat(refused.err())
-          .contains("the catalog has 3 replicas, but the settings say 1 replica")
-          .contains("remove the setting 'catalog.replicas'");
-    }
-    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
-        .containsEntry("catalog-2", "stopped");
-    cli.succeeds("down", "--wipe");
-    assertThat(cli.data).isEmptyDirectory();
   }
 
   @Test
@@ -317,176 +263,12 @@ class ProcessesTest {
   }
 
   @Test
-  @DisplayName("If other replicas do not run, heal lists these replicas and starts nothing")
-  void healNamesReplicasThatDoNotRun() throws IOException {
-    cli.succeeds("start", "order-3");
-
-    CliHarness.Result refused = cli.run("heal", "order-1");
-
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
-    assertThat(refused.err())
-        .contains("order-1 cannot be healed: order-2 does not run")
-        .contains("try: toyctl start order-2");
-    assertThat(cli.runs().nodes()).containsExactly("order-3");
-  }
-
-  @Test
-  @DisplayName(
-      "The only order replica is not healed while the stock of some catalog would stay wrong")
-  void refusesHealThatCannotCorrectTheStock() throws IOException {
-    Path file =
-        Files.writeString(
-            cli.data.resolveSibling("store.yaml"),
-            """
-            catalog: {replicas: 3}
-            nodes:
-              - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
-              - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
-              - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
-            """);
-
-    CliHarness.Result refused = cli.run("heal", "order-1", "--config", file.toString());
-
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(refused.err()).contains("cannot be healed in place", "backup create --stopped");
-    assertThat(cli.runs().nodes()).isEmpty();
-  }
-
-  @Test
-  @DisplayName("heal refuses a backup that it would not use or cannot find")
-  void refusesHealWithAWrongBackup() {
-    Map.of(
-            "order-1 --backup=b",
-            "from the other replicas",
-            "catalog --backup=b --no-backup",
-            "contradict",
-            "catalog --dir=" + cli.data.resolveSibling("none"),
-            "contains no backup")
-        .forEach(
-            (words, reason) -> {
-              CliHarness.Result refused = cli.run(("heal " + words).split(" ", -1));
-
-              assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-              assertThat(refused.err()).contains(reason);
-            });
-  }
-
-  @Test
-  @DisplayName("heal does not claim that a replica is stopped if the replica does not answer")
-  void healNamesReplicasThatDoNotAnswer() throws IOException {
-    cli.succeeds("start", "order-3");
-    int port = cli.config().httpPort(cli.config().node("order-2"));
-    try (ServerSocket silent = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      // Each command first asks whose store uses the ports. That request need not wait.
-      Thread.ofVirtual().start(new FutureTask<>(() -> closeNextConnection(silent)));
-      CliHarness.Result refused = cli.run("heal", "order-1", "--wait-timeout", "0.5");
-
-      assertThat(refused.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
-      assertThat(refused.err())
-          .contains(
-              "order-1 cannot be healed: ", "the state of order-2 is unknown (no answer within ")
-          .contains("try: toyctl status");
-    }
-  }
-
-  @Test
   @DisplayName("The recorded pid is the pid of the node itself")
   void recordedPidIsThatOfTheJvm() {
     cli.succeeds("start", "order-3");
 
     assertThat(cli.runs().process("order-3").flatMap(p -> p.info().command()))
         .hasValueSatisfying(command -> assertThat(command).endsWith("java"));
-  }
-
-  @Test
-  @DisplayName("Single nodes can be stopped, killed, started and restarted")
-  void singleNodesCanBeStoppedAndStarted() throws Exception {
-    assertThat(cli.run("start", "order-3", "order-1").out())
-        .contains("order-1 is ready")
-        .contains("missed no orders");
-
-    assertThat(cli.run("stop", "order-1").out()).contains("stopped order-1");
-    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
-        .containsEntry("order-1", "stopped");
-    assertThat(cli.run("stop", "order-1").out()).contains("not running: order-1");
-
-    kill("order-3");
-    CliHarness.Result crashed = cli.runWithoutPauses("status", "-o", "json");
-    assertThat(states(crashed)).containsEntry("order-3", "crashed");
-    assertThat(crashed.json().get("health").asText()).isEqualTo("down");
-
-    cli.succeeds("start", "order-3");
-    Map<String, Long> before = pids();
-    cli.succeeds("restart", "order-3");
-    assertThat(pids()).isNotEqualTo(before);
-
-    assertThat(cli.run("stop", "--kill", "order-3").out()).contains("killed order-3");
-    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
-        .containsEntry("order-3", "stopped");
-  }
-
-  @Test
-  @Tag("slow")
-  @DisplayName("A rolling restart stops at a node that does not come back; the others continue")
-  void rollingRestartStopsAtABrokenNode() throws IOException {
-    cli.succeeds("start", "order-1", "order-2", "order-3");
-    assertThat(cli.run("restart", "--rolling", "order-1", "order-2").out())
-        .containsSubsequence("order-2 is ready", "order-1 is ready")
-        .containsOnlyOnce("order-2 is ready");
-    Path broken = config("jvm:\n  order: -Dfake.exit=1\n");
-
-    CliHarness.Result restart =
-        cli.run("restart", "--rolling", "order-1", "order-2", "--config", broken.toString());
-
-    assertThat(restart.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(restart.err())
-        .contains("the rolling restart has stopped at order-2")
-        .contains("cannot start for a reason")
-        .contains("not restarted: order-1");
-    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
-        .containsEntry("order-1", "ready")
-        .containsEntry("order-3", "ready");
-    CliHarness.Result again = cli.runWithoutPauses("restart", "--rolling", "order-1");
-    assertThat(again.err()).contains("order-2 is not ready").contains("toyctl start order-2");
-    assertThat(cli.run("restart").err()).contains("restart --rolling");
-  }
-
-  @Test
-  @DisplayName("A change of the members that is impossible is refused, and the message says why")
-  void impossibleChangesOfTheMembersAreRefused() {
-    assertThat(cli.runWithoutPauses("member", "add", "order-4").err())
-        .contains("no store was started");
-    cli.succeeds("start", "order-1", "order-3");
-
-    assertThat(cli.runWithoutPauses("member", "list").out())
-        .containsPattern("order-2 +2 .* voting +down")
-        .containsPattern("order-3 +3 .* voting +ready, leads");
-    assertThat(cli.runWithoutPauses("member", "add", "order-1").err()).contains("already a member");
-    assertThat(cli.runWithoutPauses("member", "add", "replica").err())
-        .contains("toyctl member add order-4");
-    assertThat(cli.runWithoutPauses("member", "add", "order-4").err())
-        .contains("toyctl start order-2");
-    assertThat(cli.runWithoutPauses("member", "add", "catalog").err()).contains("catalog replicas");
-    assertThat(cli.runWithoutPauses("member", "remove", "order-1").err())
-        .contains("not ready: order-2");
-    assertThat(cli.runWithoutPauses("member", "remove", "order-7").err())
-        .contains("no node 'order-7'");
-  }
-
-  /** The simulated replica order-3 always leads. */
-  @Test
-  @DisplayName("A transfer of leadership waits for the new leader, and says why it failed")
-  void leaderTransferWaitsForTheLeader() {
-    cli.succeeds("start", "order-1", "order-3", "catalog");
-
-    assertThat(cli.run("leader", "transfer", "order-3").out()).contains("order-3 already leads");
-    CliHarness.Result late =
-        cli.runWithoutPauses("leader", "transfer", "order-1", "--wait-timeout", "1");
-    assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
-    assertThat(late.err()).contains("order-1 does not lead").contains("order-3 leads");
-    assertThat(cli.run("leader", "transfer", "order-2").err()).contains("toyctl start order-2");
-    assertThat(cli.run("leader", "transfer", "catalog").err()).contains("it always leads");
-    assertThat(cli.run("leader", "transfer", "frontend").err()).contains("have no leader");
   }
 
   @Test
@@ -507,24 +289,6 @@ class ProcessesTest {
         .isEqualTo(ExitCode.TIMED_OUT);
     assertThat(cli.data.resolve("catalog")).exists();
     cli.succeeds("stop", "catalog", "--kill");
-  }
-
-  @Test
-  @Tag("slow")
-  @DisplayName("Each kind of restart kills a node that does not stop in time, and starts it again")
-  void restartAlwaysStartsTheNode() throws IOException {
-    String config = config("jvm:\n  catalog: -Dfake.stubborn=true\n").toString();
-    cli.succeeds("start", "catalog", "--config", config);
-
-    for (String kind : new String[] {"--rolling=false", "--rolling"}) {
-      Map<String, Long> before = pids();
-      CliHarness.Result restart =
-          cli.run("restart", "catalog", kind, "--timeout", "0.3", "--config", config);
-
-      assertThat(restart.exitCode()).as(restart.err()).isZero();
-      assertThat(restart.out() + restart.err()).contains("catalog did not stop in time");
-      assertThat(pids()).containsKey("catalog").isNotEqualTo(before);
-    }
   }
 
   @ParameterizedTest
@@ -604,19 +368,6 @@ class ProcessesTest {
   }
 
   @Test
-  @DisplayName("If the product file is invalid, up starts nothing")
-  void invalidCatalogPreventsTheStart() throws IOException {
-    Path catalog = directory.resolve("toys.csv");
-    Files.writeString(catalog, "name,price,quantity\nTux,15.99,100\nTux,1.00,5\n");
-
-    CliHarness.Result up = cli.run("up", "--catalog", catalog.toString());
-
-    assertThat(up.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(up.err()).contains(catalog + ":3: ").contains("Tux");
-    assertThat(cli.data).doesNotExist();
-  }
-
-  @Test
   @DisplayName("If the data directory is a file, an error message without a stack trace is printed")
   void dataDirectoryThatIsAFileIsAnError() throws IOException {
     Files.writeString(cli.data, "");
@@ -665,35 +416,7 @@ class ProcessesTest {
     }
   }
 
-  private static boolean closeNextConnection(ServerSocket server) throws IOException {
-    server.accept().close();
-    return true;
-  }
-
-  private Path config(String text) throws IOException {
-    return Files.writeString(directory.resolve("mine.yaml"), text);
-  }
-
-  private void kill(String node) throws Exception {
-    ProcessHandle process = cli.runs().process(node).orElseThrow();
-    assertThat(process.destroyForcibly()).isTrue();
-    assertThat(process.onExit().get(Duration.ofSeconds(60).toMillis(), TimeUnit.MILLISECONDS))
-        .isNotNull();
-  }
-
-  private Map<String, Long> pids() throws IOException {
-    return cli.runs().nodes().stream()
-        .collect(Collectors.toMap(node -> node, node -> cli.runs().read(node).orElseThrow().pid()));
-  }
-
   private static boolean alive(long pid) {
     return ProcessHandle.of(pid).map(ProcessLiveness::isAlive).orElse(false);
-  }
-
-  private static Map<String, String> states(CliHarness.Result status) {
-    return StreamSupport.stream(status.json().get("nodes").spliterator(), false)
-        .collect(
-            Collectors.toMap(
-                node -> node.get("node").asText(), node -> node.get("state").asText()));
   }
 }

@@ -27,7 +27,7 @@ public final class ToyctlChild implements AutoCloseable {
   }
 
   public static void main(String[] args) {
-    System.exit(ToyctlMain.run(CliHarness::fakeNodes, args));
+    System.exit(ToyctlMain.RUNNER.run(CliHarness::fakeNodes, args));
   }
 
   /** The command line that runs a toyctl command in a separate process. */

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
-import toystore.toyctl.cli.extension.Laboratory;
 
 /**
  * Makes the classes that measure time call {@link ClockCalls}. They have no parameter for a clock,
@@ -39,8 +38,10 @@ public final class ClockInstaller implements LauncherSessionListener {
           "toystore.client.ApiHttpClient", Set.of("CompletableFuture.get", "CountDownLatch.await"));
       define("toystore.cluster.StatusClient", Set.of("Deadline.in"));
       define("toystore.toyctl.cluster.nodes.NodeClient", Set.of("Patience.stretch"));
-      define("toystore.toyctl.cluster.change.RollingRestart", TIME);
-      if (Laboratory.find().isEmpty()) {
+      if (isPresent("toystore.toyctl.cluster.change")) {
+        define("toystore.toyctl.cluster.change.RollingRestart", TIME);
+      }
+      if (!isPresent("toystore.lab.check")) {
         return;
       }
       define("toystore.lab.check.RequestProblems", TIME);
@@ -49,6 +50,13 @@ public final class ClockInstaller implements LauncherSessionListener {
       define("toystore.lab.load.BenchClient", TIME);
       define("toystore.lab.load.BenchRun", TIME);
     }
+  }
+
+  /** The tests of a module have only some of the add-ons. */
+  private static boolean isPresent(String packageName) {
+    return ClockInstaller.class.getResource(
+            "/" + packageName.replace('.', '/') + "/package-info.class")
+        != null;
   }
 
   static void requireInstalled() {

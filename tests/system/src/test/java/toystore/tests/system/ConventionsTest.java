@@ -473,7 +473,9 @@ class ConventionsTest {
       addWithLibraries(jars.iterator().next(), libraries);
     }
 
-    for (String unwanted : (foreign + " toyctl toystore-lab picocli").split(" ", -1)) {
+    for (String unwanted :
+        (foreign + " toyctl toystore-sell toystore-backup toystore-deploy toystore-lab picocli")
+            .split(" ", -1)) {
       assertThat(lib).isDirectoryContaining("glob:**/" + unwanted + "*");
       assertThat(libraries).noneMatch(name -> name.startsWith(unwanted));
     }

@@ -151,7 +151,15 @@ class LauncherTest {
       }
     }
     for (String module :
-        List.of("db/a", "services/a", "toyctl", "toyctl/lab", "toyctl/distribution")) {
+        List.of(
+            "db/a",
+            "services/a",
+            "toyctl",
+            "toyctl/sell",
+            "toyctl/backup",
+            "toyctl/deploy",
+            "toyctl/lab",
+            "toyctl/distribution")) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
       Files.writeString(home.resolve(module).resolve("pom.xml"), "a");
       Files.writeString(home.resolve(module).resolve("src/main/A.java"), "a");

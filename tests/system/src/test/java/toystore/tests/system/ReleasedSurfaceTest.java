@@ -199,7 +199,7 @@ class ReleasedSurfaceTest {
       load: lab.load.LoadReport
       member add, member remove: toyctl.cli.membership.MemberCommand$Members
       member add on another host: toyctl.cli.membership.MemberCommand$RemoteReplica
-      pool draw: toyctl.cluster.verify.DrawCheck$Report
+      pool draw: toyctl.cluster.draw.DrawCheck$Report
       rehearse, for each front end: protocol.message.RehearsalState
       status: toyctl.cluster.status.StatusReport
       up: toyctl.cli.run.UpCommand$Up

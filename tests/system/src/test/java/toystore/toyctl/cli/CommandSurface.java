@@ -25,7 +25,7 @@ public final class CommandSurface {
     try (Interruption interruption = new Interruption()) {
       Invocation invocation =
           new Invocation(output, output, Distribution::installed, List.of(), interruption);
-      return ToyctlMain.commandLine(invocation, name -> true).getCommandSpec();
+      return ToyctlMain.RUNNER.commandLine(invocation, name -> true).getCommandSpec();
     }
   }
 

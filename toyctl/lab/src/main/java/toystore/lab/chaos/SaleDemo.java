@@ -23,7 +23,7 @@ import toystore.lab.check.Violations;
 import toystore.lab.check.WorkloadMonitor;
 import toystore.lab.store.ThrowawayStore;
 import toystore.protocol.api.FeedEvent;
-import toystore.toyctl.cluster.verify.DrawCheck;
+import toystore.toyctl.cluster.draw.DrawCheck;
 
 /**
  * Lets buyers queue for a tenth as many places, and then come to the doors, while the leaders of

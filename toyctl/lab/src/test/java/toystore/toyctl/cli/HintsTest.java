@@ -98,7 +98,7 @@ class HintsTest {
   @Tag("conventions")
   @DisplayName("Every command in a message of the sources exists, and is printed with the store")
   void everySuggestionOfTheSourcesWorks() throws IOException {
-    CommandLine toyctl = ToyctlMain.commandLine(invocation, name -> true);
+    CommandLine toyctl = ToyctlMain.RUNNER.commandLine(invocation, name -> true);
     SoftAssertions softly = new SoftAssertions();
     int calls = 0;
     for (String text : textsOfTheSources()) {
@@ -144,7 +144,8 @@ class HintsTest {
             "events --since",
             "checkout create Tux 1 --expires-in",
             "checkout extend ID")) {
-      CommandLine toyctl = ToyctlMain.commandLine(invocation, List.of(line.split(" "))::contains);
+      CommandLine toyctl =
+          ToyctlMain.RUNNER.commandLine(invocation, List.of(line.split(" "))::contains);
       assertThat(toyctl.parseArgs((line + " " + duration).split(" ")).errors()).isEmpty();
     }
   }
@@ -174,7 +175,15 @@ class HintsTest {
   /** The strings of the main sources with their concatenations, except the help in annotations. */
   private static List<String> textsOfTheSources() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (String module : List.of("src/main", "../src/main", "../../services", "../../db")) {
+    for (String module :
+        List.of(
+            "src/main",
+            "../src/main",
+            "../sell/src/main",
+            "../backup/src/main",
+            "../deploy/src/main",
+            "../../services",
+            "../../db")) {
       try (Stream<Path> files = Files.walk(Path.of(module))) {
         for (Path file : files.filter(f -> f.toString().matches(".*/main/.*\\.java")).toList()) {
           if (Files.readString(file).contains("toyctl")) {

@@ -42,7 +42,7 @@ class OfferedValuesTest {
       Invocation invocation =
           new Invocation(nowhere, nowhere, CliHarness::fakeNodes, List.of(), interruption);
       for (CommandLine command :
-          withSubcommands(ToyctlMain.commandLine(invocation, _ -> true)).toList()) {
+          withSubcommands(ToyctlMain.RUNNER.commandLine(invocation, _ -> true)).toList()) {
         for (OptionSpec option : command.getCommandSpec().options()) {
           String line = command.getCommandSpec().qualifiedName() + " " + option.longestName();
           String label = option.paramLabel();

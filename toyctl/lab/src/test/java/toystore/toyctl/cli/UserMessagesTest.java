@@ -40,7 +40,7 @@ class UserMessagesTest {
 
   /** Setting up all commands takes long, so the tests with hundreds of calls share them. */
   private static final CommandLine TOYCTL =
-      ToyctlMain.commandLine(
+      ToyctlMain.RUNNER.commandLine(
           new Invocation(
               new PrintWriter(OUT),
               new PrintWriter(ERR),

@@ -229,7 +229,7 @@ public final class CommandContext {
   }
 
   /** Prints a warning unless this command has printed it. */
-  void warnOnce(String warning) {
+  public void warnOnce(String warning) {
     if (printedWarnings.add(warning)) {
       output.warn(warning);
     }

@@ -1,4 +1,4 @@
-/** What the laboratory adds to {@code toyctl}, which does not depend on it. */
+/** What add-ons give to the core of {@code toyctl}, which depends on none of them. */
 @NullMarked
 package toystore.toyctl.cli.extension;
 

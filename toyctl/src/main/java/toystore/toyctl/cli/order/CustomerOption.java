@@ -4,14 +4,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option {@code --customer} of the commands that buy. */
-final class CustomerOption {
+public final class CustomerOption {
   @Option(
       names = "--customer",
       paramLabel = "TEXT",
       description = "The buyer. A product with a limit needs one.")
   private @Nullable String customer;
 
-  @Nullable String value() {
+  public @Nullable String value() {
     return customer;
   }
 }

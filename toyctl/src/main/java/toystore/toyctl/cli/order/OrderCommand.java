@@ -17,15 +17,12 @@ import picocli.CommandLine.Parameters;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.logs.LogTime;
-import toystore.productfile.CsvForm;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.Restore;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.WatchOption;
-import toystore.toyctl.cli.order.ExportedOrders.Row;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
@@ -39,7 +36,8 @@ import toystore.toyctl.cluster.origin.OrderOriginReader;
     description = "Shows, cancels and exchanges orders.",
     synopsisSubcommandLabel = "(get | list | export | why | cancel | exchange | payout)")
 public final class OrderCommand {
-  private static final int PAGE = 1_000;
+  /** The number of orders that one request reads. */
+  public static final int PAGE = 1_000;
 
   static TextTable table(List<Order> orders) {
     TextTable table = new TextTable("NUMBER", "NAME", "QUANTITY");
@@ -60,7 +58,7 @@ public final class OrderCommand {
   }
 
   /** Tells somebody who continues after this order that a restore has given its number again. */
-  private static void warnOfRestores(
+  public static void warnOfRestores(
       CommandContext context, ThrowingStoreClient store, @Nullable Long after)
       throws InterruptedException {
     if (after == null) {
@@ -188,80 +186,6 @@ public final class OrderCommand {
               : requireNonNullElse(store.ifKnown(context.timeout(), sold::withRefunds), sold);
       context.output().data(whole, () -> whole.text(ZoneId.systemDefault()));
       return ExitCode.OK;
-    }
-  }
-
-  /** {@code toyctl order export} */
-  @Command(
-      name = "export",
-      description = {
-        "Prints all orders that are not archived, as comma-separated values unless --output"
-            + " selects another format.",
-        "Quantities include cancelled units; --full shows how many these are.",
-        "For the money of each day, use 'toyctl report --bookings'.",
-        "The time limit of --timeout applies to each 1000 orders."
-      })
-  public static final class ExportCommand implements Callable<Integer> {
-    private final CommandContext context;
-
-    @Option(
-        names = "--after",
-        paramLabel = "NUMBER",
-        description = "Print only orders whose number is higher than NUMBER.")
-    private @Nullable Long after;
-
-    @Option(
-        names = "--full",
-        description =
-            "Add the price, the time, the checkout, the customer, the reference, the cancelled units,"
-                + " how it was paid, the exchanged order, and the revenue, refunded and net amounts.")
-    private boolean full;
-
-    public ExportCommand(CommandContext context) {
-      this.context = context;
-    }
-
-    @Override
-    public Integer call() throws InterruptedException {
-      ThrowingStoreClient store = context.store();
-      warnOfRestores(context, store, after);
-      return store.sales(
-          "order export",
-          null,
-          context.timeout(),
-          sales -> print(store, new ExportedOrders(sales, context.output()::warn)));
-    }
-
-    private int print(ThrowingStoreClient store, ExportedOrders rows) throws InterruptedException {
-      Long last = after;
-      boolean first = true;
-      List<?> page;
-      do {
-        page = full ? rows.page(last, PAGE) : store.orders(last, PAGE, context.timeout());
-        if (page.isEmpty()) {
-          if (first) {
-            context.output().noElements(full ? Row.class : Order.class, true);
-          }
-          break;
-        }
-        if (last == null && number(page.getFirst()) > 0) {
-          context.output().warn("the orders before " + number(page.getFirst()) + " are archived");
-        }
-        last = number(page.getLast());
-        List<?> orders = page;
-        boolean header = first;
-        if (!context
-            .output()
-            .elements(orders, header, () -> DataText.csv(orders, header, CsvForm.COMMAS))) {
-          break;
-        }
-        first = false;
-      } while (page.size() == PAGE);
-      return ExitCode.OK;
-    }
-
-    private static long number(Object order) {
-      return order instanceof Row row ? row.number() : ((Order) order).number();
     }
   }
 

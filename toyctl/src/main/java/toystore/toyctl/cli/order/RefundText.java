@@ -8,13 +8,13 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.TicketText;
 
 /** Cancellations with their tickets and their money, for people. */
-final class RefundText {
+public final class RefundText {
   /** More numbers of tickets do not fit into a line. The formats for programs have all. */
   private static final int MAX_SHOWN = 10;
 
   private RefundText() {}
 
-  static String inWords(Refund made) {
+  public static String inWords(Refund made) {
     String units = units(made);
     return (made.quantity() == 0
             ? ""

@@ -1,4 +1,4 @@
-/** The commands for purchases, checkouts, orders and the feed. */
+/** The commands that buy a product and show orders. */
 @NullMarked
 package toystore.toyctl.cli.order;
 

@@ -14,11 +14,11 @@ import picocli.CommandLine.Option;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.datadir.RunFiles;
-import toystore.toyctl.cluster.monitoring.Monitoring;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.StopResult;
 
@@ -68,9 +68,10 @@ public final class DownCommand implements Callable<Integer> {
     Deadline deadline = Deadline.in(context.timeout());
     StopResult nodes = force ? cluster.stopAllOrKill(context.timeout()) : cluster.stopAll(deadline);
     List<String> stopped = new ArrayList<>(nodes.stopped());
-    stopped.addAll(
-        new Monitoring(context.dataDirectory())
-            .stop(force ? Deadline.in(context.timeout()) : deadline));
+    for (AddOn addOn : AddOn.installed()) {
+      stopped.addAll(
+          addOn.stopMonitoring(context, force ? Deadline.in(context.timeout()) : deadline));
+    }
     nodes.requireGone(false);
     if (wipe) {
       wipe(cluster, config);

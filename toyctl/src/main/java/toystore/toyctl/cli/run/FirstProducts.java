@@ -3,11 +3,12 @@ package toystore.toyctl.cli.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import toystore.productfile.ProductCsv;
+import toystore.toyctl.cli.context.ColumnsOption;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.productfile.ProductFileOptions;
+import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -17,7 +18,7 @@ import toystore.toyctl.cluster.process.Cluster;
 final class FirstProducts {
   @Mixin private final CatalogOption catalog = new CatalogOption();
 
-  @Mixin private final ProductFileOptions fileOptions = new ProductFileOptions();
+  @Mixin private final ColumnsOption columns = new ColumnsOption();
 
   boolean areGiven() {
     return catalog.isGiven();
@@ -31,7 +32,7 @@ final class FirstProducts {
   @Nullable Path prepare(CommandContext context, Cluster cluster) throws IOException {
     Path file = catalog.file(context.dataDirectory());
     if (file == null || catalog.isEmpty()) {
-      if (!fileOptions.typed().isEmpty()) {
+      if (!columns.typed().isEmpty()) {
         throw new ToyctlException(
             ExitCode.USAGE, "--columns", "needs --catalog", "toyctl up --help");
       }
@@ -44,17 +45,25 @@ final class FirstProducts {
       // Only a new store reads the shipped file.
       Path shipped = context.distribution().shippedCatalog();
       if (!cluster.hasCatalog() && Files.exists(shipped)) {
-        var _ = fileOptions.firstProducts(shipped, true, context.output());
+        var _ = plainText(context, shipped, true);
       }
       return null;
     }
-    String text =
-        ProductCsv.text(fileOptions.firstProducts(file, !cluster.hasCatalog(), context.output()));
+    Optional<String> text = plainText(context, file, !cluster.hasCatalog());
     if (cluster.hasCatalog()) {
       context
           .output()
           .warn("a store that has products ignores --catalog; 'toyctl product import' adds a file");
     }
-    return new RunFiles(context.dataDirectory()).writeFirstProducts(text);
+    return text.isEmpty()
+        ? file
+        : new RunFiles(context.dataDirectory()).writeFirstProducts(text.get());
+  }
+
+  /** Empty if no add-on reads product files. The catalog then reads the file as it is. */
+  private Optional<String> plainText(CommandContext context, Path file, boolean isNewStore) {
+    return AddOn.installed().stream()
+        .flatMap(addOn -> addOn.firstProducts(context, file, columns, isNewStore).stream())
+        .findFirst();
   }
 }

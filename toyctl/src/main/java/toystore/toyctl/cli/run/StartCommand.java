@@ -45,12 +45,12 @@ public final class StartCommand implements Callable<Integer> {
   }
 
   /** The JSON output. */
-  record Nodes(List<ReadyNode> nodes) {
-    Nodes {
+  public record Nodes(List<ReadyNode> nodes) {
+    public Nodes {
       nodes = List.copyOf(nodes);
     }
 
-    String text() {
+    public String text() {
       return nodes.stream().map(ReadyNode::text).collect(Collectors.joining("\n"));
     }
   }

@@ -2,6 +2,7 @@ package toystore.toyctl.cli.run;
 
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -9,6 +10,8 @@ import picocli.CommandLine.Mixin;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.WatchOption;
+import toystore.toyctl.cli.extension.AddOn;
+import toystore.toyctl.cluster.status.MonitoringService;
 import toystore.toyctl.cluster.status.StatusReader;
 import toystore.toyctl.cluster.status.StatusReport;
 
@@ -33,7 +36,12 @@ public final class StatusCommand implements Callable<Integer> {
 
   private int show() throws InterruptedException {
     StoreConfig config = context.settings(OWN_DIRECTORY);
-    StatusReport report = new StatusReader(config, context.dataDirectory()).inspect().report();
+    List<MonitoringService> monitoring =
+        AddOn.installed().stream()
+            .flatMap(addOn -> addOn.runningMonitoring(context).stream())
+            .toList();
+    StatusReport report =
+        new StatusReader(config, context.dataDirectory()).inspect().report().with(monitoring);
     context
         .output()
         .diagnosis(

@@ -5,9 +5,9 @@ import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,16 +25,15 @@ import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
-import toystore.toyctl.cli.context.LossWatch;
 import toystore.toyctl.cli.context.WaitOption;
+import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.monitoring.Monitoring;
-import toystore.toyctl.cluster.monitoring.MonitoringService;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodeProcess;
+import toystore.toyctl.cluster.status.MonitoringService;
 
 /** {@code toyctl up} */
 @Command(
@@ -43,8 +42,6 @@ import toystore.toyctl.cluster.process.NodeProcess;
         "Starts all nodes of this host that are not running, and waits until the store accepts"
             + " purchases.")
 public final class UpCommand implements Callable<Integer> {
-  private static final Duration MONITORING_TIMEOUT = Duration.ofSeconds(30);
-
   private final CommandContext context;
 
   @Mixin private final HostOption host = new HostOption();
@@ -100,6 +97,7 @@ public final class UpCommand implements Callable<Integer> {
     Cluster cluster = context.cluster(config);
     Path products = firstProducts.prepare(context, cluster);
     createCaches(config, !cluster.hasCatalog());
+    List<AddOn> addOns = AddOn.installed();
     Deadline deadline = wait.deadline();
     long begin = System.nanoTime();
     context.interruption().interruptThisThread();
@@ -110,27 +108,18 @@ public final class UpCommand implements Callable<Integer> {
       // The supervisor starts last. If it started earlier, it would restart nodes that fail to
       // start, and this command would not report their failures.
       Long supervisor = cluster.supervise(supervise, products, deadline).orElse(null);
-      report(config, local, started, ready, took, supervisor, startMonitoring(config));
+      List<MonitoringService> observers = new ArrayList<>();
+      for (AddOn addOn : addOns) {
+        observers.addAll(addOn.startMonitoring(context, config, monitoring));
+      }
+      report(config, local, started, ready, took, supervisor, observers);
     } catch (InterruptedException e) {
       throw context.interrupted(cluster, local, e);
     }
-    LossWatch.afterStart(context);
+    for (AddOn addOn : addOns) {
+      addOn.afterUp(context);
+    }
     return ExitCode.OK;
-  }
-
-  /** Also starts the programs again that a user has started earlier and not stopped. */
-  private List<MonitoringService> startMonitoring(StoreConfig config) throws InterruptedException {
-    Path data = context.dataDirectory();
-    Monitoring programs = new Monitoring(data);
-    return monitoring || programs.isWanted()
-        ? programs.start(
-            config,
-            data,
-            context.distribution().home(),
-            // Grafana's package uses /usr/sbin, which the PATH of ordinary users often lacks.
-            Objects.requireNonNullElse(System.getenv("PATH"), "") + ":/usr/sbin",
-            Deadline.in(MONITORING_TIMEOUT))
-        : List.of();
   }
 
   /** With the built-in engine, only a new store on several hosts waits for the long training. */

@@ -21,7 +21,7 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.db.log.files.DurableFiles;
-import toystore.toyctl.cli.extension.Laboratory;
+import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.extension.TrainingLoad;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -148,16 +148,16 @@ public final class AotCacheTraining {
   }
 
   private static TrainingLoad load() {
-    Laboratory laboratory =
-        Laboratory.find()
-            .orElseThrow(
-                () ->
-                    new ToyctlException(
-                        ExitCode.FAILED,
-                        "training",
-                        "this distribution lacks the laboratory, which makes the load",
-                        "toyctl build"));
-    return laboratory.trainingLoad();
+    return AddOn.installed().stream()
+        .flatMap(addOn -> addOn.trainingLoad().stream())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ToyctlException(
+                    ExitCode.FAILED,
+                    "training",
+                    "this distribution lacks the laboratory, which makes the load",
+                    "toyctl build"));
   }
 
   private static void run(

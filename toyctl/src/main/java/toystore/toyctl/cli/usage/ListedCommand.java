@@ -1,5 +1,6 @@
 package toystore.toyctl.cli.usage;
 
+import java.util.Comparator;
 import java.util.function.Supplier;
 
 /**
@@ -11,18 +12,36 @@ import java.util.function.Supplier;
  *     when it writes such a reference to an AOT cache.
  */
 public record ListedCommand(Task task, String name, String summary, Supplier<Object> command) {
-  /** The groups of the help, in their order. */
+  /** The order of the help, in which the commands of the core and of add-ons alternate. */
+  public static final Comparator<ListedCommand> ORDER =
+      Comparator.comparing(ListedCommand::task).thenComparing(ListedCommand::position);
+
+  private int position() {
+    int position = (" " + task.names + " ").indexOf(" " + name + " ");
+    if (position < 0) {
+      throw new IllegalStateException(task + " does not list the command " + name);
+    }
+    return position;
+  }
+
+  /** The groups of the help and the names of their commands, in their order. */
   public enum Task {
-    RUN("Run a store"),
-    SELL("Sell"),
-    PROTECT("Protect the data"),
-    HOSTS("Run on several hosts"),
-    LABORATORY("Laboratory"),
-    TOYCTL("This program");
+    RUN(
+        "Run a store",
+        "up down status run start stop restart rehearse top events logs"
+            + " doctor config service supervise"),
+    SELL("Sell", "product pool buy checkout order ticket report takings feed"),
+    PROTECT("Protect the data", "backup archive verify heal token certs"),
+    HOSTS("Run on several hosts", "member leader engine recover"),
+    LABORATORY("Laboratory", "demo chaos check load bench evaluate simulate"),
+    TOYCTL("This program", "build train completion manual version help");
 
     final String heading;
 
-    Task(String heading) {
+    private final String names;
+
+    Task(String heading, String names) {
+      this.names = names;
       this.heading = heading;
     }
 

@@ -32,7 +32,6 @@ import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
-import toystore.toyctl.cluster.monitoring.Monitoring;
 import toystore.toyctl.cluster.process.ForeignNodes;
 import toystore.toyctl.cluster.process.NodePorts;
 
@@ -66,10 +65,9 @@ public final class StatusReader {
 
   private StatusReport report(Collection<NodeObservation> observations) {
     return StatusReport.of(
-            config,
-            List.copyOf(observations),
-            runs.supervisor().flatMap(RunFile::process).map(ProcessHandle::pid).orElse(null))
-        .with(new Monitoring(data).running());
+        config,
+        List.copyOf(observations),
+        runs.supervisor().flatMap(RunFile::process).map(ProcessHandle::pid).orElse(null));
   }
 
   /**

@@ -13,7 +13,6 @@ import toystore.config.StoreConfig;
 import toystore.protocol.message.RehearsalState;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.monitoring.MonitoringService;
 
 /**
  * The state of the store at one moment.
@@ -161,7 +160,7 @@ public record StatusReport(
   }
 
   /** Returns the same report with the programs that observe the store. */
-  StatusReport with(List<MonitoringService> observers) {
+  public StatusReport with(List<MonitoringService> observers) {
     return new StatusReport(
         health,
         leader,

@@ -1,0 +1,27 @@
+package toystore.toyctl.cli.context;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import toystore.toyctl.cluster.ShellWord;
+
+/** The option that renames the columns of a product file. */
+public final class ColumnsOption {
+  @Option(
+      names = "--columns",
+      split = ",",
+      paramLabel = "COLUMN=NAME",
+      description =
+          "What the file calls name, price, quantity or another column, for example"
+              + " 'name=Title,price=Variant Price'. With limit= a column limit is not read.")
+  private List<String> columns = new ArrayList<>();
+
+  /** The option for a command that a user can type, with a space before it; empty if not given. */
+  public String typed() {
+    return columns.isEmpty() ? "" : " --columns " + ShellWord.quoted(String.join(",", columns));
+  }
+
+  public List<String> entries() {
+    return List.copyOf(columns);
+  }
+}

@@ -1,0 +1,59 @@
+package toystore.toyctl.cli.diagnosis;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import toystore.config.Rescues;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.verify.Verifier;
+import toystore.toyctl.cluster.verify.VerifyReport;
+
+/** {@code toyctl verify} */
+@Command(
+    name = "verify",
+    description =
+        "Compares the orders of all replicas row by row at one log index, and compares the stock"
+            + " with the orders.")
+public final class VerifyCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  public VerifyCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    StoreConfig config = context.settings(OWN_PORTS);
+    Verifier verifier = new Verifier(config, context.nodeClient(config), context.timeout());
+    VerifyReport report = verifier.verify();
+    context.output().data(report, report::text);
+    verifier.findings().forEach(finding -> context.output().warn("verify: " + finding));
+    if (verifier.stoppedWaiting()) {
+      context
+          .output()
+          .warn(
+              "verify: stopped waiting at the time limit (--timeout) and checked the catalog's"
+                  + " last answer, in which stock was still held");
+    }
+    List<Node> catalogs = config.nodes(Role.CATALOG);
+    if (report.result() == VerifyReport.Result.DIVERGED
+        && catalogs.size() == 1
+        && report.replicas().stream().allMatch(one -> one.result() == VerifyReport.Result.EQUAL)) {
+      context
+          .output()
+          .warn(
+              "the orders are intact, so a restore of the catalog corrects the stock; it loses the changes of products after the backup");
+      context
+          .output()
+          .hint(new Rescues(config, context.dataDirectory()).restore(catalogs.getFirst()));
+    } else if (report.result() != VerifyReport.Result.EQUAL) {
+      context.output().hint("toyctl status");
+    }
+    return report.result().exitCode();
+  }
+}
