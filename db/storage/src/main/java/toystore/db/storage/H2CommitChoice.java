@@ -63,8 +63,7 @@ final class H2CommitChoice {
           "the file has " + layout.size() + " bytes but contains no tables");
     }
     // An older commit may be whole. But H2 would then overwrite all later data, of which only one
-    // bit
-    // may be damaged.
+    // bit may be damaged.
     if (!liveChunks().allMatch(layout::isInPlace)
         || (named != null && best.version < Math.min(named.version, maxVersion))) {
       throw new DamagedFileException("a part of the newest commit is missing or damaged");
@@ -95,6 +94,10 @@ final class H2CommitChoice {
 
   private void search(@Nullable SFChunk named) {
     follow(named);
+    if (named != null) {
+      // The predicted place can still hold a commit that an earlier crash has undone.
+      followUnpredicted(named);
+    }
     // H2 does not write the header when it appends a chunk.
     long liveEnd =
         liveChunks()
@@ -106,13 +109,19 @@ final class H2CommitChoice {
     while (end > liveEnd && !follow(layout.chunkBefore(end))) {
       end--;
     }
-    // If a chunk is not where the previous one predicts, the header names the previous one. A new
-    // chunk always begins where another one or the header ends.
     if (best != null) {
-      long next = best.version + 1;
-      chunksOfBest.forEach(chunk -> follow(at(chunk.block + chunk.len, next)));
-      follow(at(HEADER_BLOCKS, next));
+      followUnpredicted(best);
     }
+  }
+
+  /**
+   * If a chunk is not where the previous one predicts, the header names the previous one. A new
+   * chunk always begins where another one or the header ends.
+   */
+  private void followUnpredicted(SFChunk previous) {
+    long next = previous.version + 1;
+    chunksOf(previous).forEach(chunk -> follow(at(chunk.block + chunk.len, next)));
+    follow(at(HEADER_BLOCKS, next));
   }
 
   /**
@@ -143,9 +152,12 @@ final class H2CommitChoice {
     return false;
   }
 
-  /** A commit that an earlier crash has undone can have a higher version, but has an older time. */
+  /**
+   * A commit that an earlier crash has undone can be torn, and can have the same or a higher
+   * version than those that replaced it. But it has an older time.
+   */
   private static boolean isLater(SFChunk chunk, SFChunk than) {
-    return chunk.version > than.version && chunk.time >= than.time;
+    return chunk.time > than.time || (chunk.time == than.time && chunk.version > than.version);
   }
 
   /** The chunks of a commit, or none if its layout is unreadable. */

@@ -19,8 +19,8 @@ import toystore.tests.disk.SimulatedDisk;
 
 /**
  * Runs H2 on a disk in memory, which loses power at any write or sync. Some rows imitate the
- * headers of the files. The system properties {@code storage.power-losses} and {@code storage.seed}
- * set the number of power losses and the seed.
+ * headers of the files. The system properties {@code storage.power-losses} and {@code seed} set the
+ * number of power losses and the seed.
  */
 @Timeout(1800)
 @Tag("slow")
@@ -51,7 +51,18 @@ class H2PowerLossTest {
   @DisplayName(
       "Whenever the power fails, the file has a whole commit that is not older than the sync")
   void fileSurvivesEachPowerLoss() throws IOException {
-    long seed = Long.getLong("storage.seed", System.nanoTime());
+    losePowerRepeatedly(Long.getLong("seed", System.nanoTime()));
+  }
+
+  /** After 75 losses, a torn commit lies where its predecessor predicts the next one. */
+  @Test
+  @DisplayName(
+      "Without the list, the file does not open at a commit that an earlier crash has torn")
+  void undoneCommitIsNotChosen() throws IOException {
+    losePowerRepeatedly(11_457_256_711_439L);
+  }
+
+  private void losePowerRepeatedly(long seed) throws IOException {
     System.out.println("seed " + seed);
     random = new Random(seed);
     SimulatedDisk disk = new SimulatedDisk();
