@@ -110,8 +110,10 @@
     <excluded.tests>conventions,slow,long</excluded.tests>
     <!-- The start-up caches cost more time than they save the few stores of the untagged tests. -->
     <train.skip>true</train.skip>
-    <!-- -Pslow tests the long training. -Plong begins with the short one, so that it is tested too. -->
+    <!-- -Pslow makes only the short training. -Plong begins with it, and then makes the long one. -->
     <train.short>false</train.short>
+    <!-- The seed of the random tests. In -Plong it is empty, and each test draws its own. -->
+    <seed>91</seed>
     <!-- The list of libraries takes 12 s, and only an archive needs it. -->
     <sbom.phase>none</sbom.phase>
   </properties>
@@ -285,6 +287,7 @@
           <systemPropertyVariables>
             <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/config/logging-test.properties</java.util.logging.config.file>
             <toyctl.home>${maven.multiModuleProjectDirectory}</toyctl.home>
+            <seed>${seed}</seed>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -299,10 +302,10 @@
     <!-- Only the checks of the format, the architecture and the documents. -->
     <profile><id>conventions</id><properties><groups>conventions</groups><excluded.tests>slow,long</excluded.tests></properties></profile>
     <!-- Those checks and the slow tests. CI runs them after the quick tests, beside the linter. -->
-    <profile><id>slow</id><properties><groups>conventions,slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip></properties></profile>
+    <profile><id>slow</id><properties><groups>conventions,slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip><train.short>true</train.short></properties></profile>
     <!-- The tests of every tag, also those that take too long for CI. -Dgroups selects a LongSuite.
          Without the list of libraries, a test of the archive would build again while stores run. -->
-    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip><train.short>true</train.short><sbom.phase>package</sbom.phase></properties></profile>
+    <profile><id>long</id><properties><excluded.tests/><seed/><test.limit.seconds>10800</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip><train.short>true</train.short><sbom.phase>package</sbom.phase></properties></profile>
     <!-- "mvn -Plint" checks all sources with Error Prone and NullAway, which takes four times as long as
          compiling them. The classes have their own directory, so that an ordinary build cannot make an
          unchecked file look up to date. -->

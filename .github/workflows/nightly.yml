@@ -9,6 +9,8 @@ jobs:
       fail-fast: false
       matrix:
         suite: [backups, browsers, faults, hosts, manual, members, models, rescues, upgrades]
+        # The tests of CI run too, with a new seed.
+        include: [{suite: ci}]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -26,7 +28,8 @@ jobs:
       # As root, for the same reasons as in ci.yml.
       - run: >-
           sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"
-          "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash .ci/run long ${{ matrix.suite }}
+          "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" SEED=${{ github.run_id }}
+          bash .ci/run ${{ matrix.suite != 'ci' && format('long {0}', matrix.suite) || '' }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.config.BatchSettings;
@@ -32,7 +31,7 @@ import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 
 @Execution(ExecutionMode.CONCURRENT)
 class ChangePublisherTest {
@@ -299,8 +298,7 @@ class ChangePublisherTest {
     assertThat(sessions.size()).isEqualTo(1);
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @DisplayName(
       "A hung front end delays one change by one lease, but does not delay the next change")
   void aHungFrontEndDelaysOneChangeByOneLease() throws Exception {

@@ -13,11 +13,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogStorageException;
 import toystore.tests.conformance.TestGroup;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 
 /**
  * The settings of some members name other members than before. Two groups without a common member
@@ -67,8 +66,7 @@ class ChangedSettingsTest {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @DisplayName("If the settings change from three members to five, new members elect no leader")
   void newMembersElectNoLeader() {
     try (TestGroup three = startedAndStopped();

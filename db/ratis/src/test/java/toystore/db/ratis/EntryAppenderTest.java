@@ -22,10 +22,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.tests.conformance.TestGroup;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 import toystore.tests.suites.LongSuite;
 
 /** How a leader of Ratis recovers from failures while it sends entries to a follower. */
@@ -82,8 +81,7 @@ class EntryAppenderTest {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @DisplayName("The leader does not keep repeating entries for a slow follower that has restarted")
   void entriesAreRarelyRepeated() {
     try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).startAll()) {

@@ -7,20 +7,17 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.ReplicatedLog;
 import toystore.tests.conformance.TestGroup;
 import toystore.tests.conformance.TestNetwork;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 
 @Timeout(180)
 class HeartbeatRoundTest {
-  @Test
+  @RepeatedAfterPause
   @Tag("slow")
-  @ExtendWith(SkippedAfterPause.class)
   @DisplayName("A leader's barriers commit no entry, and each one needs new answers of a majority")
   void barriersNeedAnswersButNoEntry(@TempDir Path directory) throws IOException {
     try (TestNetwork network = new TestNetwork();

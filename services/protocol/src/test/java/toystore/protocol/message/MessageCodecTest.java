@@ -32,7 +32,7 @@ import toystore.protocol.codec.CborWriter;
 class MessageCodecTest {
   private static final UUID ID = UUID.fromString("01a216e7-597e-7001-8203-040506070809");
 
-  private final long seed = new Random().nextLong();
+  private final long seed = Long.getLong("seed", System.nanoTime());
   private final Random random = new Random(seed);
 
   private UUID id() {

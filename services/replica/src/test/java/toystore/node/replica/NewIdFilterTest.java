@@ -42,7 +42,7 @@ class NewIdFilterTest {
   @Test
   @DisplayName("An id that was added or is in the file is never reported as new")
   void knownIdIsNeverNew() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", System.nanoTime());
     Random random = new Random(seed);
     for (int round = 0; round < 200; round++) {
       file.clear();

@@ -45,7 +45,7 @@ class PoolQueueTest {
   @Test
   @DisplayName("Entries, draws and departures in any sequence give the places of a plain list")
   void equalsAList() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     PoolQueue queue = new PoolQueue();

@@ -18,14 +18,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.db.log.LogStatus;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 import toystore.tests.suites.LongSuite;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
@@ -317,8 +316,7 @@ public abstract class GroupSuite {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @Tag("slow")
   @DisplayName("In an idle group, another member leads until the highest id returns")
   void anotherMemberLeadsUntilTheHighestIdReturns() {
@@ -341,8 +339,7 @@ public abstract class GroupSuite {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @Tag("slow")
   @DisplayName("A leader that cannot serve clients gives leadership to a member that can")
   void leaderThatCannotServeGivesLeadershipAway() {

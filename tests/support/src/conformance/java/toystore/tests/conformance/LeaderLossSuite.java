@@ -19,12 +19,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogEngine;
 import toystore.db.log.NotLeaderException;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 
 /** Leaders that stop and restart while commands are submitted. */
 @Timeout(180)
@@ -138,8 +137,7 @@ public abstract class LeaderLossSuite {
   // Published bug that this test would find:
   // - Under load, a transfer fails because the next leader lacks the newest entries.
   //   https://github.com/redpanda-data/redpanda/issues/2606
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @Tag("slow")
   @DisplayName(
       "Under load, the member with the highest id leads again after a single change of leader")
@@ -195,8 +193,7 @@ public abstract class LeaderLossSuite {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @Tag("slow")
   @DisplayName("After changes of the leader, the first barrier of a follower succeeds")
   void firstBarrierAfterChangesOfTheLeaderSucceeds() {
@@ -213,8 +210,7 @@ public abstract class LeaderLossSuite {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @Tag("slow")
   @DisplayName("Among the members that run and accept leadership, the highest id leads")
   void highestIdThatAcceptsLeadershipLeads() {

@@ -13,11 +13,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.db.log.LogStorageException;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 
 /** Members that restart after the leader has deleted the log entries that they missed. */
 @Timeout(180)
@@ -75,8 +74,7 @@ public abstract class MissedEntriesSuite {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @DisplayName(
       "If the leader stops during an install, the member installs the state of the next leader")
   void installIsRepeatedFromTheNextLeader() {

@@ -16,11 +16,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.db.log.files.DurableFiles;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 
 /** Hosts that go silent, return, or have unusual addresses. */
 @Timeout(180)
@@ -45,8 +44,7 @@ public abstract class NetworkSuite {
     }
   }
 
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @DisplayName("Neither a leader nor a follower waits for a silent member when it stops")
   void stopDoesNotWaitForASilentMember() throws IOException {
     try (TestNetwork network = new TestNetwork();

@@ -66,7 +66,7 @@ public interface FuzzTarget {
    * @param count the number of changed inputs
    */
   default void readMutations(List<byte[]> valid, int count) {
-    long seed = Long.getLong("fuzz.seed", System.nanoTime());
+    long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     valid.forEach(this::readWithinLimits);

@@ -12,12 +12,12 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.codec.Json;
+import toystore.tests.suites.LongSuite;
 
 /** The way of a real store through a backup, its check and a restore. */
-@Tag("slow")
+@LongSuite.Backups
 class BackupRoundTripTest {
   private static final List<String> PIECES =
       List.of(

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 import toystore.client.Sales;
 import toystore.client.ToyStore;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Seller;
 import toystore.protocol.codec.Json;
+import toystore.tests.suites.LongSuite;
 
 /** Descriptions on their way through a whole store. */
 @Tag("slow")
@@ -43,11 +43,21 @@ class DescribedStoreTest {
         UUID.randomUUID().toString());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"builtin", "ratis"})
+  @Test
+  @LongSuite.Rescues
+  @DisplayName("A season takes the same way on Ratis")
+  void seasonOnRatis() throws Exception {
+    season("ratis");
+  }
+
+  @Test
   @DisplayName(
       "A season is imported, corrected, found, exported and restored, and its shares admit nobody")
-  void season(String engine) throws Exception {
+  void seasonOnTheBuiltinEngine() throws Exception {
+    season("builtin");
+  }
+
+  private static void season(String engine) throws Exception {
     try (TestStore store =
             TestStore.startWithShippedProducts(
                 "zone: Europe/Berlin\n" + TestStore.engineSetting(engine));

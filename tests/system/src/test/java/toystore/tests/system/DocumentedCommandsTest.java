@@ -43,9 +43,7 @@ class DocumentedCommandsTest {
 
   /** The documents whose commands CI runs. Each other one would cost it the start of a store. */
   private static final List<Path> IN_CI =
-      Stream.of("README.md", "docs/start.md", "docs/operating/security.md")
-          .map(HOME::resolve)
-          .toList();
+      Stream.of("README.md", "docs/start.md").map(HOME::resolve).toList();
 
   /** The README tests the script bin/toyctl. */
   private static final List<Path> ONLY_WITH_BASH = List.of(HOME.resolve("README.md"));

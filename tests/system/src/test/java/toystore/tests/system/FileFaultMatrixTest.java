@@ -21,7 +21,6 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -157,7 +156,7 @@ class FileFaultMatrixTest {
   }
 
   @Test
-  @Tag("slow")
+  @LongSuite.Rescues
   @DisplayName(
       "With one order replica, a lost refund sells no place again, and an old bit costs nothing")
   void lostRefundIsNotSoldAgain() throws Exception {

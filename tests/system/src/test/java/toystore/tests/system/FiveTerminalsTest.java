@@ -18,12 +18,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.lab.recorded.RecordedRun;
 import toystore.order.log.table.OrderFileDump;
 
 /** Runs the recorded experiment as a student does: each node with {@code toyctl run}. */
 @Order(3)
+@Tag("slow")
 class FiveTerminalsTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
 

@@ -265,6 +265,7 @@ abstract class OfficeSuite {
 
   @Test
   @Order(1)
+  @LongSuite.Browsers
   @DisplayName(
       "A seller sees live figures and a chart, and the store pages and searches the products")
   void figuresAreLive() throws IOException {
@@ -312,6 +313,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("A cashier sees tonight first, past evenings after a click, and nothing of pools")
   void cashierSeesEvenings() throws IOException {
     String evening = "'action':'add-pool','name':'%s','quantity':9,'group':'Lear','starts_at':'%s'";
@@ -347,6 +349,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName(
       "With the keyboard alone, a seller finds a checkout, reads what a refund does, and makes it")
   void keyboardFindsAndRefunds() throws IOException {
@@ -470,6 +473,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName(
       "An operator adds a pool and a product, and an edit undoes nothing that happened meanwhile")
   void editsSendOnlyDifferences() throws IOException {
@@ -532,6 +536,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("A ticket of a queue can be changed, and a change that ends the queue asks first")
   void lastingChangesAskFirst() throws IOException {
     post(
@@ -595,6 +600,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName(
       "A form keeps a colleague's pool, warns if nobody can buy, and replaces a retired name's rules")
   void formsSaveWhatWasSeen() throws IOException {
@@ -639,6 +645,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName(
       "In a zone that the store refuses, days are in UTC; and figures that lag are not called live")
   void pageNamesItsZoneAndItsLag() throws IOException {
@@ -704,6 +711,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName(
       "The report and its file are exact to the cent, also beyond the precision of floating point")
   void moneyIsExact() throws IOException {
@@ -733,6 +741,7 @@ abstract class OfficeSuite {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("Each view fits a phone of 360 px and passes the checks of accessibility")
   void viewsFitAPhone() throws IOException {
     String customer = "customer-" + "2".repeat(100);

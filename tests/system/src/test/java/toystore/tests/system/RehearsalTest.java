@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.codec.Json;
+import toystore.tests.suites.LongSuite;
 
 /** A store with certificates before an opening (docs/internals/design/opening.md). */
-@Tag("slow")
+@LongSuite.Browsers
 class RehearsalTest {
   private static final List<String> NODES =
       List.of("frontend", "catalog", "order-1", "order-2", "order-3");

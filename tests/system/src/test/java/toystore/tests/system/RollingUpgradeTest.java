@@ -46,7 +46,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  @Tag("slow")
+  @LongSuite.Upgrades
   @DisplayName("A store of the last release on Ratis sells baskets during its upgrade too")
   void sellsDuringTheUpgradeOnRatis() throws Exception {
     PreviousRelease.LAST.build();

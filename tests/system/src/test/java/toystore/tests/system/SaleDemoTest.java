@@ -6,14 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.tests.suites.LongSuite;
 
 @Timeout(300)
 @Order(3)
-@Tag("slow")
+@LongSuite.Faults
 class SaleDemoTest {
   @Test
   @DisplayName(

@@ -35,18 +35,23 @@ import toystore.tests.system.Transcript.Request;
 @ResourceLock(ToyctlInTest.CERTIFICATE)
 @Order(2)
 class StoredDataTest {
-  /** Only long tests open these. CI opens the last two releases on both engines. */
+  /** Only long tests open these. CI opens the last two releases, each on one engine. */
   static final List<String> FURTHER_STORES =
       List.of(
           "sale-builtin-ad13d045.zip",
           "sale-ratis-ad13d045.zip",
           "sale-builtin-1.1.0.zip",
           "sale-ratis-1.1.0.zip",
-          "sale-one-server-builtin-1.2.0.zip");
+          "sale-ratis-1.2.0.zip",
+          "sale-one-server-builtin-1.2.0.zip",
+          "sale-builtin-1.3.0.zip",
+          "sale-one-server-builtin-1.3.0.zip");
 
-  /** Only long tests restore these. CI restores each format once, and format 5 with pieces. */
+  /** Only long tests restore these. CI restores format 2, and format 5 with pieces. */
   static final List<String> FURTHER_BACKUPS =
       List.of(
+          "sale-builtin-1.1.0.zip",
+          "sale-builtin-1.2.0.zip",
           "sale-one-server-builtin-1.2.0.zip",
           "sale-builtin-1.3.0.zip",
           "sale-one-server-builtin-1.3.0.zip");

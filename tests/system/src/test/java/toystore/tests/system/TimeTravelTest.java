@@ -47,7 +47,7 @@ class TimeTravelTest {
   /** A shop's request about a sale, which it repeats with the same key. */
   private record Request(Sale sale, boolean exchanges) {}
 
-  private final long seed = Long.getLong("seed", 91);
+  private final long seed = Long.getLong("seed", System.nanoTime());
   private final Random random = new Random(seed);
   private final TestStore store = TestStore.startWithSettings(LostServerTest.ONE_SERVER, "Tux");
   private final ToyStore client = new ToyStore(List.of(store.frontEnd()), Duration.ofMinutes(1));

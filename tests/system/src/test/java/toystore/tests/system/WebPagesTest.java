@@ -395,6 +395,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("A reservation blocks a product until it is abandoned, expires or is paid elsewhere")
   void shopShowsEachEndOfAReservation() {
     offer("Stall", 2);
@@ -452,6 +453,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("On a phone that sleeps, a customer joins a queue, has a place and a turn, and pays")
   void customerWaitsInAQueue() {
     String concert =
@@ -674,6 +676,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName(
       "A click buys nothing if its row has just moved there, or its price has just changed")
   void clickAfterAChangeBuysNothing() {
@@ -700,6 +703,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("The search ignores accents and letter case, and says how many products match")
   void searchIgnoresAccents() {
     Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, OWN_STREAM);
@@ -732,6 +736,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("With only a keyboard, the focus stays in the basket, and each step is announced")
   void keyboardReservesAndPays() {
     offer("Row", 10);
@@ -754,6 +759,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("A receipt and the search of orders show refunds, and a bar shows its own product")
   void refundsAndStockAreShown() {
     offer("Balcony", 4);
@@ -786,6 +792,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("A wrong clock in the browser changes no countdown, no receipt and no duration")
   void browsersClockDoesNotCount() {
     offer("Gallery", 10);
@@ -808,6 +815,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("A double click on Kill restarts nothing, and the focus stays with the node")
   void demoButtonsActOnce() {
     Page page = browser.open(store.frontEnd() + "/console#token=t", TestBrowser.View.LIGHT, DEMO);
@@ -851,6 +859,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("The EventSource of a listed site connects again after a failure with status 503")
   void eventSourceOutlastsAFailure() {
     StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
@@ -954,6 +963,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("Eight tabs of one browser show live stock and buy without delay")
   void eightTabsBuy() {
     List<Page> tabs = new ArrayList<>(List.of(open("/")));
@@ -971,6 +981,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("A page says within three seconds that the front end has stopped answering")
   void pageNoticesAFrozenFrontEnd() {
     Page page = open("/");
@@ -989,6 +1000,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("The pages work in a browser that blocks the storage of sites")
   void pagesWorkWithoutStorage() {
     for (String path : new String[] {"/console", "/"}) {
@@ -1050,6 +1062,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("While the only catalog is silent, both pages say so first, and no button moves")
   void pagesSayThatNobodyCanBuy() {
     Page shop = open("/");
@@ -1128,6 +1141,7 @@ class WebPagesTest {
   }
 
   @Test
+  @LongSuite.Browsers
   @DisplayName("The check of accessibility refuses a page without a title")
   void accessibilityCheckCanFail() {
     Page empty = browser.open(siteAt("127.0.0.1"), TestBrowser.View.LIGHT);
@@ -1137,6 +1151,7 @@ class WebPagesTest {
 
   @ParameterizedTest
   @EnumSource(TestBrowser.View.class)
+  @LongSuite.Browsers
   @DisplayName("Both pages follow WCAG 2.2 AA in both colour schemes and fit on a phone")
   void pagesAreAccessible(TestBrowser.View view) {
     for (String path : new String[] {"/", "/console"}) {

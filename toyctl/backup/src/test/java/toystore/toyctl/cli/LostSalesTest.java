@@ -312,7 +312,7 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(backup("create").exitCode()).isZero();
     Moment nightly = sell(follower, 1);
     assertThat(base(nightly)).isNotEqualTo(base(old));
-    long seed = Long.getLong("seed", 91);
+    long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     List<Path> files;

@@ -13,7 +13,7 @@ import toystore.db.raft.core.Raft;
 
 /**
  * Runs {@link Raft} in random simulations in which leaders add and remove members. The system
- * properties {@code members.simulations} and {@code members.seed} set their number and their seed.
+ * properties {@code members.simulations} and {@code seed} set their number and their seed.
  */
 @Timeout(120)
 class MembershipProtocolTest {
@@ -21,7 +21,7 @@ class MembershipProtocolTest {
   private static final int FEW_SIMULATIONS = 30;
   private static final int STEPS = 1_000;
 
-  private final long seed = Long.getLong("members.seed", System.nanoTime());
+  private final long seed = Long.getLong("seed", System.nanoTime());
 
   // Published bugs that this test would find:
   // - A change of the members during a partition loses commands.

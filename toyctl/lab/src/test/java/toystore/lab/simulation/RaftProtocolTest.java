@@ -14,7 +14,7 @@ import toystore.tests.suites.LongSuite;
 
 /**
  * Runs {@link Raft} in random simulations with network faults and crashes. The system property
- * {@code raft.seed} sets their seed.
+ * {@code seed} sets their seed.
  */
 @Timeout(120)
 class RaftProtocolTest {
@@ -25,7 +25,7 @@ class RaftProtocolTest {
   /** Every twentieth simulation has this many steps, which allow several changes of leader. */
   private static final int MANY_STEPS = 4_000;
 
-  private final long seed = Long.getLong("raft.seed", System.nanoTime());
+  private final long seed = Long.getLong("seed", System.nanoTime());
 
   // Published bugs that this test would find:
   // - The vote of a restarted member does not count, because its term is too old.

@@ -41,7 +41,7 @@ class PowerLossTest {
   }
 
   private void losePower(int times) throws IOException {
-    long seed = Long.getLong("raft.seed", System.nanoTime());
+    long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     while (powerLosses < times) {

@@ -36,7 +36,7 @@ import toystore.tests.fuzz.FuzzTarget;
  * A Raft directory with any content is either intact or damaged, and can always be replaced.
  *
  * <p>To search for new input, run one method with {@code JAZZER_FUZZ=1} in the environment. {@code
- * -Dfuzz.seed} repeats an ordinary run.
+ * -Dseed} repeats an ordinary run.
  */
 class RaftFilesFuzzTest {
   private static final int MUTATIONS = 300;

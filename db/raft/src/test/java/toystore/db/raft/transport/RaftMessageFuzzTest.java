@@ -33,7 +33,7 @@ import toystore.tests.fuzz.FuzzTarget;
  * Everything that arrives over a connection of another member is read or rejected.
  *
  * <p>To search for new input, run one method with {@code JAZZER_FUZZ=1} in the environment. {@code
- * -Dfuzz.seed} repeats an ordinary run.
+ * -Dseed} repeats an ordinary run.
  */
 class RaftMessageFuzzTest {
   private static final int MUTATIONS = 3_000;

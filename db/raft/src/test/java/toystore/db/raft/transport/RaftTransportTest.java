@@ -23,7 +23,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedLog;
@@ -37,7 +36,7 @@ import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftConnection.Kind;
 import toystore.tests.conformance.TestGroup;
 import toystore.tests.conformance.TestLedger;
-import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.polling.RepeatedAfterPause;
 
 /**
  * Tests one real member together with a {@link ScriptedMember}, which simulates network faults and
@@ -185,8 +184,7 @@ class RaftTransportTest {
   }
 
   /** The sync takes longer than both the election timeout and the timeout of a request. */
-  @Test
-  @ExtendWith(SkippedAfterPause.class)
+  @RepeatedAfterPause
   @Tag("slow")
   @DisplayName("A follower with a slow disk does not count as failed")
   void slowDiskDoesNotCountAsSilence() throws IOException {

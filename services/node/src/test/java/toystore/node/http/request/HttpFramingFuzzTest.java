@@ -31,7 +31,7 @@ import toystore.tests.fuzz.FuzzTarget;
  * Helidon's parser ends them. The division of the bytes into packets makes no difference.
  *
  * <p>To search for new input, run one method with {@code JAZZER_FUZZ=1} in the environment. {@code
- * -Dfuzz.seed} repeats an ordinary run.
+ * -Dseed} repeats an ordinary run.
  */
 class HttpFramingFuzzTest {
   private static final String REFUSED = "refused";
