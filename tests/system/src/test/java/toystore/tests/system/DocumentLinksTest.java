@@ -33,6 +33,8 @@ class DocumentLinksTest {
   private static final String TEST_DATA = "/src/test/resources/";
 
   private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)#]*)(?:#([^)]*))?\\)");
+  private static final Pattern JAVA_LINK =
+      Pattern.compile("\\[`?([^\\[\\]`]*)`?\\]\\((?![a-z]+:)([^)]*\\.java)\\)");
   private static final Pattern POINTER =
       Pattern.compile("(?<![\\w/.$-])(\\w[\\w/-]*\\.md)\\b(?:#([\\w-]+))?");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -44,9 +46,32 @@ class DocumentLinksTest {
   }
 
   @Test
-  @DisplayName("The documents of the distribution's archive link only to files of the archive")
+  @DisplayName("A link to a Java file names a class of that file, or a member as Class.member")
+  void linksToCodeNameDeclarations() throws IOException {
+    List<String> named = new ArrayList<>();
+    List<String> missing = new ArrayList<>();
+    for (Path document : SourceTree.files(".md")) {
+      Matcher link = JAVA_LINK.matcher(Files.readString(document));
+      while (link.find()) {
+        Path file = document.resolveSibling(link.group(2));
+        named.add(link.group(1));
+        if (!Files.exists(file) || !SourceTree.declarations(file).contains(link.group(1))) {
+          missing.add(SourceTree.relative(document) + ": " + link.group());
+        }
+      }
+    }
+    assertThat(named).as("the links that this test has found").isNotEmpty();
+    assertThat(missing).isEmpty();
+  }
+
+  @Test
+  @DisplayName("Documents in the distribution's archive link only into it, except the tour to code")
   void linksStayInTheArchive() throws IOException {
     assertThat(links())
+        .filteredOn(
+            link ->
+                !(link.source().endsWith("docs/internals/tour.md")
+                    && link.target().toString().endsWith(".java")))
         .filteredOn(link -> isInArchive(link.source()) && !isInArchive(link.target()))
         .isEmpty();
   }

@@ -6,6 +6,7 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
 import java.io.IOException;
@@ -90,6 +91,24 @@ final class SourceTree {
     return names;
   }
 
+  /** The top-level classes of a file, and their methods and fields as {@code Class.member}. */
+  static List<String> declarations(Path file) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (Tree type : parse(List.of(file)).getFirst().getTypeDecls()) {
+      if (type instanceof ClassTree declared) {
+        names.add(declared.getSimpleName().toString());
+        for (Tree member : declared.getMembers()) {
+          if (member instanceof MethodTree method) {
+            names.add(declared.getSimpleName() + "." + method.getName());
+          } else if (member instanceof VariableTree field) {
+            names.add(declared.getSimpleName() + "." + field.getName());
+          }
+        }
+      }
+    }
+    return names;
+  }
+
   /**
    * A test method.
    *
@@ -124,6 +143,10 @@ final class SourceTree {
 
   /** The syntax trees of all Java files. */
   static List<CompilationUnitTree> parse() throws IOException {
+    return parse(files());
+  }
+
+  private static List<CompilationUnitTree> parse(List<Path> files) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, UTF_8)) {
       JavacTask task =
@@ -134,7 +157,7 @@ final class SourceTree {
                   null,
                   List.of("-proc:none"),
                   null,
-                  manager.getJavaFileObjectsFromPaths(files()));
+                  manager.getJavaFileObjectsFromPaths(files));
       List<CompilationUnitTree> units = new ArrayList<>();
       task.parse().forEach(units::add);
       return units;
