@@ -35,8 +35,10 @@ import toystore.protocol.api.PoolUse;
  * <p>The feed does not tell the stock. So a basket has passed an earlier one only if that one needs
  * no more of any product, and thus of any pool: then it would certainly have fitted too.
  *
- * <p>A checkout that expired within the next 30 s does not count as passed. If the store may have
- * been about to end the passed checkout, the verdict is unknown.
+ * <p>A checkout that expired within the next 30 s does not count as passed. Suppose that a queue is
+ * switched off: the store then needs many rounds to expire its checkouts, and serves newcomers
+ * meanwhile. If a checkout was passed at a time when this may have happened, the verdict is
+ * unknown.
  */
 public final class DrawCheck {
   private static final int MOST_LISTED = 10;
