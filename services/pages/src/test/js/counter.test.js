@@ -50,9 +50,8 @@ test('An amount above the value of its tickets is pointed out', () => {
   assert.deepEqual([exceeded('13.34', [1]), exceeded('13.33', [1]), exceeded('', [1]), exceeded('20', [])], [1333n, undefined, undefined, undefined]);
 });
 
-test('Where amounts are off, a refund has none, and during an upgrade it has no new field', () => {
+test('Where amounts are off, a refund has none', () => {
   const values = {units: '1', amount: '5', payment: 'cash', restock: 'no', used: 'on'};
   assert.deepEqual(sent(values, [], account(), false), {quantity: 1, restock: false, if_unused: false, once: 'office:0'});
   assert.deepEqual(sent(values, [], account({paid_by: 'card'}), false), {quantity: 1, restock: false, if_unused: false, once: 'office:0', pay_back: false, paid_by: 'cash'});
-  assert.deepEqual(sent(values, [], {...account(), upgraded: false}, false), {quantity: 1, restock: false});
 });

@@ -22,7 +22,7 @@ export function account(fields = {}, ...refunds) {
   const order = {number: 41, name: 'Ticket', quantity: 3, unit_price: '30.00', ...fields};
   let remaining = order.quantity;
   return {
-    order, tickets: [], upgraded: true,
+    order, tickets: [],
     refunds: refunds.map(({units = [], ...refund}) => ({quantity: units.length, units, remaining: remaining -= units.length, pay_back: true, ...refund})),
   };
 }

@@ -97,11 +97,6 @@ final class CatalogRoutes {
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::productReads))
         .message(
-            ApiPaths.PRODUCT_CHANGES,
-            ProductChanges.class,
-            Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::changeWithoutPools))
-        .message(
             ApiPaths.PRODUCT_PAGES,
             ProductPageRequest.class,
             Set.of(PeerRole.FRONTEND),
@@ -121,11 +116,6 @@ final class CatalogRoutes {
             BasketHold.Batch.class,
             Set.of(PeerRole.ORDER),
             replica.readGuard().leaderOnly(this::baskets))
-        .message(
-            CheckoutPaths.CHANGES,
-            ProductChanges.class,
-            Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::changeWithoutPools))
         .message(
             CheckoutPaths.POOL_EDITS,
             ProductChanges.class,
@@ -231,14 +221,6 @@ final class CatalogRoutes {
     return new ProductReadRequest.Answers(
         views.page(page.after(), limit).stream()
             .map(shown -> new ProductReadRequest.Answer(shown.product(), false, null))
-            .toList());
-  }
-
-  /** Answers in the form that a front end from before pools can read. */
-  private ProductChanges.Changed changeWithoutPools(ProductChanges changes) throws Exception {
-    return new ProductChanges.Changed(
-        changeProducts(changes).products().stream()
-            .map(ProductChanges.State::withoutPools)
             .toList());
   }
 

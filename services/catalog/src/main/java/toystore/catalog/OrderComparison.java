@@ -167,10 +167,6 @@ final class OrderComparison implements LeadershipListener {
               CheckoutPaths.MOVES,
               MessageCodec.toCbor(new StockMove.Since(from)),
               Deadline.in(REQUEST_TIMEOUT));
-      if (reply.status() == 404) {
-        // An order leader of an older version has no journal.
-        return;
-      }
       StockMove.Page page = decode(reply, StockMove.Page.class);
       service.observe(page);
       end = Math.min(end, page.count());

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.call.OwnCertificate;
 import toystore.call.SocketNodeCaller;
+import toystore.cluster.ReleaseCheck;
 import toystore.config.ConfigException;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
@@ -54,6 +55,9 @@ public final class Node {
   private static final Duration LISTENER_CHECK_INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  /** A silent host delays the start by this time. */
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
   private final NodeArguments arguments;
   private volatile StoreConfig config;
@@ -106,8 +110,8 @@ public final class Node {
 
   /**
    * Starts a node. The node runs until the process receives a signal to stop. If the node cannot
-   * start, the process exits with code 2 (wrong settings), 6 (a port or directory is in use) or 1
-   * (any other reason). The last line on standard error gives the reason.
+   * start, the process exits with code 2 (wrong settings, or nodes of an old release), 6 (a port or
+   * directory is in use) or 1 (any other reason). The last line on standard error gives the reason.
    */
   public static void run(String[] args, Role role, Assembly assembly) {
     TerminalWatch.start();
@@ -149,7 +153,7 @@ public final class Node {
   }
 
   private static Node create(NodeArguments arguments, Role role, Assembly assembly)
-      throws IOException {
+      throws IOException, InterruptedException {
     FileTime lastChange = NodeListMonitor.lastChange(arguments.data());
     RecordedSettings recorded = RecordedSettings.read(arguments.data());
     StoreConfig given = RememberedSettings.load(arguments.data(), arguments.config(), recorded);
@@ -174,6 +178,7 @@ public final class Node {
         SharedProcess.isFirst(self.name())
             ? OwnCertificate.use(config, self.name())
             : OwnCertificate.read(config, self.name());
+    refuseOlderNodes(config, self);
     if (certificate != null) {
       certificate.watch(CERTIFICATE_CHECK_INTERVAL);
     }
@@ -190,6 +195,21 @@ public final class Node {
     }
     node.understudy = node.onStop("understudy", new Understudy(node));
     return node;
+  }
+
+  /** A service is upgraded without a rolling restart, so each node makes the same check. */
+  private static void refuseOlderNodes(StoreConfig config, Topology.Node self)
+      throws InterruptedException {
+    List<Topology.Node> others =
+        config.nodes().stream().filter(node -> !node.equals(self)).toList();
+    try (var caller = new SocketNodeCaller(RELEASE_TIMEOUT, OwnCertificate.context(self.name()))) {
+      String obstacle = new ReleaseCheck(config, caller).obstacle(others, RELEASE_TIMEOUT);
+      if (obstacle != null) {
+        throw new ConfigException(
+            "%s cannot join the store: %s. Its files are unchanged, so the old version can start it again. %s"
+                .formatted(self.name(), obstacle, ReleaseCheck.STEPS));
+      }
+    }
   }
 
   /** Other users of this computer must not read the orders. */

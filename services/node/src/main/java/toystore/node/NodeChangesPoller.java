@@ -113,7 +113,6 @@ final class NodeChangesPoller implements AutoCloseable {
     }
   }
 
-  /** A replica of an earlier version answers with status 404. */
   private void ask(NodeCaller caller, String url) {
     try {
       NodeReply reply =

@@ -20,9 +20,7 @@ import toystore.client.StoreResult;
 import toystore.client.UndecidedPurchaseException;
 import toystore.productfile.NameAppearance;
 import toystore.protocol.api.FailureText;
-import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Order;
-import toystore.protocol.api.Pool;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.Spelling;
@@ -45,7 +43,7 @@ public final class ThrowingStoreClient {
   /** What a request is about, and the commands that help if the store refuses it. */
   private enum Topic {
     PRODUCT("toyctl product list", "toyctl product list", "toyctl product --help"),
-    POOL("toyctl pool list", "toyctl pool list", "toyctl pool --help"),
+
     ORDER("toyctl order list", "toyctl archive check", "toyctl --help"),
     PURCHASE("toyctl order list", "toyctl product list", "toyctl buy --help"),
     OTHER("toyctl order list", "toyctl product list", "toyctl --help");
@@ -161,37 +159,10 @@ public final class ThrowingStoreClient {
     };
   }
 
-  /** Like {@link #changeProduct}, for a pool. */
-  public void changePool(String name, Map<String, Object> change, Duration limit)
-      throws InterruptedException {
-    Deadline deadline = Deadline.in(limit);
-    if (sendChanges(List.of(named(name, change)), deadline)
-        instanceof StoreResult.Failed<?> failed) {
-      throw changeFailure(Topic.POOL, "pool " + shown(name), failed, deadline);
-    }
-  }
-
   private static Map<String, Object> named(String name, Map<String, Object> change) {
     Map<String, Object> named = new HashMap<>(change);
     named.put("name", name);
     return named;
-  }
-
-  public Pool pool(String name, Duration limit) throws InterruptedException {
-    return ofPools("pool " + shown(name), limit, sales -> sales.pool(name));
-  }
-
-  public List<Pool> pools(Duration limit) throws InterruptedException {
-    return ofPools("pools", limit, Sales::pools);
-  }
-
-  private <T> T ofPools(String what, Duration limit, SalesCall<T> read)
-      throws InterruptedException {
-    try {
-      return read.on(new Sales(client, limit, false));
-    } catch (StoreException e) {
-      throw failure(Topic.POOL, what, e.failure(), ExitCode.FAILED);
-    }
   }
 
   /**
@@ -264,14 +235,8 @@ public final class ThrowingStoreClient {
         Topic.ORDER, "order " + number, (store, deadline) -> store.order(number, deadline), limit);
   }
 
-  /** Reads the restores of the store. A front end of an older version knows none. */
   public List<Restore> restores(Duration limit) throws InterruptedException {
-    return switch (client.readWithFailover(StoreClient::restores, Deadline.in(limit))) {
-      case StoreResult.Answered<List<Restore>>(var restores) -> restores;
-      case StoreResult.Refused<?> refused when refused.status() == NOT_FOUND -> List.of();
-      case StoreResult.Failed<?> failed ->
-          throw failure(Topic.ORDER, "orders", failed, ExitCode.FAILED);
-    };
+    return read(Topic.ORDER, "orders", StoreClient::restores, limit);
   }
 
   /** Reads one page of orders; see {@link StoreClient#orders}. */
@@ -380,31 +345,13 @@ public final class ThrowingStoreClient {
     }
   }
 
-  /**
-   * Reads what only adds to the output of a command. Null if the store cannot tell, as an older
-   * one.
-   */
+  /** Reads what only adds to the output of a command. Null if the store cannot tell. */
   public <T> @Nullable T ifKnown(Duration limit, SalesCall<T> read) throws InterruptedException {
     try {
       return read.on(new Sales(client, limit, false));
     } catch (StoreException _) {
       return null;
     }
-  }
-
-  /**
-   * All products in full, or null if the store is too old. A plain list has only what pools allow
-   * of a product's stock, so a passing failure must not look like an old store.
-   */
-  public @Nullable List<FullProduct> fullProductsIfKnown(Duration limit)
-      throws InterruptedException {
-    List<FullProduct> full = ifKnown(limit, Sales::products);
-    if (full != null) {
-      return full;
-    }
-    // This read waits for the catalog, or fails.
-    var _ = products(limit);
-    return ifKnown(limit, Sales::products);
   }
 
   private <T> T read(Topic topic, String what, StoreClient.Request<T> read, Duration limit)

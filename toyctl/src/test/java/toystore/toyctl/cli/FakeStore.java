@@ -12,9 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
@@ -40,6 +42,19 @@ final class FakeStore implements FakeServer.Handler {
   @Override
   public synchronized Reply handle(Request request) throws IOException {
     String path = request.path();
+    if (path.equals(ApiPaths.POOLS)) {
+      return Reply.data(List.of());
+    }
+    if (path.equals(ApiPaths.PRODUCTS) && request.query().contains("view=full")) {
+      return Reply.data(
+          stock.keySet().stream()
+              .map(this::product)
+              .map(
+                  p ->
+                      new FullProduct(
+                          p.name(), p.price(), p.quantity(), 0, 0, RestockPolicy.AUTO, 0, 17))
+              .toList());
+    }
     if (path.equals(ApiPaths.PRODUCTS)) {
       return Reply.data(stock.keySet().stream().map(this::product).toList());
     }

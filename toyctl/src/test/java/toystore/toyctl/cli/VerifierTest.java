@@ -412,10 +412,7 @@ class VerifierTest {
           Reply.ok(
               MessageCodec.toCbor(
                   new JournalRecord.Page(List.of(requireNonNull(journals.get(node))))));
-      case ApiPaths.ARCHIVE ->
-          archived.containsKey(node)
-              ? Reply.ok(archived.get(node))
-              : Reply.problem(404, "no such path");
+      case ApiPaths.ARCHIVE -> Reply.ok(archived.getOrDefault(node, ArchivedOrders.NONE));
       case ApiPaths.STOCK -> {
         Stock exact = new Stock("Tux", 1599, 100, 76, 0, 24, 25);
         Reply reply =

@@ -11,7 +11,6 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.node.replica.PeerReader;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.MessageCodec;
-import toystore.protocol.message.NodeReply;
 
 /**
  * Requests from another member the state that this catalog missed. A catalog does this if the
@@ -26,8 +25,6 @@ public final class CatalogCatchUp implements OtherCatalogs {
 
   /** The path at which a catalog returns its record of all changes of products. */
   public static final String CHANGES_PATH = "/missed-changes";
-
-  private static final int NOT_FOUND = 404;
 
   private final PeerReader peers;
 
@@ -59,15 +56,7 @@ public final class CatalogCatchUp implements OtherCatalogs {
   @Override
   public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
       throws IOException {
-    NodeReply reply =
-        peers.reply(member, CHANGES_PATH + "?after=" + after + "&index=" + maxLogIndex);
-    if (reply.status() == NOT_FOUND) {
-      // The member runs an older version of the store, which cannot change products.
-      return List.of();
-    }
-    if (!reply.ok()) {
-      throw new IOException(member + " responded with status " + reply.status());
-    }
-    return MessageCodec.fromCbor(reply.body(), Changes.class).rows();
+    byte[] page = peers.get(member, CHANGES_PATH + "?after=" + after + "&index=" + maxLogIndex);
+    return MessageCodec.fromCbor(page, Changes.class).rows();
   }
 }

@@ -41,11 +41,7 @@ public record ListFilter(
 
   /** Like {@link #addTo}, for the catalog. */
   public String atCatalog(String path) {
-    return equals(NONE)
-        ? path
-        : (group == null && dates.equals(DateFilter.NONE) ? "" : CheckoutPaths.DESCRIBED)
-            + CheckoutPaths.FILTERED
-            + addTo(path);
+    return equals(NONE) ? path : CheckoutPaths.FILTERED + addTo(path);
   }
 
   private static String with(String path, String name, @Nullable String value) {

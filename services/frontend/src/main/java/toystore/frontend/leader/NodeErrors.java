@@ -52,13 +52,17 @@ public final class NodeErrors {
     return reply.status() == 404 || reply.status() == CheckoutPaths.NOT_UPGRADED;
   }
 
-  /** Whether the reply to a message comes from an older node, which does not know its path. */
-  public static boolean lacksHandler(NodeReply reply) throws IOException {
-    return reply.status() == 404 && !Json.tree(reply.body()).path("error").hasNonNull("requested");
+  /**
+   * Whether a node has executed nothing of a message, because it cannot read it. The release before
+   * answers so to a value in a field that it does not know.
+   */
+  static boolean isUnreadable(NodeReply reply) throws IOException {
+    return reply.status() == 400
+        && Json.tree(reply.body()).at("/error/message").asText().matches("not a valid .* message");
   }
 
   /** The error for a request that an older node cannot execute. */
-  public static ApiException olderNode() {
+  static ApiException olderNode() {
     return notUpgraded("one runs an older version");
   }
 
@@ -71,7 +75,7 @@ public final class NodeErrors {
     JsonNode error = Json.tree(reply.body()).path("error");
     String message = error.path("message").asText();
     String requested = error.path("requested").textValue();
-    boolean older = reply.status() == 404 && lacksRoute.test(requested);
+    boolean older = (reply.status() == 404 && lacksRoute.test(requested)) || isUnreadable(reply);
     if (older || reply.status() == CheckoutPaths.NOT_UPGRADED) {
       // An upgraded leader may have executed an earlier attempt, whose answer was lost.
       return older ? olderNode() : notUpgraded(message);

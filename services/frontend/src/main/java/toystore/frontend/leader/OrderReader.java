@@ -112,8 +112,7 @@ public final class OrderReader {
 
   /**
    * Like {@link #read}, for one of many requests of a long piece of work. Always asks the same
-   * follower first, whose code is then compiled, and whose pauses delay no purchase. Passes over
-   * older replicas that lack the path.
+   * follower first, whose code is then compiled, and whose pauses delay no purchase.
    *
    * @param leader the name of the order leader, or null if it is not known
    */
@@ -127,11 +126,7 @@ public final class OrderReader {
                 .findFirst()
                 .map(config::url)
                 .orElse(null));
-    Answer answer;
-    do {
-      answer = get(path, urls, deadline, false);
-    } while (answer.reply().status() == 404 && urls.remove(answer.replica()) && !urls.isEmpty());
-    return NodeErrors.bodyOfGet(path, answer.reply());
+    return NodeErrors.bodyOfGet(path, get(path, urls, deadline, false).reply());
   }
 
   private Answer get(String path, List<String> urls, Deadline deadline, boolean limited)

@@ -29,18 +29,15 @@ public final class RestoreReader {
     if (last.until().passed()) {
       Deadline until = Deadline.in(REUSE);
       NodeReply reply = orders.get(ApiPaths.RESTORES);
-      // A replica of an older version records no restores.
       Restore[] restores =
-          reply.status() == 404
-              ? new Restore[0]
-              : Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.RESTORES, reply), Restore[].class);
+          Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.RESTORES, reply), Restore[].class);
       last = new Known(List.of(restores), until);
       known = last;
     }
     return last.restores();
   }
 
-  /** A replica of an older version tells none. */
+  /** A replica of release 1.3.0 tells none. */
   public List<LostPeriod> lostPeriods() throws IOException, InterruptedException {
     NodeReply reply = all().isEmpty() ? null : orders.get(ApiPaths.LOST_PERIODS);
     return reply == null || reply.status() == 404

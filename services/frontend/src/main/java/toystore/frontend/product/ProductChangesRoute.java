@@ -91,19 +91,14 @@ public final class ProductChangesRoute {
     IdentifiedClient client = IdentifiedClient.current();
     ProductChanges changes =
         ProductChangesBody.parse(body, id, client == null ? null : client.name());
-    int level = changes.level();
+
     byte[] message = MessageCodec.toCbor(changes);
-    if (level >= FeatureLevel.POOLS && message.length > MAX_POOL_EDIT_BYTES) {
+    if (changes.level() >= FeatureLevel.POOLS && message.length > MAX_POOL_EDIT_BYTES) {
       throw new ApiException(
           413, "these changes are too large for one request; send fewer of them at a time");
     }
-    String prefix = level >= FeatureLevel.SEASONS ? CheckoutPaths.DESCRIBED : "";
-    NodeReply reply = catalog.call(prefix + CheckoutPaths.POOL_EDITS, message, deadline);
-    if (level < FeatureLevel.POOLS && NodeErrors.lacksHandler(reply)) {
-      String older = level > FeatureLevel.NONE ? CheckoutPaths.CHANGES : ApiPaths.PRODUCT_CHANGES;
-      reply = catalog.call(older, message, deadline);
-    }
-    byte[] answer = NodeErrors.bodyOfMessage(reply);
+    byte[] answer =
+        NodeErrors.bodyOfMessage(catalog.call(CheckoutPaths.POOL_EDITS, message, deadline));
     return MessageCodec.fromCbor(answer, ProductChanges.Changed.class).products();
   }
 

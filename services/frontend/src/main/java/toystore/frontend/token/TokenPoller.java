@@ -27,18 +27,12 @@ public final class TokenPoller implements AutoCloseable {
   /** After a failure or a change, and before the takeover, somebody may wait for the next poll. */
   private static final long SHORT_PAUSE_MS = 100;
 
-  /** The log takes no tokens over while one of its replicas runs an older version. */
-  private static final TokenMessages.Answer OLDER = new TokenMessages.Answer(false, "", null);
-
   private final String frontEnd;
   private final TokenRegistry tokens;
   private final LeaderClient orders;
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean accepting;
 
-  /**
-   * @param orders a client of its own, because it takes an older follower for the leader
-   */
   public TokenPoller(String frontEnd, TokenRegistry tokens, LeaderClient orders) {
     this.frontEnd = frontEnd;
     this.tokens = tokens;
@@ -66,14 +60,9 @@ public final class TokenPoller implements AutoCloseable {
     try {
       byte[] body = MessageCodec.toCbor(poll);
       Deadline deadline = orders.patientDeadline(TIMEOUT, SLOW_TIMEOUT);
-      NodeReply reply = orders.call(TokenMessages.DOOR_POLLS, body, deadline);
-      if (reply.status() == 404) {
-        reply = orders.call(TokenMessages.POLLS, body, deadline);
-      }
+      NodeReply reply = orders.call(TokenMessages.POLLS, body, deadline);
       TokenMessages.Answer answer =
-          reply.status() == 404
-              ? OLDER
-              : MessageCodec.fromCbor(NodeErrors.bodyOfMessage(reply), TokenMessages.Answer.class);
+          MessageCodec.fromCbor(NodeErrors.bodyOfMessage(reply), TokenMessages.Answer.class);
       tokens.accept(poll, answer, sentNanos);
       accepting = true;
       return !answer.tag().isEmpty() && answer.tag().equals(poll.tag());

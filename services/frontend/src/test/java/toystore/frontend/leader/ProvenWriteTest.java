@@ -9,7 +9,7 @@ import static toystore.frontend.FrontendFixtures.reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.message.NodeReply;
@@ -22,10 +22,12 @@ class ProvenWriteTest {
   private static final ProvenWrite<String> RIGHT =
       new ProvenWrite<>("right", new OrderProof(1, "right"));
 
+  private static final NodeReply UNREADABLE = error(400, "not a valid Batch message", null).join();
+
   private final List<List<String>> executed = new ArrayList<>();
 
-  private NodeReply check(List<String> requests, List<OrderProof> proofs) {
-    if (proofs.contains(WRONG)) {
+  private NodeReply check(List<String> requests, @Nullable List<OrderProof> proofs) {
+    if (proofs != null && proofs.contains(WRONG)) {
       return error(409, "another order", "2").join();
     }
     executed.add(requests);
@@ -37,16 +39,11 @@ class ProvenWriteTest {
   }
 
   private List<Attempt<String>> send(
-      List<ProvenWrite<String>> batch, BiFunction<List<String>, List<OrderProof>, NodeReply> leader)
-      throws IOException {
+      List<ProvenWrite<String>> batch, ProvenWrite.Call<String> leader) throws IOException {
     return ProvenWrite.send(
         batch,
-        requests -> {
-          executed.add(requests);
-          return decided(requests);
-        },
         leader,
-        reply -> decided(List.of(new String(reply.body(), UTF_8).split(",", -1))));
+        (reply, _) -> decided(List.of(new String(reply.body(), UTF_8).split(",", -1))));
   }
 
   @Test
@@ -71,13 +68,29 @@ class ProvenWriteTest {
   @Test
   @DisplayName("An older leader gets no write without its proof, and still gets the others")
   void olderLeaderIgnoresNoProof() throws IOException {
-    var attempts = send(List.of(RIGHT, PLAIN), (_, _) -> error(404, "no handler", null).join());
+    var attempts =
+        send(
+            List.of(RIGHT, PLAIN),
+            (requests, proofs) -> proofs == null ? check(requests, null) : UNREADABLE);
 
     assertThat(attempts)
         .containsExactly(
             new Attempt.Refused<>(NodeErrors.olderNode().problem()),
             new Attempt.Decided<>("plain"));
     assertThat(executed).containsExactly(List.of("plain"));
+  }
+
+  @Test
+  @DisplayName("A request that the leader cannot read gets 503, and stops no other one")
+  void unknownFieldStopsNoOther() throws IOException {
+    var attempts =
+        send(
+            List.of(PLAIN, new ProvenWrite<>("new", null), PLAIN, PLAIN),
+            (requests, _) -> requests.contains("new") ? UNREADABLE : check(requests, null));
+
+    assertThat(attempts.get(1)).isEqualTo(new Attempt.Refused<>(NodeErrors.olderNode().problem()));
+    assertThat(attempts).filteredOn(new Attempt.Decided<>("plain")::equals).hasSize(3);
+    assertThat(executed).containsExactly(List.of("plain"), List.of("plain", "plain"));
   }
 
   @Test

@@ -10,24 +10,23 @@ import org.junit.jupiter.api.Test;
 import toystore.frontend.FrontendFixtures;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
-import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.ProductChanges;
 
-/** The route over a real connection, with a catalog leader from before pools. */
+/** The route over a real connection, with a catalog leader that cannot read the third change. */
 class ProductChangesRouteTest {
 
   @Test
   @DisplayName(
-      "An older catalog makes the changes that it knows, and the others get a 503 that says why")
-  void olderCatalogGetsItsOwnPaths() throws Exception {
+      "All changes take one path, and one that the catalog cannot read gets a 503 that says why")
+  void changesTakeOnePath() throws Exception {
     List<String> made = new CopyOnWriteArrayList<>();
     LeaderClient catalog =
         FrontendFixtures.orderLeader(
             ProductChanges.class,
             (path, _) -> {
-              if (path.equals(CheckoutPaths.POOL_EDITS)) {
-                return FrontendFixtures.error(404, "no such message", null);
+              if (made.size() == 2) {
+                return FrontendFixtures.error(400, "not a valid ProductChanges message", null);
               }
               made.add(path);
               return FrontendFixtures.message(new ProductChanges.Changed(List.of()));
@@ -45,7 +44,7 @@ class ProductChangesRouteTest {
           .contains("\"code\":413", "send fewer changes");
     }
 
-    assertThat(made).containsExactly(ApiPaths.PRODUCT_CHANGES, CheckoutPaths.CHANGES);
+    assertThat(made).containsExactly(CheckoutPaths.POOL_EDITS, CheckoutPaths.POOL_EDITS);
     assertThat(answers.subList(0, 2)).containsOnly("{\"data\":[]}");
     assertThat(answers.getLast()).contains("\"code\":503", "needs all replicas upgraded");
   }

@@ -28,7 +28,7 @@ import toystore.tls.TokenFile;
 
 class TokenPollerTest {
   @Test
-  @DisplayName("The poller goes on after errors and older leaders, until it has the log's tokens")
+  @DisplayName("The poller goes on after errors, and keeps the log's tokens")
   void followsTheLeader(@TempDir Path directory) {
     TokenRegistry tokens =
         new TokenRegistry(new TokenFile(directory.resolve("tokens")), System::nanoTime);
@@ -39,8 +39,7 @@ class TokenPollerTest {
             poll -> {
               seen.add("tag '" + poll.tag() + "', upgraded " + (tokens.featureLevel() > 0));
               return switch (seen.size()) {
-                case 1 -> error(500, "internal error", null);
-                case 3, 4 -> error(404, "no handler", null);
+                case 1, 3, 4 -> error(500, "internal error", null);
                 default -> message(new TokenMessages.Answer(true, "t", List.of()));
               };
             });
@@ -55,7 +54,7 @@ class TokenPollerTest {
             "tag '', upgraded false",
             "tag 't', upgraded true",
             "tag 't', upgraded true",
-            "tag '', upgraded false",
+            "tag 't', upgraded true",
             "tag 't', upgraded true");
   }
 

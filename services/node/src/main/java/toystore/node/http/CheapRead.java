@@ -11,7 +11,7 @@ import toystore.protocol.message.NodeReply;
 
 /**
  * A read that a replica answers only if it is cheap. Otherwise the replica tells the cost, and the
- * front end asks again when it is the read's turn. An older replica answers every read.
+ * front end asks again when it is the read's turn.
  */
 public final class CheapRead {
   private static final String PARAMETER = "if_cheap";

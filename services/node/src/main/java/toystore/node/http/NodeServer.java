@@ -17,6 +17,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.Supplier;
+import toystore.cluster.ReleaseCheck;
 import toystore.config.Role;
 import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
@@ -102,7 +103,11 @@ public final class NodeServer implements AutoCloseable {
             ApiResponses.sendJson(
                 request,
                 response,
-                RequestParameters.wantsFullView(request) ? status.get() : status.get().plain()));
+                request.query().contains(ReleaseCheck.PARAMETER)
+                    ? new ReleaseCheck.Told(node.name(), config.cluster(), ReleaseCheck.RELEASE)
+                    : RequestParameters.wantsFullView(request)
+                        ? status.get()
+                        : status.get().plain()));
     String observePort = "port " + config.observePort(node) + ", the node's observe port";
     routes.pointTo(ApiPaths.METRICS, observePort);
     routes.pointTo(ApiPaths.HEALTH, observePort);

@@ -75,7 +75,7 @@ public final class CallAdmission implements ForwardingLog {
   }
 
   /**
-   * Answers a message. Messages of older nodes have no stamp, and are always executed.
+   * Answers a message. One without a stamp is always executed.
    *
    * @param execute answers a message without a stamp
    */
@@ -124,7 +124,7 @@ public final class CallAdmission implements ForwardingLog {
     // that term could take effect after a refusal by the present leader.
     long term = log.status().term();
     if (log.leads()) {
-      return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs(), true).encode(), null);
+      return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs()).encode(), null);
     }
     String leader = log.status().leader();
     return MessageDispatcher.refusal(

@@ -8,8 +8,7 @@ import java.util.stream.Stream;
  * Says when a message to a leader may still take effect (docs/internals/design/purchase.md). {@link
  * StampingCaller} puts the stamp before the body, and {@link CallAdmission} enforces it.
  *
- * <p>An operator's requests to change members or to archive have no stamp, and nodes before release
- * 1.1.0 know none.
+ * <p>An operator's requests to change members or to archive have no stamp.
  *
  * @param term a term in which the receiver has led
  * @param expiresMs the caller's deadline, as a time of the receiver's monotonic clock
@@ -22,30 +21,23 @@ record CallStamp(long term, long expiresMs, long caller, long number, List<Long>
   /** The leader answers an empty message to this path with its {@link LeaderTime}. */
   static final String TERM_PATH = "/term";
 
-  /** Comes before the path of a message with a stamp. Older nodes answer with status 404. */
+  /** Comes before the path of a message with a stamp. */
   static final String PREFIX = "/stamped";
 
   /** The status for a message that was not executed because of its stamp. */
   static final int OUTDATED = 412;
 
-  /**
-   * The term of a leader, and the time of its monotonic clock.
-   *
-   * @param readsArrivals false before release 1.3.0. Such nodes neither send nor read this byte
-   */
-  record LeaderTime(long term, long clockMs, boolean readsArrivals) {
+  /** The term of a leader, and the time of its monotonic clock. */
+  record LeaderTime(long term, long clockMs) {
     static final int BYTES = 2 * Long.BYTES;
 
+    /** Without the last byte, a caller of release 1.3.0 would send no arrivals. */
     byte[] encode() {
-      return ByteBuffer.allocate(BYTES + 1)
-          .putLong(term)
-          .putLong(clockMs)
-          .put((byte) (readsArrivals ? 1 : 0))
-          .array();
+      return ByteBuffer.allocate(BYTES + 1).putLong(term).putLong(clockMs).put((byte) 1).array();
     }
 
     static LeaderTime read(ByteBuffer in) {
-      return new LeaderTime(in.getLong(), in.getLong(), in.hasRemaining() && in.get() != 0);
+      return new LeaderTime(in.getLong(), in.getLong());
     }
   }
 

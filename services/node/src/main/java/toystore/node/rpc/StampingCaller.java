@@ -31,9 +31,6 @@ public final class StampingCaller implements NodeCaller {
   /** After this time a leader is asked again, so that the drift of two clocks stays small. */
   private static final Duration TIME_LASTS = Duration.ofSeconds(10);
 
-  /** A node that knows no stamps needs longer than this to restart with a newer version. */
-  private static final Duration OLD_VERSION_LASTS = Duration.ofSeconds(1);
-
   /** An answer that took longer says too little about the leader's clock to date arrivals. */
   private static final Duration PROMPT = Duration.ofMillis(50);
 
@@ -43,13 +40,11 @@ public final class StampingCaller implements NodeCaller {
   /**
    * What a node has said about itself.
    *
-   * @param time null if the node knows no stamps
    * @param vague whether the answer was slow, and the question is worth one repetition
    */
-  private record Heard(
-      CallStamp.@Nullable LeaderTime time, long askedNanos, long nanos, boolean vague) {
+  private record Heard(CallStamp.LeaderTime time, long askedNanos, long nanos, boolean vague) {
     boolean lastsAt(long nowNanos) {
-      return nowNanos - nanos < (time == null ? OLD_VERSION_LASTS : TIME_LASTS).toNanos();
+      return nowNanos - nanos < TIME_LASTS.toNanos();
     }
   }
 
@@ -97,31 +92,24 @@ public final class StampingCaller implements NodeCaller {
     String node = url.substring(0, NodeAddress.endOfAuthority(url));
     Arrivals arrivals = Arrivals.toSend();
     boolean asksAgain = false;
-    NodeReply notFound = null;
     while (!deadline.passed()) {
       Heard heard = heardFrom.get(node);
       if (heard == null || !heard.lastsAt(nanos.getAsLong())) {
         long askedNanos = nanos.getAsLong();
         NodeReply reply =
             caller.send(node + CallStamp.TERM_PATH, new byte[0], deadline.left(), silence);
-        if (!reply.ok() && reply.status() != 404) {
+        if (!reply.ok()) {
           return reply;
         }
         long nowNanos = nanos.getAsLong();
         boolean vague = !asksAgain && nowNanos - askedNanos > PROMPT.toNanos();
-        heard = new Heard(reply.ok() ? time(reply) : null, askedNanos, nowNanos, vague);
+        heard = new Heard(time(reply), askedNanos, nowNanos, vague);
         heardFrom.put(node, heard);
       }
       CallStamp.LeaderTime time = heard.time();
-      if (time == null) {
-        return caller.send(url, body, deadline.left(), silence);
-      }
-      if (notFound != null) {
-        return notFound;
-      }
       String path = url.substring(node.length());
       byte[] content = body;
-      if (time.readsArrivals() && !arrivals.byKey().isEmpty()) {
+      if (!arrivals.byKey().isEmpty()) {
         if (heard.vague() && !asksAgain) {
           asksAgain = true;
           heardFrom.remove(node, heard);
@@ -145,10 +133,7 @@ public final class StampingCaller implements NodeCaller {
       } finally {
         giveUp(stamp);
       }
-      if (reply.status() == 404) {
-        // This is the answer of the handler, unless the node has returned to an older version.
-        notFound = reply;
-      } else if (reply.status() != CallStamp.OUTDATED) {
+      if (reply.status() != CallStamp.OUTDATED) {
         return reply;
       }
       heardFrom.remove(node, heard);

@@ -102,22 +102,6 @@ class CallAdmissionTest {
   }
 
   @Test
-  @DisplayName("A node of an older version gets messages without stamps, also after a rollback")
-  void olderNodesGetNoStamps() {
-    group.sendBy(caller, "before");
-    group.runsOldVersion = true;
-    group.sendBy(caller, "old");
-    assertThat(group.paths).last().isEqualTo("/write");
-
-    group.runsOldVersion = false;
-    group.nanos += Duration.ofSeconds(1).toNanos();
-    group.sendBy(caller, "upgraded");
-
-    assertThat(group.paths).last().isEqualTo("/stamped/write");
-    assertThat(group.entries).containsExactly("before", "old", "upgraded");
-  }
-
-  @Test
   @DisplayName("Status 404 of a handler reaches the caller, and the message is not sent again")
   void notFoundIsAnAnswer() {
     NodeReply notFound = new NodeReply(404, new byte[] {1}, null);

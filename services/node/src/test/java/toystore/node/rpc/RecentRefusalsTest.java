@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -72,20 +70,17 @@ class RecentRefusalsTest {
     return first;
   }
 
-  /** A front end whose questions for the leader's time pass through this function. */
-  private StampingCaller frontEnd(Runnable beforeQuestion, UnaryOperator<byte[]> answer) {
+  /** A front end that runs a task before each question for the leader's time. */
+  private StampingCaller frontEnd(Runnable beforeQuestion) {
     return new StampingCaller(
         new NodeCaller() {
           @Override
           public CompletableFuture<NodeReply> call(
               String url, byte @Nullable [] body, Duration timeout) {
-            if (!url.endsWith(CallStamp.TERM_PATH)) {
-              return group.call(url, body, timeout);
+            if (url.endsWith(CallStamp.TERM_PATH)) {
+              beforeQuestion.run();
             }
-            beforeQuestion.run();
-            return group
-                .call(url, body, timeout)
-                .thenApply(reply -> new NodeReply(200, answer.apply(reply.body()), null));
+            return group.call(url, body, timeout);
           }
         },
         () -> group.nanos);
@@ -156,18 +151,8 @@ class RecentRefusalsTest {
     long first = refuseRepetition();
     long stallEnds = group.nanos + Duration.ofSeconds(5).toNanos();
 
-    assertThat(send(frontEnd(() -> group.nanos = stallEnds, time -> time), "a", first))
-        .isEqualTo("no");
-    assertThat(send(frontEnd(this::tick, time -> time), "a", tick())).isEqualTo("yes");
-  }
-
-  @Test
-  @DisplayName("A leader of release 1.2.0 gets its messages without arrivals")
-  void olderLeaderGetsNoArrivals() {
-    var frontEnd = frontEnd(() -> {}, time -> Arrays.copyOf(time, CallStamp.LeaderTime.BYTES));
-
-    assertThat(send(frontEnd, "a", tick())).isEqualTo("no");
-    assertThat(group.paths).containsExactly("/term", "/stamped/write");
+    assertThat(send(frontEnd(() -> group.nanos = stallEnds), "a", first)).isEqualTo("no");
+    assertThat(send(frontEnd(this::tick), "a", tick())).isEqualTo("yes");
   }
 
   @Test

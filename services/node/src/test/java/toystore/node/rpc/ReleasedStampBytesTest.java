@@ -32,7 +32,7 @@ class ReleasedStampBytesTest {
     assertThat(CallStamp.read(in)).isEqualTo(stamp);
     assertThat(Arrivals.read(in)).isEqualTo(arrivals);
     assertThat(CallStamp.PREFIX + Arrivals.PREFIX).isEqualTo("/stamped/arrived");
-    assertThat(HEX.formatHex(new CallStamp.LeaderTime(1, 2, true).encode()))
+    assertThat(HEX.formatHex(new CallStamp.LeaderTime(1, 2).encode()))
         .isEqualTo("0000000000000001000000000000000201");
   }
 }

@@ -42,8 +42,6 @@ final class StampedGroup implements NodeCaller {
   /** Whether the next call waits in the network, so that its caller gives it up. */
   boolean withholds;
 
-  boolean runsOldVersion;
-
   /** A fault to plant: the engine appends a command in any term. */
   boolean ignoresTerms;
 
@@ -80,11 +78,6 @@ final class StampedGroup implements NodeCaller {
   }
 
   NodeReply deliver(Message message, Function<Message, NodeReply> execute) {
-    if (runsOldVersion) {
-      return message.request().path().equals("/write")
-          ? execute.apply(message)
-          : new NodeReply(404, new byte[0], null);
-    }
     return members
         .get(message.to())
         .answer(message.request(), request -> execute.apply(new Message(message.to(), request)));

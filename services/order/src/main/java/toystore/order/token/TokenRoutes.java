@@ -40,19 +40,14 @@ public final class TokenRoutes {
             TokenMessages.POLLS,
             TokenMessages.Poll.class,
             Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly((TokenMessages.Poll poll) -> poll(poll, false)))
-        .message(
-            TokenMessages.DOOR_POLLS,
-            TokenMessages.Poll.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly((TokenMessages.Poll poll) -> poll(poll, true)))
+            guard.leaderOnly(this::poll))
         .get(TokenMessages.TOKENS, afterTakeover(this::list))
         .post(TokenMessages.TOKENS, afterTakeover(this::change));
   }
 
-  private TokenMessages.Answer poll(TokenMessages.Poll poll, boolean knowsDoor) throws Exception {
+  private TokenMessages.Answer poll(TokenMessages.Poll poll) throws Exception {
     guard.awaitAllCommitted(TIMEOUT);
-    return service.answer(poll, knowsDoor);
+    return service.answer(poll);
   }
 
   /** Even without a leader, a replica can tell that the files of the hosts still count. */

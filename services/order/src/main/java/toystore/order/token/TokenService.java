@@ -49,7 +49,7 @@ public final class TokenService {
     void propose(List<TokenChange> changes) throws Exception;
   }
 
-  private record Heard(TokenMessages.Poll poll, long nanos, boolean knowsDoor) {}
+  private record Heard(TokenMessages.Poll poll, long nanos) {}
 
   private final JournalBook journal;
   private final TokenFeature tokens;
@@ -95,14 +95,9 @@ public final class TokenService {
     return heard;
   }
 
-  /** A front end from before tickets would fail on the role door, and then refuse all tokens. */
-  private TokenTable tableFor(boolean knowsDoor) {
-    return knowsDoor ? table() : table().beforeTickets();
-  }
-
-  TokenMessages.Answer answer(TokenMessages.Poll poll, boolean knowsDoor) throws Exception {
+  TokenMessages.Answer answer(TokenMessages.Poll poll) throws Exception {
     synchronized (this) {
-      heard().put(poll.frontEnd(), new Heard(poll, nanos.getAsLong(), knowsDoor));
+      heard().put(poll.frontEnd(), new Heard(poll, nanos.getAsLong()));
     }
     if (!tokens.table().takenOver()) {
       propose(takeover());
@@ -120,7 +115,7 @@ public final class TokenService {
         proposeNoted(noted);
       }
     }
-    TokenTable table = tableFor(knowsDoor);
+    TokenTable table = table();
     return new TokenMessages.Answer(
         true,
         table.tag(),
@@ -251,8 +246,7 @@ public final class TokenService {
           Heard last = heard.get(name);
           return last == null
               ? now - heardSince > LEASE_NANOS
-              : last.poll().tag().equals(tableFor(last.knowsDoor()).tag())
-                  || now - last.nanos() > LEASE_NANOS;
+              : last.poll().tag().equals(table().tag()) || now - last.nanos() > LEASE_NANOS;
         });
     return List.copyOf(names);
   }

@@ -169,7 +169,7 @@ export const oldestOrder = async () => (await read('/orders', {limit: 1, view: '
 export const newestOrder = async () => (await read('/orders', {newest: 1, view: 'full'}))[0];
 
 /**
- * Reads one order or a list of at most 100. An older node answers without the refunded units.
+ * Reads one order or a list of at most 100. A replica without a leader answers without the refunded units.
  *
  * @param {string} path
  * @param {Query} query

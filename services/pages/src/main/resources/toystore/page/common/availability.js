@@ -18,7 +18,7 @@ export const STATUS_NAMES = {
 /** @param {Stock} stock */
 export const sizeOf = ({quantity, reserved, sold, held = 0}) => quantity + reserved + sold + held;
 
-/** @param {Stock} stock a pool has no `availability`, nor has a product while an older catalog answers */
+/** @param {Stock} stock a pool has no `availability` */
 const ownStatus = ({state = 'open', quantity, reserved}) => (state !== 'open' ? state : quantity > 0 ? 'on_sale' : reserved > 0 ? 'all_reserved' : 'sold_out');
 
 /**

@@ -84,7 +84,7 @@ export function decided({code, undo, setAside}, {status, data, error, replayed},
       ? answer('unsure', 'Counted earlier', when, `That was a scan without an answer. Let ${people(data.places ?? 1)} in, unless they went in then.`, 'askToUndo')
       : answer('yes', 'Admitted', people(data.places ?? 1));
   }
-  // A proxy, or a front end of an older release, has a 404 for the path. That says nothing about the ticket.
+  // A proxy can have a 404 for the path. That says nothing about the ticket.
   if (status === 404 && error?.message && !error.requested) {
     return answer('no', 'Unknown code', 'No ticket has this code', `Read as ${inGroups(code)}`, 'correct');
   }

@@ -1,18 +1,17 @@
 // An order with its refunds. A refund can have any amount, so money never follows from cancelled units.
 
-import {isNotUpgraded, read, readAll, readOrders} from '../common/api.js';
-import {cents, decimal, least, sum} from './money.js';
+import {read, readAll, readOrders} from '../common/api.js';
+import {cents, least, sum} from './money.js';
 import {MAX_NAMED} from './units.js';
 
 /**
  * @typedef {import('../common/api.js').Order} Order
  * @typedef {import('../common/api.js').Refund} Refund
  * @typedef {import('../common/api.js').Ticket} Ticket
- * @typedef {{order: Order, refunds: Refund[], tickets: Ticket[], upgraded: boolean}} Account with the first 1,000 tickets.
- *     Until a store is `upgraded`, it has neither tickets nor amounts
+ * @typedef {{order: Order, refunds: Refund[], tickets: Ticket[]}} Account with the first 1,000 tickets
  */
 
-/** @type {(sold: {paid_by?: string, reference?: string}) => string | undefined} lists of orders, and older nodes, have only the reference */
+/** @type {(sold: {paid_by?: string, reference?: string}) => string | undefined} lists of orders have only the reference */
 export const paymentOf = (sold) => sold.paid_by ?? (sold.reference?.startsWith('exchange:') ? 'counter' : sold.reference?.match(/^counter:(cash|card|free)(:|$)/)?.[1]);
 
 /**
@@ -27,17 +26,9 @@ export const readRefunds = (number) => readAll(`/orders/${number}/cancellations`
  */
 export async function readAccount(number) {
   const [order] = await readOrders(`/orders/${number}`);
-  try {
-    // If a refund comes between these reads, the next one has an outdated label, and not an outdated value.
-    const [refunds, tickets] = [await readRefunds(number), await read(`/orders/${number}/tickets`, {limit: MAX_NAMED})];
-    return {order: {...order, paid_by: tickets[0]?.paid_by ?? paymentOf(order)}, refunds, tickets, upgraded: true};
-  } catch (error) {
-    if (!isNotUpgraded(error)) {
-      throw error;
-    }
-    const refunds = await readAll(`/orders/${number}/cancellations`);
-    return {order, refunds: refunds.map((refund) => ({...refund, amount: decimal(priceOf(order, refund.quantity)), pay_back: true})), tickets: [], upgraded: false};
-  }
+  // If a refund comes between these reads, the next one has an outdated label, and not an outdated value.
+  const [refunds, tickets] = [await readRefunds(number), await read(`/orders/${number}/tickets`, {limit: MAX_NAMED})];
+  return {order: {...order, paid_by: tickets[0]?.paid_by ?? paymentOf(order)}, refunds, tickets};
 }
 
 /** @type {(number: number, units: number[]) => Promise<Ticket[]>} those of these ascending units that the order has */

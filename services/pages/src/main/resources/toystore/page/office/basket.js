@@ -5,7 +5,7 @@ import {h} from '../common/elements.js';
 import {quantity} from '../common/format.js';
 import {numberProblem, wholeNumber} from '../common/numbers.js';
 import {priceOf} from './account.js';
-import {isNotUpgraded, read} from '../common/api.js';
+import {read} from '../common/api.js';
 import {drafted} from './draft.js';
 import {endOfPast} from './evenings.js';
 import {readItem, readOffered} from './items.js';
@@ -30,9 +30,7 @@ const filter = {typed: '', search: ''};
 const countIn = (typed) => (numberProblem(typed, 1, MAX_UNITS) ? 0 : Number(typed));
 
 /** @type {(title: string, query: import('../common/api.js').Query) => Promise<import('../common/api.js').Product[]>} */
-const readOffers = (title, query) => readOffered({...query, ...title === 'Tickets' ? {starts_from: endOfPast()} : {dated: 'false'}})
-  // A store that is not yet upgraded has no evenings.
-  .catch((error) => (!isNotUpgraded(error) ? Promise.reject(error) : title === 'Tickets' ? [] : read('/products', query)));
+const readOffers = (title, query) => readOffered({...query, ...title === 'Tickets' ? {starts_from: endOfPast()} : {dated: 'false'}});
 
 /** @type {(title: string, chosen: Chosen, pool?: string) => unknown} false if the list is empty */
 function offers(title, chosen, pool) {

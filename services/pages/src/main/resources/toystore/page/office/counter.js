@@ -26,7 +26,7 @@ export const isUnsettled = (account) => account.order.paid_by === 'free' && amou
 
 /**
  * @param {import('./basket.js').Contents} basket
- * @param {string} payment the reference repeats it for a store that is not yet upgraded
+ * @param {string} payment the reference repeats it for a store below the feature level of labels
  * @param {string} customer a new one, so that no limit counts the earlier sales of the counter
  * @return {Step}
  */

@@ -1,6 +1,6 @@
 // A page of evenings, one row each. The store sorts and pages them, so a long season costs no more than a short one.
 
-import {isNotUpgraded, readAll} from '../common/api.js';
+import {readAll} from '../common/api.js';
 import {h} from '../common/elements.js';
 import {dayAndTime, quantity} from '../common/format.js';
 import {periodOf, startOf, wordsOf} from '../common/season.js';
@@ -29,21 +29,14 @@ export function endOfPast() {
   return utc(ms);
 }
 
-/** @type {(past: boolean, search: string, after: string | undefined) => Promise<import('./items.js').List & {products?: Item[]}>} an older store has none */
+/** @type {(past: boolean, search: string, after: string | undefined) => Promise<import('./items.js').List & {products?: Item[]}>} */
 export async function readEvenings(past, search, after) {
-  try {
-    const list = await readList('/pools', {[past ? 'starts_before' : 'starts_from']: endOfPast(), search, after});
-    const starts = past ? [] : list.rows.map(startOf);
-    // The evenings that a search finds can be months apart, with all other shows between them.
-    const spans = search ? starts.map((ms) => [ms]) : [starts].filter((span) => span.length);
-    const products = await Promise.all(spans.map((span) => readAll('/products', {view: 'full', starts_from: utc(span[0]), starts_before: utc(Math.max(...span) + 1)})));
-    return {...list, products: products.flat()};
-  } catch (error) {
-    if (isNotUpgraded(error)) {
-      return {rows: [], next: undefined};
-    }
-    throw error;
-  }
+  const list = await readList('/pools', {[past ? 'starts_before' : 'starts_from']: endOfPast(), search, after});
+  const starts = past ? [] : list.rows.map(startOf);
+  // The evenings that a search finds can be months apart, with all other shows between them.
+  const spans = search ? starts.map((ms) => [ms]) : [starts].filter((span) => span.length);
+  const products = await Promise.all(spans.map((span) => readAll('/products', {view: 'full', starts_from: utc(span[0]), starts_before: utc(Math.max(...span) + 1)})));
+  return {...list, products: products.flat()};
 }
 
 /** @type {(hall: Item, products: Item[]) => unknown} */

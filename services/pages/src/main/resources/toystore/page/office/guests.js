@@ -1,7 +1,7 @@
 // Reads the orders for a door list, step by step.
 
 import {readRefunds} from './account.js';
-import {Failure, forEach, ignoring, isNotUpgraded, newestOrder, oldestOrder, read, readAll, readPage, unitsLeft} from '../common/api.js';
+import {Failure, forEach, ignoring, newestOrder, oldestOrder, read, readAll, readPage, unitsLeft} from '../common/api.js';
 import {buyerOf} from './counter.js';
 import {moment, now} from './dates.js';
 import {packed} from './units.js';
@@ -51,20 +51,12 @@ async function readValid({number, quantity, cancelled}) {
   if (!cancelled) {
     return undefined;
   }
-  try {
-    const refunds = await readRefunds(number);
-    if (refunds.some((refund) => refund.quantity > 0 && !refund.units)) {
-      return (await readAll(`/orders/${number}/tickets`)).filter(({state}) => state === 'valid').map(({unit}) => unit);
-    }
-    const gone = new Set(refunds.flatMap(({units = []}) => units));
-    return Array.from({length: quantity}, (_, i) => i + 1).filter((unit) => !gone.has(unit));
-  } catch (error) {
-    // Until the upgrade, each cancellation takes the highest numbers.
-    if (isNotUpgraded(error)) {
-      return undefined;
-    }
-    throw error;
+  const refunds = await readRefunds(number);
+  if (refunds.some((refund) => refund.quantity > 0 && !refund.units)) {
+    return (await readAll(`/orders/${number}/tickets`)).filter(({state}) => state === 'valid').map(({unit}) => unit);
   }
+  const gone = new Set(refunds.flatMap(({units = []}) => units));
+  return Array.from({length: quantity}, (_, i) => i + 1).filter((unit) => !gone.has(unit));
 }
 
 /** @param {GuestList} list */

@@ -1,6 +1,6 @@
 // Reads products together with their pools, so that the figures on one screen are of one moment.
 
-import {Failure, ignoring, isNotUpgraded, read, readPage} from '../common/api.js';
+import {Failure, ignoring, read, readPage} from '../common/api.js';
 
 const PAGE = 20;
 const LONG_PAGE = 200;
@@ -81,9 +81,7 @@ export async function readOffered(query, readNext = readPage) {
  * @return {Promise<Lists>}
  */
 export async function readLists(filter, after) {
-  const query = {...filter, after: after.products, view: 'full'};
-  // An older store has no evenings.
-  const products = await readList('/products', query).catch((error) => (isNotUpgraded(error) ? readList('/products', {...query, dated: undefined}) : Promise.reject(error)));
+  const products = await readList('/products', {...filter, after: after.products, view: 'full'});
   const pools = filter.pool === undefined && !filter.dated ? await readList('/pools', {...filter, after: after.pools})
     : {rows: filter.pool === undefined ? [] : [await readItem('pool', filter.pool)], next: undefined};
   return {products, pools, used: await readPools(products.rows, pools.rows)};

@@ -124,7 +124,7 @@ export function OrderView({query: {number = ''}, user}) {
           ['Refunded', quantity(order.quantity - left), money(amountRefunded(account))],
           ['Left', quantity(left), money(amountLeft(account))],
         ]),
-        account.upgraded && h(Tickets, {account, user}),
+        h(Tickets, {account, user}),
         h('div', {class: 'halves'},
           h('section', {class: 'card', 'aria-labelledby': 'details'}, h('h2', {id: 'details'}, 'Details'), facts([
             ['Price', `${money(order.unit_price)} each`], ['Time', moment(order.placed_at)], ['Payment', userText(paymentName(order.paid_by))],

@@ -55,7 +55,7 @@ export function wishIn(values, units, account, amounts) {
   const body = {
     quantity, restock, reason: values.reason || undefined,
     // Two colleagues who refund what they both see send the same label, and the store accepts only one.
-    ...account.upgraded && {units: named.length ? named : undefined, if_unused: quantity > 0 && !values.used, once: `office:${seen}`},
+    units: named.length ? named : undefined, if_unused: quantity > 0 && !values.used, once: `office:${seen}`,
     ...amounts && {amount: decimal(amount)}, ...(amounts || payer) && payerFields(payer),
   };
   const value = quantity > 0 && amount > (tickets.value ?? amount) ? tickets.value : undefined;

@@ -87,7 +87,7 @@ export function Refund({account, user}) {
   const form = () => h('form', {class: 'form', onInput},
     units.length > 0 ? h('p', {}, h('strong', {}, `You have ticked ${ticketsNamed(units)}.`)) : h(Field, {
       key: 'units', label: 'Tickets to refund', name: 'units', ...wholeNumber(amounts ? 0 : 1, left), required: true, defaultValue: opened.units ?? (warning ? '' : left > 0 ? '1' : '0'),
-      hint: `At most ${quantity(left)}.${account.upgraded ? ' Unused ones go first, unless you tick tickets above.' : ''}${amounts ? ' With 0, you refund only an amount.' : ''}`,
+      hint: `At most ${quantity(left)}. Unused ones go first, unless you tick tickets above.${amounts ? ' With 0, you refund only an amount.' : ''}`,
     }),
     amounts && h(Field, {key: 'amount', label: 'Amount (optional)', name: 'amount', ...AMOUNT, defaultValue: opened.amount, hint: `Leave it empty for the value of these tickets. At most ${money(amountLeft(account))}.`}),
     h('fieldset', {}, h('legend', {}, 'Where do the tickets go?'),
@@ -95,7 +95,7 @@ export function Refund({account, user}) {
       h(Choice, {type: 'radio', name: 'restock', value: 'no', label: 'Nowhere: nobody can buy them again', defaultChecked: opened.restock === 'no'})),
     payer !== undefined && payers,
     h(Field, {key: 'reason', label: 'Reason', name: 'reason', defaultValue: opened.reason, options: REASONS.map((reason) => [reason, reason[0].toUpperCase() + reason.slice(1)])}),
-    account.upgraded && usedChoice(),
+    usedChoice(),
     h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: isWriting()}, 'Review the refund')),
     whyNot('Amounts, exchanges, and cash for the shop’s orders'));
   return h('section', {class: 'card refund', tabIndex: -1, 'aria-labelledby': 'refund'},

@@ -127,22 +127,20 @@ async function send(write, repeated) {
       if (obstacle) {
         return halt(obstacle);
       }
-      return proceed(write, await (write.sizes?.length ? postCounts(write, write.sizes) : post(write.path, write.body, write.key, write.proof)));
+      return proceed(write, await (write.sizes?.length ? postCounts(write, write.sizes) : postProven(write)));
     } catch (error) {
       if (error instanceof Failure && write.doneIf && error.details.reason === write.doneIf) {
         // The store answers a repeated key with a success, so this refund was somebody else's.
         const isTheirs = write.doneIf === 'already_refunded' && !write.rest?.length;
         return proceed(isTheirs ? {...write, done: `Somebody else has just finished ${write.what}. Please ask them before any money changes hands.`} : write);
       }
-      // A front end of release 1.2.0 does not know this field.
-      const isTooNew = isNotUpgraded(error) || (error instanceof Failure && error.details.requested === 'paid_by');
-      const {paid_by: paidBy, ...older} = /** @type {{paid_by?: string}} */ (write.body);
-      if (paidBy && /\/(checkouts|cancellations)$/.test(write.path) && (phase === 'repeating' ? isNotUpgraded(error) : isTooNew)) {
-        // The store then takes the label from the reference of the sale.
-        return send({...write, body: older}, phase === 'repeating');
+      const {paid_by: paidBy, ...unlabelled} = /** @type {{paid_by?: string}} */ (write.body);
+      if (paidBy && write.path === '/checkouts' && isNotUpgraded(error)) {
+        // Below the feature level of labels, the store takes that of a sale from its reference. A refund has no reference.
+        return send({...write, body: unlabelled}, phase === 'repeating');
       }
       // A lost permission, or an older node, says nothing about an earlier attempt.
-      if (error instanceof Failure && (isTooNew || [401, 403].includes(error.status) ? phase !== 'repeating' : !error.passing)) {
+      if (error instanceof Failure && (isNotUpgraded(error) || [401, 403].includes(error.status) ? phase !== 'repeating' : !error.passing)) {
         return finish(write, error);
       }
     }
@@ -151,6 +149,27 @@ async function send(write, repeated) {
     await new Promise((wake) => setTimeout(wake, Math.max(Math.min(pauseMs, MAX_PAUSE_MS), restMs())));
   }
   return halt('halted');
+}
+
+/**
+ * A leader of release 1.3.0 refuses every proof. The page then checks by itself that the order is still the same.
+ *
+ * @param {Write} write
+ */
+async function postProven(write) {
+  const {path, body, key, proof, order, checkout} = write;
+  try {
+    return await post(path, body, key, proof);
+  } catch (error) {
+    if (!proof || !(order || checkout) || !isNotUpgraded(error)) {
+      throw error;
+    }
+    if (await obstacleTo(write)) {
+      // The repetition meets the same obstacle, and halts.
+      throw new Failure(0);
+    }
+    return post(path, body, key);
+  }
 }
 
 /** @type {(write: Write, sizes: import('./show.js').Size[]) => Promise<unknown>} sends changes of places, and again if only sales came between */

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.journal.JournalChain;
@@ -79,14 +78,6 @@ public final class JournalFile implements Closeable {
     for (List<JournalRecord> page = nextPage(); !page.isEmpty(); page = nextPage()) {
       page.forEach(reader);
     }
-  }
-
-  /** Reads and checks the rest of the file, and returns the units in all records. */
-  public Map<String, JournalChain.Units> units() throws IOException {
-    while (!nextPage().isEmpty()) {
-      // Reading adds up the units.
-    }
-    return chain.units();
   }
 
   @Override

@@ -178,29 +178,6 @@ public sealed interface CheckoutAnswer extends CborRecord {
         : new OutOfStock(why.lacking());
   }
 
-  /** This answer in a form that a front end from before exchanges can read. */
-  default CheckoutAnswer withoutSeasons() {
-    return this instanceof Done done
-        ? new Done(done.checkout().withoutAdded(), done.nowMs(), done.replayed(), done.ahead())
-        : this;
-  }
-
-  /** This answer in a form that a front end from before pools can read. */
-  default CheckoutAnswer withoutPools() {
-    if (this instanceof Done done) {
-      return done.checkout().state() == Checkout.State.WAITING
-          ? new Failed(
-              new ApiProblem(
-                  503, "this checkout waits in a queue, which needs an upgraded front end"))
-          : new Done(done.checkout().withoutAdded(), done.nowMs(), done.replayed());
-    } else if (this instanceof Ended ended) {
-      return new Ended(ended.state());
-    } else if (this instanceof Barred barred) {
-      return new Failed(barred.problem());
-    }
-    return this;
-  }
-
-  /** One answer for each request of a batch. */
-  record Batch(List<CheckoutAnswer> answers) implements CborRecord {}
+  /** One answer for each request. A front end skips the fields that the next release adds. */
+  record Batch(List<CheckoutAnswer> answers) implements CborRecord.Lenient {}
 }

@@ -1,20 +1,14 @@
 package toystore.protocol.checkout;
 
-/** The paths between the processes of a store that came with checkouts. Older nodes lack all. */
+/** The paths between the processes of a store that came with checkouts. */
 public final class CheckoutPaths {
-  /** The order leader decides {@link CheckoutRequest}s. */
-  public static final String REQUESTS = "/sale-requests";
+  /** The order leader decides a {@link CheckoutRequest.Batch}. */
+  public static final String REQUESTS = "/season-requests";
 
-  /** Like {@link #REQUESTS}, for a front end that can read the answers about pools and queues. */
-  public static final String POOL_REQUESTS = "/pool-requests";
+  /** Only a leader of release 1.3.0 has this path. Below level 5, it refuses {@link #REQUESTS}. */
+  public static final String RELEASE_1_3_REQUESTS = "/pool-requests";
 
-  /** Like {@link #POOL_REQUESTS}, for cancellations with the fields that came with tickets. */
-  public static final String REFUND_REQUESTS = "/refund-requests";
-
-  /** Like {@link #REFUND_REQUESTS}, for a front end that knows exchanges and {@link PaidBy}. */
-  public static final String SEASON_REQUESTS = "/season-requests";
-
-  /** Like {@link #CHANGES}, for a front end that knows pools and sale times. */
+  /** The catalog leader changes products and pools. */
   public static final String POOL_EDITS = "/pool-edits";
 
   /** The catalog leader returns {@link toystore.protocol.checkout.PoolChanges}. */
@@ -26,9 +20,6 @@ public final class CheckoutPaths {
   /** The catalog leader follows the journal and grants {@link BasketHold}s. */
   public static final String HOLDS = "/basket-holds";
 
-  /** The catalog leader makes those changes of products that older versions do not know. */
-  public static final String CHANGES = "/stock-changes";
-
   /** Every order replica returns the records that it has. */
   public static final String JOURNAL = "/journal";
 
@@ -38,22 +29,22 @@ public final class CheckoutPaths {
   /** Like {@link #SALES}, with a label of {@link PaidBy} or an empty text as each line's name. */
   public static final String TAKINGS = "/takings-pages";
 
-  /** Every replica answers with the highest feature level that it knows, or {@code true} for 1. */
+  /** Every replica answers with the highest feature level that it knows. */
   public static final String KNOWN = "/knows-checkouts";
 
-  /** Comes before a public path to request its full view. Older nodes would ignore a parameter. */
+  /** Comes before a public path to request its full view. */
   public static final String FULL = "/full";
 
   /** Like {@link #FULL}, for the view {@code all}. */
   public static final String ALL = "/all";
 
-  /** The parameter that adds cancelled units and proofs to full orders. Old replicas ignore it. */
+  /** The parameter that adds cancelled units and proofs to full orders. */
   public static final String WITH_CANCELLED = "cancelled";
 
-  /** Comes before the path of a list of products or pools with a filter, for the same reason. */
+  /** Comes before the path of a list of products or pools with a filter. */
   public static final String FILTERED = "/filtered";
 
-  /** Comes before a path if the request has a description or a group, for the same reason. */
+  /** A front end of release 1.3.0 puts this before a path for a description or a group. */
   public static final String DESCRIBED = "/described";
 
   /** The status with which a node says that not all replicas are upgraded. Nobody retries it. */

@@ -30,13 +30,19 @@ public sealed interface CheckoutRequest extends CborRecord {
     return this instanceof Confirm confirm ? confirm.checkout() : null;
   }
 
-  /** Whether the store must have {@link FeatureLevel#SEASONS} for this request. */
-  default boolean needsSeasons() {
-    return this instanceof Swap
-        || (this instanceof Create create && create.paidBy() != null)
-        || (this instanceof Cancel cancel
-            && cancel.terms() != null
-            && cancel.terms().paidBy() != null);
+  /** The {@link FeatureLevel} that the store must have for this request. */
+  default int level() {
+    if (this instanceof Cancel cancel && cancel.terms() != null) {
+      return cancel.terms().paidBy() == null ? FeatureLevel.TICKETS : FeatureLevel.SEASONS;
+    }
+    return this instanceof Swap || (this instanceof Create create && create.paidBy() != null)
+        ? FeatureLevel.SEASONS
+        : FeatureLevel.CHECKOUTS;
+  }
+
+  /** This request without the name of its client, which a log below level 4 cannot have. */
+  default CheckoutRequest anonymous() {
+    return this;
   }
 
   /** A request that only its id tells from an equal one. */
@@ -163,12 +169,12 @@ public sealed interface CheckoutRequest extends CborRecord {
       this(keyId, order, quantity, restock, reason, null, null);
     }
 
-    /** This request as a front end from before tickets would send it, if it has no terms. */
+    @Override
     public Cancel anonymous() {
       return new Cancel(keyId, order, quantity, restock, reason, terms, null);
     }
 
-    /** A repetition can come through a front end that does not name its client. */
+    /** The log may have the first attempt without the name of its client. */
     @Override
     public RequestKey key() {
       return new RequestKey(keyId, CheckoutIds.digest(anonymous()));
@@ -225,9 +231,13 @@ public sealed interface CheckoutRequest extends CborRecord {
    * One call of a front end.
    *
    * @param budgetMs how long the front end waits for the answers
+   * @param proofs the leader executes the batch only if all are right; null if there are none
    */
-  record Batch(long budgetMs, List<CheckoutRequest> requests) implements CborRecord {}
-
-  /** A batch that the leader executes only if all these proofs are right. */
-  record ProvenBatch(Batch batch, List<OrderProof> proofs) implements CborRecord {}
+  record Batch(
+      long budgetMs, List<CheckoutRequest> requests, @Added @Nullable List<OrderProof> proofs)
+      implements CborRecord {
+    public Batch(long budgetMs, List<CheckoutRequest> requests) {
+      this(budgetMs, requests, null);
+    }
+  }
 }

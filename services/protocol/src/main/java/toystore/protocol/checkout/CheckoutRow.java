@@ -231,12 +231,6 @@ public record CheckoutRow(
         exchange);
   }
 
-  /** This checkout as every front end can read it. */
-  CheckoutRow withoutAdded() {
-    return new CheckoutRow(
-        id, holdId, state, closed, customer, reference, createdMs, deadlineMs, firstOrder, lines);
-  }
-
   /** The proof of the order of a line, once this checkout is confirmed. */
   public String proof(int line) {
     return OrderProof.ofHold(CheckoutIds.inOrder(CheckoutIds.line(holdId, line)));

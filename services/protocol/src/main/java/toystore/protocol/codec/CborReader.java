@@ -28,6 +28,9 @@ public final class CborReader {
   private final byte[] bytes;
   private int at;
 
+  /** Whether the next value is part of a {@link CborRecord.Lenient}. */
+  boolean lenient;
+
   private CborReader(byte[] bytes, int from) {
     this.bytes = bytes;
     this.at = from;

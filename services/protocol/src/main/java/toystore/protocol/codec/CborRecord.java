@@ -8,13 +8,14 @@ package toystore.protocol.codec;
  * not know: a replica that skipped the value would differ from the others, and a node would carry
  * out another request than the one that was sent.
  *
- * <p>In a log entry, such a value halts the replica until it is upgraded. A request gets status
- * 400, and a page or a backup is refused.
+ * <p>In a log entry, such a value halts the replica until it is upgraded. A request gets status 400
+ * and has no effect, which a front end reports as status 503, and a page or a backup is refused.
  */
 public interface CborRecord extends CborValue {
   /**
    * An answer that is still right without its added fields, so that a reader skips those that it
-   * does not know. No request and no log entry may contain such a record.
+   * does not know, also in the records within it. No request and no log entry may contain such a
+   * record.
    */
   interface Lenient extends CborRecord {}
 

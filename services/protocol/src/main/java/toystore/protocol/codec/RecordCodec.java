@@ -135,13 +135,15 @@ public final class RecordCodec {
 
   private Object readFields(CborReader in) throws IOException {
     @Nullable Object[] values = new Object[codecs.length];
+    boolean outer = in.lenient;
+    in.lenient = outer || CborRecord.Lenient.class.isAssignableFrom(type);
     int size = in.size();
     int count = 0;
     for (; in.hasElement(size, count); count++) {
       if (count < values.length) {
         boolean absent = shape.fields().get(count).nullable() && in.skipNull();
         values[count] = absent ? null : codecs[count].reader().read(in);
-      } else if (CborRecord.Lenient.class.isAssignableFrom(type)) {
+      } else if (in.lenient) {
         in.skip();
       } else if (!in.skipNull()) {
         throw in.failure(
@@ -151,6 +153,7 @@ public final class RecordCodec {
                 + (count + 1));
       }
     }
+    in.lenient = outer;
     if (count < shape.required()) {
       throw in.failure(shape.required() + " fields of " + type.getSimpleName());
     }

@@ -129,10 +129,6 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
       settled = List.copyOf(settled);
       released = List.copyOf(released);
     }
-
-    public boolean isEmpty() {
-      return settled.isEmpty() && released.isEmpty();
-    }
   }
 
   /**

@@ -111,9 +111,5 @@ public record LoggedOrder(
    * @param orders the number of orders in the log up to the fence
    * @param journal the number of records in the journal up to the fence; null if there are none
    */
-  public record Fence(long index, long orders, @Added @Nullable Long journal) {
-    public Fence(long index, long orders) {
-      this(index, orders, null);
-    }
-  }
+  public record Fence(long index, long orders, @Added @Nullable Long journal) {}
 }

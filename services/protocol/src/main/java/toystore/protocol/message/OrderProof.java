@@ -17,10 +17,7 @@ import toystore.protocol.codec.RunningHash;
  * nothing about a key or a checkout. Stored data and clients depend on the formula.
  */
 public record OrderProof(long order, String text) implements CborRecord {
-  /**
-   * Comes before the path of a message that has proofs. An older leader lacks such a path, so it
-   * cannot execute the message without checking them.
-   */
+  /** Comes before the path of a payout with a proof, which must stay out of the logged message. */
   public static final String PREFIX = "/proven";
 
   /**

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.PoolUse;
@@ -98,11 +97,6 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       return this == ADD || this == ADD_POOL || this == RESTOCK || this == ADJUST || this == COUNT;
     }
 
-    /** The action with this number, or empty if there is none. */
-    public static Optional<Action> of(int code) {
-      return Coded.of(Action.class, code);
-    }
-
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -173,11 +167,6 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       @Added @Nullable Boolean pool) {
     public State(String name, Price price, long quantity, long version, boolean retired) {
       this(name, price, quantity, version, retired, null, null, null);
-    }
-
-    /** This state in a form that a front end from before pools can read. */
-    public State withoutPools() {
-      return new State(name, price, quantity, version, retired);
     }
   }
 

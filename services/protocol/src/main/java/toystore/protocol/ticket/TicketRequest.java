@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.message.OrderProof;
@@ -50,9 +51,13 @@ public sealed interface TicketRequest extends CborRecord {
    * One call of a front end.
    *
    * @param budgetMs how long the front end waits for the answers
+   * @param proofs the leader executes the batch only if all are right; null if there are none
    */
-  record Batch(long budgetMs, List<TicketRequest> requests) implements CborRecord {}
-
-  /** A batch that the leader executes only if all these proofs are right. */
-  record ProvenBatch(Batch batch, List<OrderProof> proofs) implements CborRecord {}
+  record Batch(
+      long budgetMs, List<TicketRequest> requests, @Added @Nullable List<OrderProof> proofs)
+      implements CborRecord {
+    public Batch(long budgetMs, List<TicketRequest> requests) {
+      this(budgetMs, requests, null);
+    }
+  }
 }

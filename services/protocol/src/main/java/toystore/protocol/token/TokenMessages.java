@@ -13,10 +13,7 @@ public final class TokenMessages {
   public static final String TOKENS = "/tokens";
 
   /** Front ends send a {@link Poll} here. */
-  public static final String POLLS = "/token-polls";
-
-  /** Like {@link #POLLS}, for a front end that knows the role {@code door}. */
-  public static final String DOOR_POLLS = "/door-token-polls";
+  public static final String POLLS = "/door-token-polls";
 
   /** A front end accepts tokens for this long after it has sent a poll that was answered. */
   public static final Duration LEASE = Duration.ofSeconds(10);

@@ -43,12 +43,6 @@ public record TokenTable(long ordersBefore, String recordHash, List<StoredToken>
         ordersBefore, recordHash, tokens.stream().filter(t -> t.isValidAt(wallMs)).toList());
   }
 
-  /** This table for a front end from before tickets. */
-  public TokenTable beforeTickets() {
-    return new TokenTable(
-        ordersBefore, recordHash, tokens.stream().filter(t -> !t.needsTickets()).toList());
-  }
-
   public boolean has(String name) {
     return tokens.stream().anyMatch(token -> token.name().equals(name));
   }

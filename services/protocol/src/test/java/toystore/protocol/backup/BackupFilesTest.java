@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.codec.Coded;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
@@ -44,7 +45,7 @@ class BackupFilesTest {
                   number,
                   1_800_000_000_000L,
                   order.name(),
-                  ProductChanges.Action.of(number % 7).orElseThrow().toString(),
+                  Coded.of(ProductChanges.Action.class, number % 7).orElseThrow().toString(),
                   order.name(),
                   1599,
                   5,

@@ -93,6 +93,18 @@ class RecordCodecTest {
   }
 
   @Test
+  @DisplayName("The records within a lenient answer are lenient, and those after it are not")
+  void leniencyCoversTheParts() throws IOException {
+    record Answers(List<Old> parts) implements CborRecord.Lenient {}
+    record Both(Answers answers, Old request) implements CborRecord {}
+
+    assertThat(read("8281818307f6008207f6", Both.class))
+        .isEqualTo(new Both(new Answers(List.of(OLD)), OLD));
+    assertThatThrownBy(() -> read("8281818207f68307f600", Both.class))
+        .hasMessageContaining("newer version");
+  }
+
+  @Test
   @DisplayName("Skipping survives deep nesting, and refuses incomplete or foreign values")
   void skipsSafely() throws IOException {
     assertThat(read("8307f6" + "81".repeat(200_000) + "00", OldAnswer.class).number()).isEqualTo(7);

@@ -72,7 +72,7 @@ public final class Rehearsal implements AutoCloseable {
     this.node = node;
     this.understudy = understudy;
     this.caller = caller;
-    // A client of its own, because it takes an older follower for the leader.
+
     this.catalog = LeaderClient.of(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
     this.own =
         new RehearsalWatch.Own(node.self(), understudy::answer, ready, Patience.ofThisMachine());

@@ -140,10 +140,6 @@ final class RehearsalWatch {
       throws InterruptedException {
     try {
       NodeReply reply = call.get();
-      if (reply.status() == 404) {
-        // It would tell neither of its buyers nor of its own rehearsal.
-        return new Objection(Objection.Kind.FINAL, node.name() + " runs an older release");
-      }
       if (reply.ok()) {
         answered.add(node);
         return judge(node, MessageCodec.fromCbor(reply.body(), RehearsalCheck.Answer.class));

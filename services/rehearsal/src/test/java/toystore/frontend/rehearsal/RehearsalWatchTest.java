@@ -113,15 +113,11 @@ class RehearsalWatchTest {
   }
 
   @Test
-  @DisplayName("A lack of heap and an older node end a rehearsal, whatever the others say")
+  @DisplayName("A lack of heap ends a rehearsal, whatever the others say")
   void finalObjections() throws InterruptedException {
     answers("catalog", SERVES);
     answers("order-3", new Answer(false, true, false, false));
     assertThat(watch.now())
         .isEqualTo(new Objection(Kind.FINAL, "order-3 uses more than half of its heap"));
-    answers("order-3", FREE);
-    replies.put(url("frontend-2"), new NodeReply(404, new byte[0], null));
-    assertThat(watch.now())
-        .isEqualTo(new Objection(Kind.FINAL, "frontend-2 runs an older release"));
   }
 }

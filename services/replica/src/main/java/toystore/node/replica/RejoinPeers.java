@@ -98,12 +98,7 @@ final class RejoinPeers implements MemberRejoin.Peers {
 
   @Override
   public List<String> members(String member) throws IOException {
-    NodeReply reply = ask(member, ApiPaths.MEMBERS);
-    if (reply.status() == 409) {
-      // The previous version answers so with the engine Ratis, whose members it could not change.
-      return config.nodes(config.node(member).role()).stream().map(Topology.Node::name).toList();
-    }
-    return Json.fromJson(successful(reply), Members.class).members();
+    return Json.fromJson(successful(ask(member, ApiPaths.MEMBERS)), Members.class).members();
   }
 
   private static byte[] successful(NodeReply reply) throws IOException {

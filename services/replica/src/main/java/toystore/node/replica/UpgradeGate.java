@@ -1,7 +1,6 @@
 package toystore.node.replica;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -27,16 +26,16 @@ public final class UpgradeGate {
 
   /** Lets a replica tell the order leader which feature level it knows. */
   public static NodeRoutes tellLevel(NodeRoutes routes) {
-    Object known = requireNonNullElse(FeatureLevel.asAdded(FeatureLevel.NEWEST), true);
+
     return routes.get(
         Access.NODE,
         CheckoutPaths.KNOWN,
-        (request, response) -> ApiResponses.sendJson(request, response, known));
+        (request, response) -> ApiResponses.sendJson(request, response, FeatureLevel.NEWEST));
   }
 
   /** The feature level that a replica knows, from the body of its answer. */
   public static int toldLevel(byte[] body) throws IOException {
-    // Jackson reads true as 1.
+
     return Json.tree(body).asInt();
   }
 

@@ -32,6 +32,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrderProof;
@@ -65,13 +66,8 @@ public final class CheckoutSender implements AutoCloseable {
   /** What the requests to a checkout or with a key cost, as far as their answers have shown. */
   private final KnownSizes<Object> sizes = new KnownSizes<>();
 
-  /** Whether a leader has accepted a batch, which proves that all replicas know checkouts. */
+  /** Whether a leader has accepted a batch, so that a later refusal can follow an effect. */
   private volatile boolean accepted;
-
-  /** Like {@link #accepted}, for the fields of cancellations that came with tickets. */
-  private volatile boolean refundsAccepted;
-
-  private volatile boolean seasonsAccepted;
 
   public CheckoutSender(LeaderClient orders, StoreConfig config) {
     this.orders = orders;
@@ -157,8 +153,7 @@ public final class CheckoutSender implements AutoCloseable {
         List<DeadlineItem<ProvenWrite<CheckoutRequest>>> batch) throws IOException {
       List<Attempt<CheckoutAnswer>> attempts =
           Arrivals.of(batch, write -> write.request().repetitionId())
-              .sendWith(
-                  () -> callWithProofs(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
+              .sendWith(() -> call(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
       Set<Cost> tooLow = new HashSet<>();
       List<CheckoutRow> seen = new ArrayList<>();
       for (int i = 0; i < attempts.size(); i++) {
@@ -176,135 +171,64 @@ public final class CheckoutSender implements AutoCloseable {
     }
   }
 
-  private List<Attempt<CheckoutAnswer>> callWithProofs(
+  private List<Attempt<CheckoutAnswer>> call(
       List<ProvenWrite<CheckoutRequest>> writes, Deadline deadline) throws IOException {
     return ProvenWrite.send(
         writes,
-        requests -> call(requests, deadline),
-        (requests, proofs) -> {
-          var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests);
-          return orders.call(
-              OrderProof.PREFIX + CheckoutPaths.SEASON_REQUESTS,
-              MessageCodec.toCbor(new CheckoutRequest.ProvenBatch(batch, proofs)),
-              deadline);
-        },
-        reply -> attempts(reply.body()));
-  }
-
-  /** Any answer may have a field that only the newest path gives, so every batch tries it first. */
-  private List<Attempt<CheckoutAnswer>> call(List<CheckoutRequest> part, Deadline deadline)
-      throws IOException {
-    NodeReply reply = send(CheckoutPaths.SEASON_REQUESTS, part, deadline);
-    if (reply.ok()) {
-      seasonsAccepted = true;
-    }
-    return seasonsAccepted || !NodeErrors.isNotUpgraded(reply)
-        ? attempts(reply, part)
-        : refusing(
-            CheckoutRequest::needsSeasons,
-            NodeErrors.ofMessage(reply),
-            part,
-            others -> callWithoutSeasons(others, deadline));
-  }
-
-  private List<Attempt<CheckoutAnswer>> callWithoutSeasons(
-      List<CheckoutRequest> part, Deadline deadline) throws IOException {
-    if (part.stream()
-        .noneMatch(request -> hasTerms(request) || !anonymous(request).equals(request))) {
-      return callWithoutRefunds(part, deadline);
-    }
-    NodeReply reply = send(CheckoutPaths.REFUND_REQUESTS, part, deadline);
-    refundsAccepted |= reply.ok();
-    if (refundsAccepted || !NodeErrors.isNotUpgraded(reply)) {
-      return attempts(reply, part);
-    }
-    return refusing(
-        CheckoutSender::hasTerms,
-        NodeErrors.ofMessage(reply),
-        part.stream().map(CheckoutSender::anonymous).toList(),
-        others -> callWithoutRefunds(others, deadline));
+        (requests, proofs) -> send(CheckoutPaths.REQUESTS, requests, proofs, deadline),
+        (reply, requests) ->
+            reply.status() == CheckoutPaths.NOT_UPGRADED
+                ? callRelease13(requests, NodeErrors.ofMessage(reply), deadline)
+                : attempts(reply, requests.size()));
   }
 
   /**
-   * Status 404 comes from a node from before pools. It need not be the leader, and it is soon
-   * upgraded, so every batch tries the new path first. Such a node could not read a request that
-   * waits.
+   * A leader of release 1.3.0 refuses every batch while its store is below level 5. Its other path
+   * checks no level, so that path gets only the requests that need the lowest one.
    */
-  private List<Attempt<CheckoutAnswer>> callWithoutRefunds(
-      List<CheckoutRequest> part, Deadline deadline) throws IOException {
-    NodeReply reply = send(CheckoutPaths.POOL_REQUESTS, part, deadline);
-    return reply.status() != 404
-        ? attempts(reply, part)
-        : refusing(
-            CheckoutSender::waits,
-            NodeErrors.olderNode(),
-            part,
-            others -> attempts(send(CheckoutPaths.REQUESTS, others, deadline), others));
-  }
-
-  private interface OlderCall {
-    List<Attempt<CheckoutAnswer>> send(List<CheckoutRequest> requests) throws IOException;
-  }
-
-  /** Refuses the requests that need a newer store, and sends the others. */
-  private static List<Attempt<CheckoutAnswer>> refusing(
-      Predicate<CheckoutRequest> tooNew,
-      ApiException why,
-      List<CheckoutRequest> part,
-      OlderCall call)
-      throws IOException {
-    List<CheckoutRequest> others = part.stream().filter(tooNew.negate()).toList();
-    Iterator<Attempt<CheckoutAnswer>> answers =
-        others.isEmpty() ? Collections.emptyIterator() : call.send(others).iterator();
-    List<Attempt<CheckoutAnswer>> attempts = new ArrayList<>(part.size());
-    for (CheckoutRequest request : part) {
-      attempts.add(tooNew.test(request) ? new Attempt.Refused<>(why.problem()) : answers.next());
+  private List<Attempt<CheckoutAnswer>> callRelease13(
+      List<CheckoutRequest> requests, ApiException why, Deadline deadline) throws IOException {
+    Predicate<CheckoutRequest> isPlain = request -> request.level() == FeatureLevel.CHECKOUTS;
+    List<CheckoutRequest> plain =
+        requests.stream().filter(isPlain).map(CheckoutRequest::anonymous).toList();
+    Attempt<CheckoutAnswer> refused = new Attempt.Refused<>(why.problem());
+    if (plain.isEmpty()) {
+      return Collections.nCopies(requests.size(), refused);
     }
-    return attempts;
+    NodeReply reply = send(CheckoutPaths.RELEASE_1_3_REQUESTS, plain, null, deadline);
+    if (reply.status() == 404) {
+      throw new IOException("an upgraded leader has taken over");
+    }
+    Iterator<Attempt<CheckoutAnswer>> ofPlain = attempts(reply, plain.size()).iterator();
+    return requests.stream().map(each -> isPlain.test(each) ? ofPlain.next() : refused).toList();
   }
 
-  private static boolean hasTerms(CheckoutRequest request) {
-    return request instanceof CheckoutRequest.Cancel cancel && cancel.terms() != null;
+  private NodeReply send(
+      String path,
+      List<CheckoutRequest> requests,
+      @Nullable List<OrderProof> proofs,
+      Deadline deadline) {
+    var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests, proofs);
+    return orders.call(path, MessageCodec.toCbor(batch), deadline);
   }
 
-  private static CheckoutRequest anonymous(CheckoutRequest request) {
-    return request instanceof CheckoutRequest.Cancel cancel ? cancel.anonymous() : request;
-  }
-
-  private static boolean waits(CheckoutRequest request) {
-    return request instanceof CheckoutRequest.Create create && create.waits() != null;
-  }
-
-  private NodeReply send(String path, List<CheckoutRequest> part, Deadline deadline) {
-    return orders.call(
-        path,
-        MessageCodec.toCbor(new CheckoutRequest.Batch(deadline.left().toMillis(), part)),
-        deadline);
-  }
-
-  private List<Attempt<CheckoutAnswer>> attempts(NodeReply reply, List<CheckoutRequest> part)
-      throws IOException {
+  private List<Attempt<CheckoutAnswer>> attempts(NodeReply reply, int count) throws IOException {
     if (reply.ok()) {
       accepted = true;
-    } else if (accepted && NodeErrors.isNotUpgraded(reply)) {
+      return MessageCodec.fromCbor(reply.body(), CheckoutAnswer.Batch.class).answers().stream()
+          .map(CheckoutSender::attempt)
+          .toList();
+    }
+    if (accepted && NodeErrors.isNotUpgraded(reply)) {
       // This node is behind. The same call may have reached the leader before it, with effect.
       throw new IOException("the order leader answered " + reply.status());
     }
-    try {
-      return attempts(NodeErrors.bodyOfMessage(reply));
-    } catch (ApiException e) {
-      if (e.status() != 503) {
-        throw e;
-      }
-      // An upgrade takes longer than a client should wait.
-      return Collections.nCopies(part.size(), new Attempt.Refused<>(e.problem()));
+    ApiException error = NodeErrors.ofMessage(reply);
+    if (error.status() != 503) {
+      throw error;
     }
-  }
-
-  private static List<Attempt<CheckoutAnswer>> attempts(byte[] answers) throws IOException {
-    return MessageCodec.fromCbor(answers, CheckoutAnswer.Batch.class).answers().stream()
-        .map(CheckoutSender::attempt)
-        .toList();
+    // An upgrade takes longer than a client should wait.
+    return Collections.nCopies(count, new Attempt.Refused<>(error.problem()));
   }
 
   private static Attempt<CheckoutAnswer> attempt(CheckoutAnswer answer) {

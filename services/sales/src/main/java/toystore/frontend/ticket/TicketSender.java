@@ -69,19 +69,24 @@ public final class TicketSender implements AutoCloseable {
               () ->
                   ProvenWrite.send(
                       DeadlineItem.items(batch),
-                      requests -> call(requests, deadline),
-                      (requests, proofs) -> callWithProofs(requests, proofs, deadline),
-                      TicketSender::attempts));
+                      (requests, proofs) -> call(requests, proofs, deadline),
+                      TicketSender.this::attempts));
     }
   }
 
-  private List<Attempt<TicketAnswer>> call(List<TicketRequest> requests, Deadline deadline)
+  private NodeReply call(
+      List<TicketRequest> requests, @Nullable List<OrderProof> proofs, Deadline deadline) {
+    var batch = new TicketRequest.Batch(deadline.left().toMillis(), requests, proofs);
+    return orders.call(TicketRequest.PATH, MessageCodec.toCbor(batch), deadline);
+  }
+
+  private List<Attempt<TicketAnswer>> attempts(NodeReply reply, List<TicketRequest> requests)
       throws IOException {
-    var batch = new TicketRequest.Batch(deadline.left().toMillis(), requests);
-    NodeReply reply = orders.call(TicketRequest.PATH, MessageCodec.toCbor(batch), deadline);
     if (reply.ok()) {
       accepted = true;
-      return attempts(reply);
+      return MessageCodec.fromCbor(reply.body(), TicketAnswer.Batch.class).answers().stream()
+          .map(TicketSender::attempt)
+          .toList();
     }
     if (accepted || !NodeErrors.isNotUpgraded(reply)) {
       // The same call may have reached an earlier leader, with effect.
@@ -90,21 +95,6 @@ public final class TicketSender implements AutoCloseable {
     // An upgrade takes longer than a client should wait.
     return Collections.nCopies(
         requests.size(), new Attempt.Refused<>(NodeErrors.ofMessage(reply).problem()));
-  }
-
-  private NodeReply callWithProofs(
-      List<TicketRequest> requests, List<OrderProof> proofs, Deadline deadline) {
-    var batch = new TicketRequest.Batch(deadline.left().toMillis(), requests);
-    return orders.call(
-        OrderProof.PREFIX + TicketRequest.PATH,
-        MessageCodec.toCbor(new TicketRequest.ProvenBatch(batch, proofs)),
-        deadline);
-  }
-
-  private static List<Attempt<TicketAnswer>> attempts(NodeReply reply) throws IOException {
-    return MessageCodec.fromCbor(reply.body(), TicketAnswer.Batch.class).answers().stream()
-        .map(TicketSender::attempt)
-        .toList();
   }
 
   private static Attempt<TicketAnswer> attempt(TicketAnswer answer) {

@@ -39,7 +39,6 @@ import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.message.OrderProof;
 import toystore.tls.PeerRole;
 
 /** The endpoints of an order replica for checkouts and cancellations. */
@@ -76,7 +75,7 @@ public final class LeaderCheckoutRoutes {
     this.log = replica.state();
     this.journal = log.journal();
     this.book = log.feature(CheckoutFeature.class).forClients();
-    this.service = service;
+    this.service = new LevelFilter(this::level, upgrade::obstacle, service);
     this.upgrade = upgrade;
     this.proofs = proofs;
     this.reads = reads;
@@ -89,27 +88,7 @@ public final class LeaderCheckoutRoutes {
             CheckoutPaths.REQUESTS,
             CheckoutRequest.Batch.class,
             Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decideWithoutPools))
-        .message(
-            CheckoutPaths.POOL_REQUESTS,
-            CheckoutRequest.Batch.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decideWithoutSeasons))
-        .message(
-            CheckoutPaths.REFUND_REQUESTS,
-            CheckoutRequest.Batch.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decideRefunds))
-        .message(
-            CheckoutPaths.SEASON_REQUESTS,
-            CheckoutRequest.Batch.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decideSeasons))
-        .message(
-            OrderProof.PREFIX + CheckoutPaths.SEASON_REQUESTS,
-            CheckoutRequest.ProvenBatch.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decideProven))
+            guard.leaderOnly(this::decide))
         .message(
             CheckoutPaths.MOVES,
             StockMove.Since.class,
@@ -120,35 +99,12 @@ public final class LeaderCheckoutRoutes {
         .get(CheckoutPaths.FULL + ApiPaths.CHECKOUTS, reads.handler(this::checkouts));
   }
 
-  private CheckoutAnswer.Batch decideWithoutPools(CheckoutRequest.Batch batch) throws Exception {
-    return new CheckoutAnswer.Batch(
-        decide(batch).answers().stream().map(CheckoutAnswer::withoutPools).toList());
-  }
-
-  private CheckoutAnswer.Batch decideRefunds(CheckoutRequest.Batch batch) throws Exception {
-    upgrade.require(FeatureLevel.TICKETS);
-    return decideWithoutSeasons(batch);
-  }
-
-  private CheckoutAnswer.Batch decideWithoutSeasons(CheckoutRequest.Batch batch) throws Exception {
-    return new CheckoutAnswer.Batch(
-        decide(batch).answers().stream().map(CheckoutAnswer::withoutSeasons).toList());
-  }
-
-  /** During an upgrade, a batch that needs nothing new takes an older path without waiting. */
-  private CheckoutAnswer.Batch decideSeasons(CheckoutRequest.Batch batch) throws Exception {
-    if (journal.level() < FeatureLevel.SEASONS
-        && batch.requests().stream().noneMatch(CheckoutRequest::needsSeasons)) {
-      throw new ApiException(CheckoutPaths.NOT_UPGRADED, upgrade.obstacle());
+  private int level(int wanted) throws Exception {
+    if (!upgrade.reaches(wanted)) {
+      // A deposed leader may lack the entry that has raised the level.
+      guard.awaitAllCommitted(timeout);
     }
-    upgrade.require(FeatureLevel.SEASONS);
-    return decide(batch);
-  }
-
-  private CheckoutAnswer.Batch decideProven(CheckoutRequest.ProvenBatch proven) throws Exception {
-    upgrade.require(FeatureLevel.SEASONS);
-    proofs.require(proven.proofs());
-    return decide(proven.batch());
+    return journal.level();
   }
 
   /** The front end needs a checkout's place, but not its pools, which could fill the message. */
@@ -169,7 +125,7 @@ public final class LeaderCheckoutRoutes {
 
   private CheckoutAnswer.Batch decide(CheckoutRequest.Batch batch) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
-    upgrade.require(FeatureLevel.CHECKOUTS);
+    proofs.require(batch.proofs());
     try {
       return new CheckoutAnswer.Batch(
           refusals.decide(batch.requests(), open -> service.decide(open, deadline)).stream()

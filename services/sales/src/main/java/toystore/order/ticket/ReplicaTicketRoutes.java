@@ -36,7 +36,6 @@ import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.message.OrderProof;
 import toystore.protocol.ticket.TicketAnswer;
 import toystore.protocol.ticket.TicketCode;
 import toystore.protocol.ticket.TicketRequest;
@@ -87,11 +86,6 @@ public final class ReplicaTicketRoutes {
             TicketRequest.Batch.class,
             Set.of(PeerRole.FRONTEND),
             guard.leaderOnly(this::decide))
-        .message(
-            OrderProof.PREFIX + TicketRequest.PATH,
-            TicketRequest.ProvenBatch.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decideProven))
         .get(ApiPaths.CHECKOUTS + "/{id}" + ApiPaths.TICKETS, read(lists, this::ofCheckout))
         .get(ApiPaths.ORDERS + "/{number}" + ApiPaths.TICKETS, read(lists, this::ofOrder))
         .get(ApiPaths.TICKETS + "/{code}", read(door, this::ticket))
@@ -111,14 +105,10 @@ public final class ReplicaTicketRoutes {
         });
   }
 
-  private TicketAnswer.Batch decideProven(TicketRequest.ProvenBatch proven) throws Exception {
-    proofs.require(proven.proofs());
-    return decide(proven.batch());
-  }
-
   private TicketAnswer.Batch decide(TicketRequest.Batch batch) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     requireSecret();
+    proofs.require(batch.proofs());
     ByteBudget budget = new ByteBudget();
     return new TicketAnswer.Batch(
         refusals.decide(batch.requests(), open -> service.decide(open, deadline)).stream()

@@ -32,7 +32,6 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutAnswer;
-import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.message.NodeReply;
@@ -48,8 +47,8 @@ class CheckoutSenderTest {
   private final List<List<CheckoutRequest>> received = new CopyOnWriteArrayList<>();
   private final Queue<CompletableFuture<NodeReply>> replies = new ConcurrentLinkedQueue<>();
 
-  private volatile boolean beforePools;
-  private volatile boolean beforeSeasons = true;
+  /** Whether the leader runs release 1.3.0 in a store below level 5. */
+  private volatile boolean belowSeasons;
 
   /** Its leader first gives the prepared replies, and then final answers. */
   private final CheckoutSender sender =
@@ -57,10 +56,8 @@ class CheckoutSenderTest {
           orderLeader(
               CheckoutRequest.Batch.class,
               (path, batch) -> {
-                if (beforePools
-                    ? !path.equals(CheckoutPaths.REQUESTS)
-                    : beforeSeasons && path.equals(CheckoutPaths.SEASON_REQUESTS)) {
-                  return error(404, "no such message", null);
+                if (!path.equals(belowSeasons ? "/pool-requests" : "/season-requests")) {
+                  return error(belowSeasons ? 501 : 404, "order-2 does not answer", null);
                 }
                 CompletableFuture<NodeReply> prepared = replies.poll();
                 received.add(batch.requests());
@@ -85,7 +82,7 @@ class CheckoutSenderTest {
   @ValueSource(ints = {403, 404, 501})
   @DisplayName("A request that a node refuses at the first attempt gets status 503 at once")
   void firstRefusalIsFinal(int status) {
-    beforePools = status == 404;
+    belowSeasons = status == 501;
     replies.add(error(status, "not now", null));
 
     assertThatThrownBy(() -> sender.decide(RELEASE))
@@ -97,7 +94,7 @@ class CheckoutSenderTest {
   @ValueSource(ints = {403, 404, 501})
   @DisplayName("A node's refusal does not end a request whose earlier attempt is undecided")
   void laterRefusalIsNotFinal(int status) throws InterruptedException {
-    beforePools = status == 404;
+    belowSeasons = status == 501;
     replies.add(error(500, "internal error", null));
     replies.add(error(status, "not now", null));
     replies.add(answer(new CheckoutAnswer.Undecided("the leader has changed")));
@@ -130,14 +127,15 @@ class CheckoutSenderTest {
   }
 
   @Test
-  @DisplayName("A leader from before pools decides all requests of a batch but those that wait")
+  @DisplayName(
+      "Below level 5, a leader of release 1.3.0 decides all requests but those that need it")
   void olderLeaderDecidesWhatItKnows() throws Exception {
-    beforePools = true;
+    belowSeasons = true;
     CompletableFuture<NodeReply> held = new CompletableFuture<>();
     replies.add(held);
     var _ = start(sender, BASKET);
     await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
-    CheckoutRequest waiting =
+    CheckoutRequest paid =
         new CheckoutRequest.Create(
             Uuids.fresh(),
             List.of(new Basket.Line("Adult", 1)),
@@ -146,8 +144,9 @@ class CheckoutSenderTest {
             60,
             null,
             false,
-            true);
-    FutureTask<CheckoutAnswer> refused = start(sender, waiting);
+            null,
+            "cash");
+    FutureTask<CheckoutAnswer> refused = start(sender, paid);
     FutureTask<CheckoutAnswer> decided = start(sender, BASKET);
 
     held.complete(answer(FINAL).join());
@@ -157,20 +156,19 @@ class CheckoutSenderTest {
         .hasMessageContaining("needs all replicas upgraded");
     assertThat(received).containsOnly(List.of(BASKET));
 
-    beforePools = false;
+    belowSeasons = false;
 
-    assertThat(sender.decide(waiting)).isEqualTo(FINAL);
+    assertThat(sender.decide(paid)).isEqualTo(FINAL);
   }
 
   @Test
-  @DisplayName("After a lost answer, an older node that lacks the new path ends no request")
-  void lostAnswerIsAskedForAgain() throws InterruptedException {
-    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
-    replies.add(CompletableFuture.failedFuture(new IOException("connection reset")));
-    replies.add(error(404, "no such message", null));
-    replies.add(error(501, "not all have answered yet", null));
+  @DisplayName(
+      "A request goes on if an upgraded leader replaces one of release 1.3.0 below level 5")
+  void leaderChangesBetweenThePaths() throws InterruptedException {
+    replies.add(error(501, "order-2 does not answer", null));
 
     assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    assertThat(received).containsExactly(List.of(RELEASE), List.of(RELEASE));
   }
 
   /** Returns when the request waits for its answer. */
@@ -286,44 +284,23 @@ class CheckoutSenderTest {
     assertThat(buying.get()).isEqualTo(FINAL);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {404, 501})
-  @DisplayName("During an upgrade, a cancellation loses its client's name, and new fields get 503")
-  void refundsNeedTheUpgrade(int status) throws InterruptedException {
-    var plain = new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, null, "office");
-    var withTerms =
-        new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, RefundTerms.DEFAULT, null);
-
-    replies.add(error(status, "order-2 runs an older version", null));
-    assertThat(sender.decide(plain)).isEqualTo(FINAL);
-    replies.add(error(status, "order-2 runs an older version", null));
-    assertThatThrownBy(() -> sender.decide(withTerms))
-        .hasMessageContainingAll("needs all replicas upgraded", "older version");
-
-    assertThat(received)
-        .containsExactly(List.of(plain), List.of(plain.anonymous()), List.of(withTerms));
-  }
-
   @Test
-  @DisplayName(
-      "An exchange gets 503 until the leader is upgraded, and then no older node can refuse it")
-  void exchangeNeedsTheUpgrade() throws InterruptedException {
-    var swap =
-        new CheckoutRequest.Swap(
-            Uuids.fresh(),
-            0,
-            List.of(1),
-            List.of(new Basket.Line("Tux", 1)),
-            null,
-            null,
-            true,
-            null);
-    assertThatThrownBy(() -> sender.decide(swap)).hasMessageContaining("all replicas upgraded");
-    assertThat(received).isEmpty();
+  @DisplayName("The path of release 1.3.0 gets no name of a client, no terms and no exchange")
+  void olderPathGetsOnlyPlainRequests() throws InterruptedException {
+    belowSeasons = true;
+    var plain = new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, null, "office");
+    List<Basket.Line> lines = List.of(new Basket.Line("Tux", 1));
 
-    beforeSeasons = false;
-    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
-    replies.add(error(501, "not now", null));
-    assertThat(sender.decide(swap)).isEqualTo(FINAL);
+    assertThat(sender.decide(plain)).isEqualTo(FINAL);
+    for (CheckoutRequest request :
+        List.of(
+            new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, RefundTerms.DEFAULT, null),
+            new CheckoutRequest.Swap(
+                Uuids.fresh(), 0, List.of(1), lines, null, null, true, null))) {
+      assertThatThrownBy(() -> sender.decide(request))
+          .hasMessageContaining("needs all replicas upgraded: order-2 does not answer");
+    }
+
+    assertThat(received).containsExactly(List.of(plain.anonymous()));
   }
 }

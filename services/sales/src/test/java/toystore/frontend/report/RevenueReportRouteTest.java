@@ -3,7 +3,6 @@ package toystore.frontend.report;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static toystore.frontend.FrontendFixtures.error;
 import static toystore.frontend.FrontendFixtures.message;
 import static toystore.frontend.FrontendFixtures.status;
 
@@ -283,21 +282,6 @@ class RevenueReportRouteTest {
       }
     }
     assertThat(others).allMatch(other -> other.resultNow().statusCode() == 200);
-  }
-
-  @Test
-  @DisplayName("One upgraded replica is enough, and without one the error says why")
-  void olderReplicas() throws Exception {
-    happens(DAY, "Tux", 1, 1, 0);
-    replicas = (_, _, _) -> error(404, "there is nothing at this path", CheckoutPaths.SALES);
-    assertThat(server.get("/report").body()).contains("503", "one runs an older version");
-
-    String upgraded = asked.getLast();
-    NodeCaller older = replicas;
-    replicas =
-        (url, body, limit) -> url.equals(upgraded) ? page(url) : older.call(url, body, limit);
-
-    assertThat(values("sold")).containsExactly("1");
   }
 
   @Test

@@ -104,11 +104,11 @@ class TakeoverTest {
 
   private String poll(String frontEnd, List<TokenChange> changes, String... file) throws Exception {
     List<StoredToken> tokens = Stream.of(file).map(TakeoverTest::token).toList();
-    return service.answer(new TokenMessages.Poll(frontEnd, "", tokens, changes), true).tag();
+    return service.answer(new TokenMessages.Poll(frontEnd, "", tokens, changes)).tag();
   }
 
   private void confirm(String frontEnd) throws Exception {
-    service.answer(new TokenMessages.Poll(frontEnd, service.table().tag(), null, List.of()), true);
+    service.answer(new TokenMessages.Poll(frontEnd, service.table().tag(), null, List.of()));
   }
 
   private void takeOver(String... file) throws Exception {
@@ -140,7 +140,7 @@ class TakeoverTest {
     List<TokenChange> changes = List.of(revoke("b"), create("x1"), revoke("x"), create("x2"));
     assertThat(poll("one", changes, "a1", "x2")).isEmpty();
     assertThat(poll("two", List.of())).as("a replica may be older").isEmpty();
-    service.answer(new TokenMessages.Poll("two", "", null, List.of()), true);
+    service.answer(new TokenMessages.Poll("two", "", null, List.of()));
     commit(List.of());
     assertThat(poll("one", changes, "a1", "x2")).as("a file is unreadable").isEmpty();
     assertThat(poll("two", List.of(), "a1", "b1", "c1", "x1", "x2")).isNotEmpty();
@@ -277,8 +277,8 @@ class TakeoverTest {
   }
 
   @Test
-  @DisplayName("No older replica and no older front end gets a token with the role door")
-  void olderNodesNeverSeeTheDoor() throws Exception {
+  @DisplayName("The log takes a token with the role door only at the level of tickets")
+  void doorNeedsItsLevel() throws Exception {
     takeOver("a1");
     StoredToken door = new StoredToken("north", "door", "2026-12-24", "n1", null);
     TokenChange create = new TokenChange(UUID.randomUUID(), null, 0, List.of(door));
@@ -287,12 +287,7 @@ class TakeoverTest {
     commit(new OrderLogCommand.RaiseLevel(NOW, NOW, FeatureLevel.TICKETS));
     service.change(create);
 
-    var older = service.answer(new TokenMessages.Poll("one", "", null, List.of()), false);
-    var newer = service.answer(new TokenMessages.Poll("two", older.tag(), null, List.of()), true);
-
-    assertThat(older.tokens()).containsExactly(token("a1"));
-    assertThat(newer.tokens()).containsExactly(token("a1"), door);
-    service.answer(new TokenMessages.Poll("one", older.tag(), null, List.of()), false);
-    assertThat(service.behind()).containsExactly("two");
+    assertThat(service.answer(new TokenMessages.Poll("one", "", null, List.of())).tokens())
+        .containsExactly(token("a1"), door);
   }
 }

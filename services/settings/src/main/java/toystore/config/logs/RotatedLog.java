@@ -135,11 +135,7 @@ public final class RotatedLog {
   }
 
   /** A piece of the output, which begins at this offset. */
-  public record Section(long start, byte[] bytes) {
-    public long end() {
-      return start + bytes.length;
-    }
-  }
+  public record Section(long start, byte[] bytes) {}
 
   /** Whether the newest file has reached its full size. */
   boolean isFull(LogFileSettings settings) throws IOException {

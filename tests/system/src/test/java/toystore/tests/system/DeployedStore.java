@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -170,8 +169,8 @@ final class DeployedStore {
   }
 
   /** The checks of pools, for an upgrade that begins on the first host and ends on the third. */
-  PoolUpgrade poolUpgrade(PreviousRelease release, String secret) throws IOException {
-    return new PoolUpgrade(release, temp.resolve("ca.pem"), secret, frontEnd(1), frontEnd(3));
+  PoolUpgrade poolUpgrade(String secret) throws IOException {
+    return new PoolUpgrade(temp.resolve("ca.pem"), secret, frontEnd(1), frontEnd(3));
   }
 
   private String frontEnd(int host) {
@@ -215,17 +214,13 @@ final class DeployedStore {
 
   /** Reads the product, so that it is cached, and buys it. Two units go through a checkout. */
   static Buyers.Shop shop(ToyStore client, boolean checkouts) {
-    return shop(client, checkouts, () -> UUID.randomUUID().toString());
-  }
-
-  static Buyers.Shop shop(ToyStore client, boolean checkouts, Supplier<String> keys) {
     return (name, quantity) -> {
       assertThat(client.product(name)).isPresent();
       if (!checkouts || quantity != 2) {
-        return client.buy(name, quantity, keys.get()).orderNumber();
+        return client.buy(name, quantity, UUID.randomUUID().toString()).orderNumber();
       }
       Basket basket = Basket.of(new Basket.Line(name, quantity));
-      String id = client.sales().create(basket, keys.get()).id();
+      String id = client.sales().create(basket, UUID.randomUUID().toString()).id();
       Long number = client.sales().confirm(id, false).lines().getFirst().orderNumber();
       assertThat(number).isNotNull();
       return number;

@@ -30,7 +30,6 @@ final class PoolUpgrade implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String FAR = "2999-01-01T00:00:00Z";
 
-  private final PreviousRelease release;
   private final Path authority;
   private final String secret;
   private final ApiHttpClient http;
@@ -44,9 +43,8 @@ final class PoolUpgrade implements AutoCloseable {
    * @param upgraded the address of the front end that is upgraded first
    * @param old the address of the one that is upgraded after all replicas
    */
-  PoolUpgrade(PreviousRelease release, Path authority, String secret, String upgraded, String old)
-      throws IOException {
-    this.release = release;
+  PoolUpgrade(Path authority, String secret, String upgraded, String old) throws IOException {
+
     this.authority = authority;
     this.secret = secret;
     this.http = new ApiHttpClient(new StoreAccess(authority, secret));
@@ -61,12 +59,12 @@ final class PoolUpgrade implements AutoCloseable {
 
   /** The checks of tickets at the same front ends. */
   TicketUpgrade tickets() {
-    return new TicketUpgrade(release, upgraded, old);
+    return new TicketUpgrade(upgraded, old);
   }
 
-  /** The checks of exchanges and call-offs at the same front ends, if the release has tickets. */
-  @Nullable SeasonUpgrade season() throws IOException {
-    return release.hasTickets() ? new SeasonUpgrade(release, upgraded, old) : null;
+  /** The checks of exchanges and call-offs at the same front ends. */
+  SeasonUpgrade season() throws IOException {
+    return new SeasonUpgrade(upgraded, old);
   }
 
   /** One request, which keeps its key when it is repeated. */
@@ -141,19 +139,6 @@ final class PoolUpgrade implements AutoCloseable {
       return expect(409, call).at("/error/message").asText();
     }
 
-    /** The request must get a 503 that says why. */
-    void assertNotUpgraded(Call call) {
-      // A failover can cause another 503 first.
-      ApiHttpClient.Response response =
-          poll(call)
-              .until(
-                  () -> send(call),
-                  answer ->
-                      answer.status() != 503
-                          || answer.errorMessage().contains("needs all replicas upgraded"));
-      assertThat(response.status()).as("%s: %s", call, response.errorMessage()).isEqualTo(503);
-    }
-
     /** Every way to read a product must show this quantity at once. */
     void assertLeft(String name, int quantity) throws IOException {
       for (String view : List.of("", "?view=full")) {
@@ -176,21 +161,13 @@ final class PoolUpgrade implements AutoCloseable {
         .pollInSameThread();
   }
 
-  /** Runs while some replicas are old. */
-  void assertMixedReplicasWork() throws IOException {
-    if (!release.hasPools()) {
-      assertNewRequestsAreRefused();
-    } else {
-      assertQueueDrawsAndServes();
-    }
-  }
-
   /** The number of pools after all checks: the hall, the box, and one for each queue. */
   int pools() {
     return 2 + queues;
   }
 
-  private void assertQueueDrawsAndServes() throws IOException {
+  /** Runs while some replicas are old. */
+  void assertMixedReplicasWork() throws IOException {
     String pool = "Gig " + ++queues;
     old.data(
         change(
@@ -205,36 +182,6 @@ final class PoolUpgrade implements AutoCloseable {
     awaitState(early, "reserved");
     old.data(end(early, "release"));
     awaitState(late, "reserved");
-  }
-
-  /** While a replica is old, each new request gets a 503 that says why, and the old ones work. */
-  private void assertNewRequestsAreRefused() throws IOException {
-    for (Call call :
-        List.of(
-            change("{'action':'add-pool','name':'Early','quantity':5}"),
-            change("{'action':'set','name':'Tux','uses':[]}"),
-            change("{'action':'set','name':'Tux','opens_at':'" + FAR + "'}"),
-            change(
-                "{'action':'add','name':'Early','price':1,'quantity':1,'closes_at':'" + FAR + "'}"),
-            checkout("Tux", 1, ",'wait':true,'customer':'early'"),
-            get("/pools"),
-            get("/pools/Early"),
-            get("/checkouts?state=waiting"),
-            get("/checkouts?customer=early&view=full"),
-            get("/events?view=full"),
-            get("/streams/events?view=full"))) {
-      upgraded.assertNotUpgraded(call);
-    }
-    upgraded.expect(404, get("/products/Early"));
-    assertThat(upgraded.data(get("/checkouts?customer=early"))).isEmpty();
-    for (FrontEnd frontEnd : List.of(upgraded, old)) {
-      frontEnd.data(change("{'action':'price','name':'Tux','price':2}"));
-      frontEnd.data(buy("Tux", 1, null));
-      frontEnd.data(end(frontEnd.data(checkout("Tux", 1, ",'customer':'ann'")), "confirm"));
-      frontEnd.data(get("/products/Tux?view=full"));
-      frontEnd.data(get("/events?limit=1"));
-      orders += 2;
-    }
   }
 
   /**
@@ -312,7 +259,7 @@ final class PoolUpgrade implements AutoCloseable {
       assertThat(old.refusal(checkout(name, 1, ""))).contains(why);
       old.assertLeft(name, 9);
     }
-    // The refusal of a late payment has a cause, which this front end does not know.
+
     JsonNode late = old.data(checkout("Adult", 1, ",'customer':'late','expires_in':1"));
     upgraded.data(change("{'action':'set','name':'Adult','closes_at':'2001-01-01T00:00:00Z'}"));
     awaitState(late, "expired");
@@ -324,9 +271,7 @@ final class PoolUpgrade implements AutoCloseable {
   private void assertQueueBinds() throws IOException {
     JsonNode drawn = upgraded.data(enter("drawn"));
     JsonNode leaving = upgraded.data(enter("leaving"));
-    if (!release.hasPools()) {
-      old.expect(400, enter("old"));
-    }
+
     assertThat(old.refusal(end(drawn, "confirm"))).contains("still waits");
     assertThat(old.data(end(leaving, "release")).get("state").asText()).isEqualTo("released");
     upgraded.data(change("{'action':'set','name':'Box','opens_at':'none'}"));
@@ -354,7 +299,8 @@ final class PoolUpgrade implements AutoCloseable {
    */
   void assertReleasedClientWorks() throws Exception {
     List<URL> path = new ArrayList<>();
-    try (Stream<Path> jars = Files.list(release.home().resolve("toyctl/target/dist/lib"))) {
+    try (Stream<Path> jars =
+        Files.list(PreviousRelease.LAST.home().resolve("toyctl/target/dist/lib"))) {
       for (Path jar : jars.toList()) {
         path.add(jar.toUri().toURL());
       }
@@ -364,17 +310,14 @@ final class PoolUpgrade implements AutoCloseable {
     }
     try (var loader =
         new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      for (Class<?> program :
-          release.hasPools()
-              ? List.of(ReleasedShop.class, ReleasedBookkeeper.class)
-              : List.of(ReleasedShop.class)) {
+      for (Class<?> program : List.of(ReleasedShop.class, ReleasedBookkeeper.class)) {
         loader
             .loadClass(program.getName())
             .getMethod("run", String.class, Path.class, String.class)
             .invoke(null, upgraded.address, authority, secret);
       }
     }
-    orders += release.hasPools() ? 3 : 2;
+    orders += 3;
   }
 
   @Override

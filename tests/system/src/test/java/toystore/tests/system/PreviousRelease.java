@@ -8,19 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The releases from which a rolling upgrade starts, newest first, built from git's history. */
+/** The releases from which tests upgrade a store, newest first, built from git's history. */
 enum PreviousRelease {
   /** After each release, replace this commit by the released one. */
   LAST("8b60065ac5a8", "toyctl/distribution"),
 
-  /** Its upgrade begins descriptions, exchanges and call-offs. Only long tests build it. */
+  /** Too old for a rolling upgrade. Its stores have level 4. Only long tests build it. */
   WITHOUT_SEASONS("e30670a1bdb8", "toyctl/distribution"),
-
-  /** Its upgrade begins tickets and refunds of amounts. Only long tests build it. */
-  WITHOUT_TICKETS("268760c6096b", "toyctl"),
-
-  /** Its upgrade begins pools, sale times and queues. Only long tests build it. */
-  WITHOUT_POOLS("ad13d0459cb8", "toyctl"),
 
   /** Its upgrade begins the journal, and moves the tokens from files to the order log. */
   WITHOUT_JOURNAL("c94a95a439c5", "toyctl/cli");
@@ -39,23 +33,6 @@ enum PreviousRelease {
   PreviousRelease(String commit, String module) {
     this.commit = commit;
     this.module = module;
-  }
-
-  /** Whether a front end can answer with status 500 if its stop interrupts a request. */
-  boolean failsInterruptedRequests() {
-    return compareTo(WITHOUT_SEASONS) >= 0;
-  }
-
-  boolean hasSeasons() {
-    return compareTo(WITHOUT_SEASONS) < 0;
-  }
-
-  boolean hasTickets() {
-    return compareTo(WITHOUT_TICKETS) < 0;
-  }
-
-  boolean hasPools() {
-    return compareTo(WITHOUT_POOLS) < 0;
   }
 
   Path home() {

@@ -9,10 +9,8 @@ import static toystore.tests.system.RandomCheckoutsTest.expect;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,10 +25,11 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Ticket;
 import toystore.tests.suites.LongSuite;
+import toystore.toyctl.cluster.ParallelTasks;
 
 /**
- * Upgrades each release on the three hosts of {@link DeployedStoreTest}, while clients buy. No
- * client may see an error, except the one that {@link UpgradeShop} describes.
+ * Upgrades a store on the three hosts of {@link DeployedStoreTest}. Clients buy during the upgrade
+ * from the last release, and none may see an error.
  */
 @Isolated("nine nodes need both cores")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
@@ -55,60 +54,21 @@ class RollingUpgradeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"builtin", "ratis"})
-  @LongSuite.Upgrades
-  @DisplayName("A store without exchanges sells during its upgrade, and has exchanges after it")
-  void sellsDuringTheUpgradeToSeasons(String engine) throws Exception {
-    PreviousRelease.WITHOUT_SEASONS.build();
-    OwnNetwork.run(UpgradeToSeasons.class, engine, temp);
-  }
-
-  @Test
-  @LongSuite.Upgrades
-  @DisplayName("A store without tickets sells during its upgrade, and has tickets after it")
-  void sellsDuringTheUpgradeToTickets() throws Exception {
-    PreviousRelease.WITHOUT_TICKETS.build();
-    OwnNetwork.run(UpgradeToTickets.class, "ratis", temp);
-  }
-
-  @ParameterizedTest
-  @ValueSource(classes = {UpgradeToPools.class, UpgradeToPoolsWithOrdersLast.class})
-  @LongSuite.Upgrades
-  @DisplayName("A store without pools sells during its upgrade, and has pools after it")
-  void sellsDuringTheUpgradeToPools(Class<? extends Upgrade> upgrade) throws Exception {
-    PreviousRelease.WITHOUT_POOLS.build();
-    OwnNetwork.run(upgrade, "builtin", temp);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"builtin", "ratis"})
   @LongSuite.Members
-  @DisplayName("A store without a journal sells during its upgrade, and keeps its tokens and keys")
-  void sellsDuringTheUpgradeToTheJournal(String engine) throws Exception {
+  @DisplayName("A store without a journal keeps its tokens and keys if it stops for its upgrade")
+  void stopsForTheUpgradeToTheJournal(String engine) throws Exception {
     PreviousRelease.WITHOUT_JOURNAL.build();
     OwnNetwork.run(UpgradeToTheJournal.class, engine, temp);
-  }
-
-  private static void upgrade(DeployedStore store, int host, String nodes) {
-    store.on(host, ("restart --rolling " + nodes).split(" ", -1)).succeeded();
   }
 
   /**
    * The leaders are on the third host, so they first serve new nodes, and then become new. Its
    * front end is the last old node.
    */
-  static class Upgrade implements OwnNetwork.Scenario {
-    PreviousRelease release() {
-      return PreviousRelease.LAST;
-    }
-
-    /** The last old replica. Until its upgrade, new features wait although one group is new. */
-    String lastReplica() {
-      return "catalog-3";
-    }
-
+  static final class Upgrade implements OwnNetwork.Scenario {
     @Override
     public void run(DeployedStore store) throws Exception {
-      Path previous = release().toyctl();
+      Path previous = PreviousRelease.LAST.toyctl();
       store.configure(previous);
       String secret =
           store.on(1, previous, "token", "create", "shop", "--role=sell").succeeded().out().strip();
@@ -122,19 +82,12 @@ class RollingUpgradeTest {
       store.start(previous);
       try (ToyStore client = store.client(secret, 1, 2);
           ToyStore atThirdHost = store.client(secret, 3);
-          PoolUpgrade pools = store.poolUpgrade(release(), operator);
-          UpgradeShop shop = new UpgradeShop(store, release(), client, true);
-          Buyers buyers = new Buyers(shop, TUX, 4, PAUSE)) {
+          PoolUpgrade pools = store.poolUpgrade(operator);
+          Buyers buyers = new Buyers(DeployedStore.shop(client, true), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
         TicketUpgrade tickets = pools.tickets();
         SeasonUpgrade season = pools.season();
-        boolean gainsFeatures = !release().hasTickets();
-        if (gainsFeatures) {
-          upgrade(store, 1, "frontend");
-          pools.assertMixedReplicasWork();
-          tickets.assertMixedReplicasWork();
-        }
         for (int host = 1; host <= 3; host++) {
           Basket basket = BASKET.forCustomer("buyer " + host);
           String reserved = client.sales().create(basket, "cart " + host).id();
@@ -142,27 +95,14 @@ class RollingUpgradeTest {
             store.on(host, "restart", "--rolling").succeeded();
             pools.assertMixedReplicasWork();
             tickets.assertMixedReplicasWork();
-            if (season != null) {
-              season.assertMixedReplicasWork();
-            }
+            season.assertMixedReplicasWork();
           } else {
-            List<String> replicas = new ArrayList<>(List.of("order-3", "catalog-3"));
-            if (gainsFeatures) {
-              replicas.remove(lastReplica());
-              upgrade(store, host, replicas.removeFirst());
-              pools.assertMixedReplicasWork();
-              tickets.assertMixedReplicasWork();
-              replicas.add(lastReplica());
-            } else if (season != null) {
-              upgrade(store, host, replicas.removeFirst());
-              season.assertMixedReplicasWork();
-            }
-            upgrade(store, host, String.join(" ", replicas));
+            store.on(host, "restart", "--rolling", "order-3").succeeded();
+            season.assertMixedReplicasWork();
+            store.on(host, "restart", "--rolling", "catalog-3").succeeded();
             pools.assertOldFrontEndObeys();
             String code = tickets.assertOldFrontEndCopes();
-            if (season != null) {
-              season.assertOldFrontEndCopes();
-            }
+            season.assertOldFrontEndCopes();
             pools.assertReleasedClientWorks();
             upgradeLastFrontEndBesideADoor(store, code);
           }
@@ -181,9 +121,8 @@ class RollingUpgradeTest {
           store.awaitRefusal(leaked, host);
         }
         int orders = buyers.finish().size() + 4 + pools.orders() + tickets.orders();
-        orders += season == null ? 0 : season.orders();
-        assertThat(store.verify(3, orders).get("pools"))
-            .hasSize(pools.pools() + (season == null ? 0 : season.pools()));
+        orders += season.orders();
+        assertThat(store.verify(3, orders).get("pools")).hasSize(pools.pools() + season.pools());
       }
     }
 
@@ -197,17 +136,12 @@ class RollingUpgradeTest {
       }
     }
 
-    /** A front end without tickets would fail on the role door, and then refuse all tokens. */
     private void upgradeLastFrontEndBesideADoor(DeployedStore store, String code) throws Exception {
       String door =
           store.on(1, "token", "create", "north", "--role=door").succeeded().out().strip();
       String later = store.createToken(1, store.hosts.program(), "later");
       store.awaitAcceptance(later, 3);
-      if (release().hasTickets()) {
-        store.awaitAcceptance(door, 3);
-      } else {
-        store.awaitRefusal(door, 3);
-      }
+      store.awaitAcceptance(door, 3);
       store.on(1, "token", "revoke", "later").succeeded();
       store.awaitRefusal(later, 3);
 
@@ -228,45 +162,7 @@ class RollingUpgradeTest {
     }
   }
 
-  static final class UpgradeToSeasons extends Upgrade {
-    @Override
-    PreviousRelease release() {
-      return PreviousRelease.WITHOUT_SEASONS;
-    }
-  }
-
-  static final class UpgradeToTickets extends Upgrade {
-    @Override
-    PreviousRelease release() {
-      return PreviousRelease.WITHOUT_TICKETS;
-    }
-  }
-
-  static class UpgradeToPools extends Upgrade {
-    @Override
-    PreviousRelease release() {
-      return PreviousRelease.WITHOUT_POOLS;
-    }
-  }
-
-  static final class UpgradeToPoolsWithOrdersLast extends UpgradeToPools {
-    @Override
-    String lastReplica() {
-      return "order-3";
-    }
-  }
-
   static final class UpgradeToTheJournal implements OwnNetwork.Scenario {
-    private record Step(int host, String nodes) {}
-
-    private static final List<Step> STEPS =
-        List.of(
-            new Step(1, "frontend"),
-            new Step(1, "order-1 catalog"),
-            new Step(2, "frontend-2 order-2 catalog-2"),
-            new Step(3, "frontend-3 order-3"),
-            new Step(3, "catalog-3"));
-
     @Override
     public void run(DeployedStore store) throws Exception {
       Path previous = PreviousRelease.WITHOUT_JOURNAL.toyctl();
@@ -280,31 +176,18 @@ class RollingUpgradeTest {
           assertThat(first.product("Tux")).isPresent();
         }
       }
-      try (ToyStore client = store.client(Duration.ofSeconds(15), secret, 1, 2);
-          UpgradeShop shop =
-              new UpgradeShop(store, PreviousRelease.WITHOUT_JOURNAL, client, false);
-          Buyers buyers = new Buyers(shop, TUX, 4, PAUSE)) {
+      long first;
+      try (ToyStore client = store.client(secret, 1)) {
+        first = client.buy("Tux", 1, "before the upgrade").orderNumber();
+      }
+      List<Integer> hosts = List.of(1, 2, 3);
+      hosts.forEach(host -> store.on(host, previous, "down").succeeded());
+      var _ = ParallelTasks.forEach(hosts, host -> store.up(host, store.hosts.program()));
+
+      try (ToyStore client = store.client(secret, 1, 2);
+          Buyers buyers = new Buyers(DeployedStore.shop(client, false), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
-        long first = client.buy("Tux", 1, "before the upgrade").orderNumber();
-        store.up(1, store.hosts.program());
-        assertThat(store.on(1, "token", "create", "till", "--role=sell").err())
-            .contains("runs an older version");
-        // Checkouts wait while all replicas are old, while some are, and while one catalog is.
-        for (Step step : STEPS) {
-          upgrade(store, step.host(), step.nodes());
-          store.finishStep(buyers, "upgrade of " + step.nodes());
-          assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
-          if (!step.equals(STEPS.getLast())) {
-            // A client repeats a request after status 503 until its time is over.
-            try (ToyStore hasty = store.client(Duration.ofSeconds(2), secret, 1)) {
-              Awaitility.await()
-                  .untilAsserted(
-                      () ->
-                          assertThatThrownBy(() -> hasty.sales().create(BASKET, "early"))
-                              .hasMessageContaining("runs an older version"));
-            }
-          }
-        }
+        assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
         store.assertAllNodesRunThePresentVersion();
         assertThat(client.sales().create(BASKET.confirmedAtOnce(), "early").state())
             .isEqualTo(Checkout.State.CONFIRMED);

@@ -1,7 +1,6 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static toystore.tests.system.PoolUpgrade.change;
 import static toystore.tests.system.PoolUpgrade.checkout;
 import static toystore.tests.system.PoolUpgrade.get;
@@ -9,7 +8,6 @@ import static toystore.tests.system.PoolUpgrade.get;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import toystore.tests.system.PoolUpgrade.Call;
 import toystore.tests.system.PoolUpgrade.FrontEnd;
@@ -23,7 +21,6 @@ final class SeasonUpgrade {
   private static final Call CASH = checkout("Stalls", 1, ",'confirm':true,'paid_by':'cash'");
   private static final Call CALL_OFF = new Call("/pools/Opera/call-off", "{'cancel_others':true}");
 
-  private final PreviousRelease release;
   private final FrontEnd upgraded;
   private final FrontEnd old;
   private final String order;
@@ -31,8 +28,8 @@ final class SeasonUpgrade {
   private int sharedEvenings;
 
   /** Sells three tickets with the old release. */
-  SeasonUpgrade(PreviousRelease release, FrontEnd upgraded, FrontEnd old) throws IOException {
-    this.release = release;
+  SeasonUpgrade(FrontEnd upgraded, FrontEnd old) throws IOException {
+
     this.upgraded = upgraded;
     this.old = old;
     String seat =
@@ -65,12 +62,9 @@ final class SeasonUpgrade {
 
   /** Runs while some replicas are old. */
   void assertMixedReplicasWork() throws IOException {
-    if (release.hasSeasons()) {
-      assertEveningIsShared(old, upgraded);
-      assertEveningIsShared(upgraded, old);
-    } else {
-      assertNewRequestsAreRefused();
-    }
+
+    assertEveningIsShared(old, upgraded);
+    assertEveningIsShared(upgraded, old);
   }
 
   /** One front end exchanges, calls off and pays out, and the other repeats or reads each step. */
@@ -102,24 +96,7 @@ final class SeasonUpgrade {
     second.expect(409, new Call(payout.path(), payout.body()));
   }
 
-  /** While a replica is old, each new request gets a 503 that says why, and changes nothing. */
-  private void assertNewRequestsAreRefused() throws IOException {
-    assertAll(
-        Stream.of(
-                DESCRIBE,
-                CASH,
-                new Call(
-                    order + "/cancellations", "{'quantity':1,'restock':true,'paid_by':'cash'}"),
-                get("/reports/takings"),
-                exchange,
-                CALL_OFF,
-                new Call(order + "/payouts", "{'paid_by':'cash'}"))
-            .map(call -> () -> upgraded.assertNotUpgraded(call)));
-    assertThat(upgraded.data(get("/pools/Opera")).get("state").asText()).isEqualTo("open");
-    upgraded.assertLeft("Stalls", 1);
-  }
-
-  /** Once all replicas are upgraded, the same requests work beside the old front end. */
+  /** Once all replicas are upgraded, each kind of request works beside the old front end. */
   void assertOldFrontEndCopes() throws IOException {
     upgraded.data(DESCRIBE);
     JsonNode cash = upgraded.data(CASH);

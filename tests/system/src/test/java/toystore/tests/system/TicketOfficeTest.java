@@ -593,7 +593,7 @@ class TicketOfficeTest {
 
   @Test
   @DisplayName(
-      "While the store refuses the new fields, the counter sells and refunds, and an exchange blocks nothing")
+      "During an upgrade, the counter sells, and a refund keeps its label even without its proof")
   void counterWorksDuringAnUpgrade() {
     Page page = open(clerk, "orders");
     page.evaluate(
@@ -601,7 +601,8 @@ class TicketOfficeTest {
         () => {
           const send = fetch;
           const error = {code: 503, message: 'this request needs all replicas upgraded: one is older'};
-          window.fetch = async (url, options) => /paid_by|dated=|starts_from=/.test(url + options.body)
+          window.refused = /paid_by/;
+          window.fetch = async (url, options) => refused.test(JSON.stringify(options))
             ? Response.json({error}, {status: 503}) : send(url, options);
         }
         """);
@@ -610,6 +611,11 @@ class TicketOfficeTest {
     exchange(page);
     assertThat(page.locator(".outcome[data-kind=refused]")).containsText("all replicas upgraded");
     go(page, "order?number=" + order);
+    button(page, "Review the refund").click();
+    button(page, "Refund \u20ac10.00").click();
+    assertThat(page.locator(".outcome[data-kind=refused]")).containsText("refused the refund");
+
+    page.evaluate("() => { refused = /Order-Proof/; }");
     button(page, "Review the refund").click();
     button(page, "Refund \u20ac10.00").click();
     obey(page, "Return \u20ac10.00 by card");

@@ -19,25 +19,21 @@ final class TicketUpgrade {
   /** A product without a pool, which costs 10. */
   static final String PRODUCT = "Ferry";
 
-  /** Has the form of a code, so that the front end asks a replica. */
-  private static final String CODE = "0000000000000110";
-
-  private final PreviousRelease release;
   private final FrontEnd upgraded;
   private final FrontEnd old;
 
   /** The paths of the orders of three units, two of which were cancelled beside old replicas. */
   private final List<String> earlier = new ArrayList<>();
 
-  TicketUpgrade(PreviousRelease release, FrontEnd upgraded, FrontEnd old) {
-    this.release = release;
+  TicketUpgrade(FrontEnd upgraded, FrontEnd old) {
+
     this.upgraded = upgraded;
     this.old = old;
   }
 
   /** The number of orders that the checks have placed in the end. */
   int orders() {
-    return earlier.size() * (release.hasTickets() ? 3 : 1) + 1;
+    return earlier.size() * 3 + 1;
   }
 
   private static Call cancel(String order, String fields) {
@@ -57,12 +53,9 @@ final class TicketUpgrade {
     JsonNode paid = old.data(checkout(PRODUCT, 3, ",'confirm':true"));
     String order = "/orders/" + paid.at("/lines/0/order_number");
     earlier.add(order);
-    if (release.hasTickets()) {
-      assertTicketsAreShared(old, upgraded);
-      assertTicketsAreShared(upgraded, old);
-    } else {
-      assertNewRequestsAreRefused(paid, order);
-    }
+
+    assertTicketsAreShared(old, upgraded);
+    assertTicketsAreShared(upgraded, old);
     assertCancelsOnce(order, upgraded, old, 2);
     assertCancelsOnce(order, old, upgraded, 1);
   }
@@ -92,27 +85,6 @@ final class TicketUpgrade {
     assertThat(refused.at("/error/reason").asText()).isEqualTo(reason);
   }
 
-  /** Each request that the release lacks gets a 503 that says why. */
-  private void assertNewRequestsAreRefused(JsonNode paid, String order) {
-    for (Call call :
-        List.of(
-            get("/checkouts/" + paid.get("id").asText() + "/tickets"),
-            get(order + "/tickets"),
-            get("/tickets/" + CODE),
-            get("/admissions?at=" + PRODUCT),
-            scan(CODE, false),
-            new Call(order + "/tickets/1/replace", "{}"),
-            cancel(order, "'quantity':1,'units':[1]"),
-            cancel(order, "'quantity':0,'amount':1"),
-            get(order + "/cancellations?view=all"),
-            get("/refund-options"),
-            get("/events?view=all"),
-            get("/streams/events?view=all"))) {
-      upgraded.assertNotUpgraded(call);
-    }
-  }
-
-  /** Only a front end with tickets names its client, which must not make it another request. */
   private static void assertCancelsOnce(String order, FrontEnd first, FrontEnd second, int left)
       throws IOException {
     Call plain = cancel(order, "'quantity':1");
@@ -133,8 +105,7 @@ final class TicketUpgrade {
           .map(made -> made.get("units").toString(), made -> made.get("amount").asInt())
           .containsExactly(tuple("[3]", 10), tuple("[2]", 10));
     }
-    assertThat(upgraded.data(get("/refund-options")))
-        .hasToString("{\"amounts\":%b}", release.hasTickets());
+    assertThat(upgraded.data(get("/refund-options"))).hasToString("{\"amounts\":true}");
 
     String order = "/orders/" + old.data(buy(PRODUCT, 5, null)).get("order_number");
     assertReported(0, 0);
@@ -166,8 +137,8 @@ final class TicketUpgrade {
             "cancelled", 2 * orders + cancelled,
             "refunded", 20 * orders + refunded,
             "net", 10 * orders + 50 - refunded);
-    // The release without pools has no report.
-    for (FrontEnd frontEnd : release.hasPools() ? List.of(upgraded, old) : List.of(upgraded)) {
+
+    for (FrontEnd frontEnd : List.of(upgraded, old)) {
       assertThat(frontEnd.data(get("/reports/sales?by=product")))
           .as("%s", row)
           .anyMatch(row::matches);

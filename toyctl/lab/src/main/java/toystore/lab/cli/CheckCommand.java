@@ -98,22 +98,16 @@ public final class CheckCommand implements Callable<Integer> {
     ThrowingStoreClient store = context.store(config);
     List<String> products = store.products(context.timeout()).stream().map(Product::name).toList();
 
-    List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
+    List<FullProduct> full = store.sales("check", null, context.timeout(), Sales::products);
     List<String> withoutLimit =
-        full == null
-            ? products
-            : full.stream()
-                .filter(product -> product.limit() == 0 && TermsWords.uses(product).isEmpty())
-                .map(FullProduct::name)
-                .toList();
-    if (full == null) {
-      context.output().warn("check: not all nodes know checkouts, so they are left out");
-    }
+        full.stream()
+            .filter(product -> product.limit() == 0 && TermsWords.uses(product).isEmpty())
+            .map(FullProduct::name)
+            .toList();
     CheckoutLedger.Totals checkouts;
     try (Workload workload =
             new Workload(frontEnds, withoutLimit, WorkloadProfile.READERS, seed.value(), monitor);
-        CheckoutChecker sales =
-            full == null ? null : new CheckoutChecker(frontEnds, monitor.violations())) {
+        CheckoutChecker sales = new CheckoutChecker(frontEnds, monitor.violations())) {
       Interruption interruption = context.interruption();
       interruption.awaitEndOfCommand();
       context
@@ -127,14 +121,12 @@ public final class CheckCommand implements Callable<Integer> {
                       + monitor.violations().count()
                       + " violations");
       workload.start(withoutLimit.isEmpty() ? 0 : clients);
-      if (sales != null) {
-        sales.startRandom(clients, products, seed.value());
-      }
+      sales.startRandom(clients, products, seed.value());
       interruption.sleep(duration);
       if (!workload.stop(DECISION_TIMEOUT) || monitor.ledger().undecided() > 0) {
         monitor.violations().add(monitor.ledger().undecided() + " purchases have no known outcome");
       }
-      checkouts = sales == null ? null : sales.finish();
+      checkouts = sales.finish();
     }
     PromiseReport proof =
         PromiseReport.of(config, context.nodeClient(config), monitor, false, context.timeout())

@@ -71,10 +71,8 @@ class RehearseCommandTest {
   }
 
   @Test
-  @DisplayName("An older and a stopped front end are named, and so is one that never ends")
+  @DisplayName("A stopped front end is named, and so is one that never ends")
   void frontEndCannot() throws IOException {
-    assertThat(run(Reply.problem(404, "nothing"), FINISHED, "rehearse").err())
-        .contains("frontend runs an older release");
     CliHarness.Result stopped = cli.run("rehearse");
     assertThat(stopped.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
     assertThat(stopped.err()).contains("frontend does not answer");

@@ -98,10 +98,6 @@ public final class NodeClient {
   public ArchivedOrders archived(Node node, Duration time)
       throws IOException, InterruptedException {
     ApiHttpClient.Response answer = get(node, ApiPaths.ARCHIVE, time);
-    if (answer.status() == 404) {
-      // The replica runs an older version, which refuses files with archived orders.
-      return ArchivedOrders.NONE;
-    }
     if (!answer.ok()) {
       throw new IOException(answer.errorMessage());
     }

@@ -82,11 +82,11 @@ public final class LevelUpgrade {
   private String ask(String node) {
     try {
       NodeReply reply = peers.reply(node, CheckoutPaths.KNOWN);
-      if (!reply.ok() && reply.status() != 404) {
+      if (!reply.ok()) {
         return " is starting";
       }
 
-      known.put(node, reply.ok() ? UpgradeGate.toldLevel(reply.body()) : FeatureLevel.NONE);
+      known.put(node, UpgradeGate.toldLevel(reply.body()));
       return " runs an older version";
     } catch (IOException _) {
       return " does not answer";

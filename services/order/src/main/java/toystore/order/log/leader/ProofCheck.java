@@ -1,7 +1,10 @@
 package toystore.order.log.leader;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.order.log.table.OrderLookup;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -21,8 +24,8 @@ public record ProofCheck(OrderLookup orders, OrderProposer proposer, Duration ti
    *
    * @throws ApiException with status 409 otherwise
    */
-  public void require(List<OrderProof> proofs) throws Exception {
-    for (OrderProof proof : proofs) {
+  public void require(@Nullable List<OrderProof> proofs) throws Exception {
+    for (OrderProof proof : requireNonNullElse(proofs, List.<OrderProof>of())) {
       PlacedOrder order = orders.keptOrArchived(proof.order());
       if (order == null) {
         // A deposed leader lacks the newest orders.

@@ -193,10 +193,7 @@ public record Archiver(
         if (answer.ok()) {
           return leader;
         }
-        reason =
-            answer.status() == 404
-                ? leader.name() + " runs a version that does not know archives"
-                : answer.errorMessage();
+        reason = answer.errorMessage();
         if (answer.status() != 421 && answer.status() != 503) {
           throw notDropped(ExitCode.FAILED, reason);
         }

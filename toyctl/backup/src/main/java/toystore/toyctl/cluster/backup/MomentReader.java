@@ -121,12 +121,7 @@ final class MomentReader {
           if (answer.ok()) {
             return Json.fromJson(answer.body(), type);
           }
-          reasons.put(
-              node.name(),
-              node.name()
-                  + (answer.status() == 404
-                      ? " runs an older version"
-                      : ": " + answer.errorMessage()));
+          reasons.put(node.name(), node.name() + ": " + answer.errorMessage());
         } catch (IOException e) {
           reasons.put(node.name(), node.name() + ": " + ErrorText.reason(e));
         }

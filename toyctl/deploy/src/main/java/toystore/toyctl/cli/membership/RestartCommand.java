@@ -3,6 +3,7 @@ package toystore.toyctl.cli.membership;
 import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,6 +12,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import toystore.call.SocketNodeCaller;
+import toystore.cluster.ReleaseCheck;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
@@ -34,6 +37,8 @@ import toystore.toyctl.cluster.process.ReadyNode;
           + " command stops, and the other nodes continue to run."
     })
 public final class RestartCommand implements Callable<Integer> {
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
+
   private final CommandContext context;
 
   @Parameters(
@@ -67,6 +72,7 @@ public final class RestartCommand implements Callable<Integer> {
     StoreConfig config = context.settings(STARTABLE);
     List<Node> wanted =
         nodes.isEmpty() ? NodePorts.local(config.nodes()) : context.localNodes(config, nodes);
+    refuseOlderNodes(config);
     Cluster cluster = context.cluster(config);
     List<ReadyNode> ready;
     context.interruption().interruptThisThread();
@@ -85,6 +91,17 @@ public final class RestartCommand implements Callable<Integer> {
     String names = ready.stream().map(ReadyNode::node).collect(Collectors.joining(", "));
     context.output().outcome(started, () -> rolling ? "restarted " + names : started.text());
     return ExitCode.OK;
+  }
+
+  /** The first new node would refuse to start, and stay down. */
+  private static void refuseOlderNodes(StoreConfig config) throws InterruptedException {
+    try (var caller = new SocketNodeCaller(RELEASE_TIMEOUT)) {
+      String obstacle = new ReleaseCheck(config, caller).obstacle(config.nodes(), RELEASE_TIMEOUT);
+      if (obstacle != null) {
+        throw new ToyctlException(
+            ExitCode.FAILED, "no node was stopped", obstacle + ". " + ReleaseCheck.STEPS, null);
+      }
+    }
   }
 
   private List<ReadyNode> restart(Cluster cluster, List<Node> wanted)

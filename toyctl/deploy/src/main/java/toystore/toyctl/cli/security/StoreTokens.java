@@ -14,7 +14,6 @@ import toystore.cluster.LoggedTokens;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.protocol.api.ApiPaths;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.tls.AccessToken;
@@ -90,9 +89,6 @@ final class StoreTokens {
       add(name, LoggedTokens.create(UUID.randomUUID(), token(name, role, secret)));
       return secret;
     }
-    if (role == TokenRole.SELL) {
-      requireKnownRole();
-    }
     if (role == TokenRole.DOOR && (started || log.awaitsTakeover())) {
       // Any node of such a store may be of an older version, even one that is stopped now.
       throw new ToyctlException(
@@ -139,23 +135,6 @@ final class StoreTokens {
     List<String> behind = log.change(name, change, false);
     if (!behind.isEmpty()) {
       context.output().warn(String.join(", ", behind) + " may not know the token yet");
-    }
-  }
-
-  /** A front end that does not know a role in the file refuses all tokens. */
-  private void requireKnownRole() throws InterruptedException {
-    for (Node node : config.nodes(Role.FRONTEND)) {
-      try {
-        if (nodes.get(node, ApiPaths.CHECKOUTS, Duration.ofSeconds(3)).status() == 404) {
-          throw new ToyctlException(
-              ExitCode.FAILED,
-              "--role sell",
-              node.name() + " runs an older version, which would then refuse every token",
-              "toyctl restart --rolling");
-        }
-      } catch (IOException _) {
-        // Tokens are also created for a store that does not run.
-      }
     }
   }
 

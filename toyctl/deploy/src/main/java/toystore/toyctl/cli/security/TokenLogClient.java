@@ -74,7 +74,7 @@ public final class TokenLogClient {
 
   /** Whether a replica has told {@link #list} that the log has not taken the tokens over. */
   public boolean awaitsTakeover() {
-    return refusals.containsValue(404) || refusals.containsValue(CheckoutPaths.NOT_UPGRADED);
+    return refusals.containsValue(CheckoutPaths.NOT_UPGRADED);
   }
 
   /**
@@ -91,12 +91,16 @@ public final class TokenLogClient {
     while (true) {
       ApiHttpClient.Response answer = askAll(Json.toJson(change), deadline);
       if (answer != null && answer.status() == UNREADABLE) {
-        throw tooNew(name, change, answer);
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            name,
+            answer.errorMessage() + "; nothing was changed",
+            "toyctl status");
       }
       if (answer != null && !answer.ok()) {
         throw new ToyctlException(ExitCode.USAGE, name, answer.errorMessage(), "toyctl token list");
       }
-      if (answer != null && isListed(name, change, deadline)) {
+      if (answer != null) {
         List<String> behind = Json.fromJson(answer.body(), TokenMessages.Changed.class).behind();
         if (behind.isEmpty() || !everywhere) {
           return behind;
@@ -110,48 +114,6 @@ public final class TokenLogClient {
       }
       pauseOrFail(deadline, name, state);
     }
-  }
-
-  /** An older leader says only that it cannot read the change. */
-  private static ToyctlException tooNew(
-      String name, TokenChange change, ApiHttpClient.Response answer) {
-    return new ToyctlException(
-        ExitCode.FAILED,
-        name,
-        (change.added().stream().anyMatch(StoredToken::needsTickets)
-                ? "the role door needs all replicas upgraded"
-                : answer.errorMessage())
-            + "; nothing was changed",
-        "toyctl status");
-  }
-
-  /**
-   * A refused change leaves its id in the log. If the refusal is lost, a leader of release ad13d045
-   * confirms the repetition, so only the listing shows whether a new secret is valid.
-   *
-   * @return false if no leader answers
-   * @throws ToyctlException if the log lacks a secret of the change
-   */
-  private boolean isListed(String name, TokenChange change, Deadline deadline)
-      throws IOException, InterruptedException {
-    if (change.added().isEmpty()) {
-      return true;
-    }
-    ApiHttpClient.Response answer = askAll(null, deadline);
-    if (answer == null) {
-      return false;
-    }
-    List<String> valid = tokensIn(answer).stream().map(StoredToken::hash).toList();
-    if (change.added().stream().allMatch(token -> valid.contains(token.hash()))) {
-      return true;
-    }
-    throw new ToyctlException(
-        ExitCode.USAGE,
-        name,
-        change.ended() == null
-            ? "a token has this name already, or another command has just revoked the new one"
-            : "there is no token with this name, or another command has just changed it",
-        "toyctl token list");
   }
 
   private static List<StoredToken> tokensIn(ApiHttpClient.Response listing) throws IOException {

@@ -81,13 +81,6 @@ public final class NodeChangesClient {
   }
 
   private static void requireSuccess(Node replica, ApiHttpClient.Response answer) {
-    if (answer.status() == 404) {
-      throw new ToyctlException(
-          ExitCode.FAILED,
-          replica.name(),
-          "the node runs an earlier version; upgrade all hosts first",
-          "toyctl restart --rolling");
-    }
     if (!answer.ok()) {
       throw new ToyctlException(
           ExitCode.FAILED,

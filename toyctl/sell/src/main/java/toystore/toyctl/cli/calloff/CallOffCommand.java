@@ -106,13 +106,9 @@ public final class CallOffCommand implements Callable<Integer> {
     AmountGuard.check(sales, partial);
     context.output().describeProgress(() -> "searching the orders of the pool");
     CallOff preview;
-    try {
-      do {
-        preview = sales.callOff(name, choices.request(true));
-      } while (!preview.done());
-    } catch (StoreException e) {
-      throw e.status() == 404 ? AmountGuard.olderFrontEnd(e) : e;
-    }
+    do {
+      preview = sales.callOff(name, choices.request(true));
+    } while (!preview.done());
     warnOf(preview);
     return preview;
   }

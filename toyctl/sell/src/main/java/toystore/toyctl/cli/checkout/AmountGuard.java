@@ -2,7 +2,6 @@ package toystore.toyctl.cli.checkout;
 
 import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
-import toystore.client.StoreException;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -16,7 +15,7 @@ public final class AmountGuard {
    * @param option the option that asks for another sum than the price, or null if none does
    */
   public static void check(Sales sales, @Nullable String option) throws InterruptedException {
-    if (!allowsAmounts(sales) && option != null) {
+    if (!sales.tickets().allowsAmounts() && option != null) {
       throw new ToyctlException(
           ExitCode.FAILED,
           option,
@@ -25,23 +24,5 @@ public final class AmountGuard {
               + " that pay refunds obey both, set office.amounts: true, and restart the front ends",
           "toyctl config show");
     }
-  }
-
-  private static boolean allowsAmounts(Sales sales) throws InterruptedException {
-    try {
-      return sales.tickets().allowsAmounts();
-    } catch (StoreException e) {
-      throw e.status() == 404 ? olderFrontEnd(e) : e;
-    }
-  }
-
-  /** The error for a front end that lacks a route. */
-  public static ToyctlException olderFrontEnd(StoreException e) {
-    return new ToyctlException(
-        ExitCode.FAILED,
-        "front end",
-        "it runs an older version, which does not know these refunds; nothing was changed",
-        "toyctl restart --rolling",
-        e);
   }
 }

@@ -26,7 +26,6 @@ import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
-import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTimes;
@@ -346,38 +345,9 @@ public final class ProductFileCommands {
     public Integer call() throws InterruptedException {
       ThrowingStoreClient store = context.store();
       List<FullProduct> full =
-          withReserved
-              ? store.sales("product export", null, context.timeout(), Sales::products)
-              : store.fullProductsIfKnown(context.timeout());
-      if (full != null) {
-        export(pools(store, full), full);
-        return ExitCode.OK;
-      }
-      List<Product> products = store.products(context.timeout());
-      context
-          .output()
-          .warn("the store has not told the restock rules and limits, so they are missing");
-      List<Item> items = products.stream().map(StoredProduct::item).toList();
-      context
-          .output()
-          .dataOrCsv(products, ProductCsv.text(items, null, context.output().csvForm()));
+          store.sales("product export", null, context.timeout(), Sales::products);
+      export(store.sales("product export", null, context.timeout(), Sales::pools), full);
       return ExitCode.OK;
-    }
-
-    private List<Pool> pools(ThrowingStoreClient store, List<FullProduct> products)
-        throws InterruptedException {
-      if (products.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
-        return store.sales("product export", null, context.timeout(), Sales::pools);
-      }
-      if (products.stream().anyMatch(p -> p.state() == null)) {
-        return List.of();
-      }
-      // During an upgrade, the store cannot list pools yet.
-      List<Pool> pools = store.ifKnown(context.timeout(), Sales::pools);
-      if (pools == null) {
-        context.output().warn("the store has not told its pools; no product uses one");
-      }
-      return requireNonNullElse(pools, List.of());
     }
 
     private void export(List<Pool> pools, List<FullProduct> full) {

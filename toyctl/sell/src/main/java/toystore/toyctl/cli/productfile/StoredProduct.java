@@ -20,7 +20,6 @@ import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
-import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.CatalogSize;
@@ -40,7 +39,7 @@ import toystore.toyctl.cluster.verify.StockReader;
 /**
  * What toyctl knows about a product or pool of the store.
  *
- * @param product with its own units on hand. Its rules are null if the store has not told them
+ * @param product with its own units on hand.
  * @param reserved the units of reserved checkouts, which may come back
  * @param held the units of purchases in progress, which may come back too
  * @param sold the units of orders, less those that cancellations have returned
@@ -130,10 +129,6 @@ record StoredProduct(
     return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0);
   }
 
-  static Item item(Product product) {
-    return new Item(product.name(), product.price(), product.quantity());
-  }
-
   static Item item(FullProduct p) {
     return new Item(
         p.name(),
@@ -177,15 +172,9 @@ record StoredProduct(
     Map<String, StoredProduct> all = new LinkedHashMap<>();
     boolean hasTerms = items.stream().anyMatch(item -> item.pool() || item.terms() != null);
     List<FullProduct> full =
-        hasTerms || items.stream().anyMatch(item -> item.restock() != null || item.limit() != null)
-            ? store.sales("product import", null, context.timeout(), Sales::products)
-            : store.fullProductsIfKnown(context.timeout());
-    if (full == null) {
-      store.products(context.timeout()).forEach(p -> all.put(p.name(), unsold(item(p))));
-    } else {
-      full.forEach(p -> all.put(p.name(), shown(p)));
-    }
-    if (hasTerms || (full != null && full.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty()))) {
+        store.sales("product import", null, context.timeout(), Sales::products);
+    full.forEach(p -> all.put(p.name(), shown(p)));
+    if (hasTerms || full.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
       for (Pool pool : store.sales("product import", null, context.timeout(), Sales::pools)) {
         all.put(pool.name(), shown(pool));
       }
@@ -219,8 +208,6 @@ record StoredProduct(
           .warn(
               "no catalog answers this host; if the file has retired products, their old stock"
                   + " is added to the quantity of the file");
-    } else if (full == null) {
-      context.output().warn("the store has not told which units are reserved; they come on top");
     }
     return all;
   }

@@ -160,9 +160,6 @@ public final class RehearseCommand implements Callable<Integer> {
           query == null
               ? client.getObserved(node, RehearsalState.PATH, context.timeout())
               : client.postObserved(node, RehearsalState.PATH + query, context.timeout());
-      if (answer.status() == 404) {
-        throw failure(ExitCode.FAILED, node.name() + " runs an older release", "toyctl restart");
-      }
       if (!answer.ok()) {
         throw failure(ExitCode.FAILED, answer.errorMessage(), "toyctl status");
       }

@@ -154,18 +154,13 @@ class CallOffCommandTest {
   }
 
   @Test
-  @DisplayName(
-      "A missing choice, a wrong one or an older front end stops the command at the preview")
+  @DisplayName("A missing or wrong choice stops the command at the preview")
   void previewStops() throws Exception {
     previews.clear();
-    previews.addAll(
-        List.of(
-            answer(true, true, 3, null),
-            Reply.problem(400, "two choices"),
-            Reply.problem(404, "not found")));
+    previews.addAll(List.of(answer(true, true, 3, null), Reply.problem(400, "two choices")));
     assertThat(run("Friday --yes", ExitCode.USAGE).err()).contains("--refund for Pass;");
     assertThat(run(AGREED, ExitCode.USAGE).err()).contains("two choices");
-    assertThat(run(AGREED, ExitCode.FAILED).err()).contains("older version");
+
     assertThat(changes).isEmpty();
   }
 

@@ -88,6 +88,9 @@ class ImportCommandTest {
       }
       return Reply.data(answer);
     }
+    if (request.path().equals(ApiPaths.POOLS)) {
+      return Reply.data(List.of());
+    }
     Stream<Stock> onSale = stock.stream().filter(s -> !s.retired());
     if (!request.path().equals(ApiPaths.PRODUCTS)) {
       return Reply.problem(404, "product not found");

@@ -1,0 +1,80 @@
+package toystore.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.ConnectException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+
+class ReleaseCheckTest {
+  private final StoreConfig config = StoreConfig.load(null);
+  private final List<String> asked = new ArrayList<>();
+
+  /** Only one node runs. It gives this status, and answers other paths with this code. */
+  private @Nullable String obstacle(String name, Object status, int other)
+      throws InterruptedException {
+    Node node = config.node(name);
+    return new ReleaseCheck(
+            config,
+            (url, _, _) -> {
+              if (!url.startsWith(config.url(node))) {
+                return CompletableFuture.failedFuture(new ConnectException());
+              }
+              asked.add(URI.create(url).getPath());
+              int code = asked.getLast().equals("/status") ? 200 : other;
+              return CompletableFuture.completedFuture(
+                  new NodeReply(code, Json.toJson(status), null));
+            })
+        .obstacle(config.nodes(), Duration.ofMinutes(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"order-2, /head", "catalog, /edits", "frontend, /seller"})
+  @DisplayName("A node that tells no release is too old if it lacks a route of release 1.3.0")
+  void recognisesReleasesByTheirRoutes(String name, String route) throws InterruptedException {
+    var status = Map.of("node", name, "cluster", config.cluster());
+
+    assertThat(obstacle(name, status, 404)).startsWith(name + " runs a release before 1.3.0");
+    assertThat(asked).containsExactly("/status", route);
+    for (int code : List.of(200, 421, 503)) {
+      assertThat(obstacle(name, status, code)).isNull();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.2.9, true", "1.3.0, false", "1.4.0, false", "1.10.0, false"})
+  @DisplayName("A node that tells its release gets no second request")
+  void comparesToldReleases(String release, boolean tooOld) throws InterruptedException {
+    var told = new ReleaseCheck.Told("catalog", config.cluster(), release);
+
+    assertThat(obstacle("catalog", told, 404) != null).isEqualTo(tooOld);
+    assertThat(asked).containsExactly("/status");
+  }
+
+  @Test
+  @DisplayName("Nodes tell the release that this build has")
+  void releaseIsThatOfTheBuild() {
+    assertThat(Path.of("pom.xml")).content().contains("<version>" + ReleaseCheck.RELEASE + "<");
+  }
+
+  @Test
+  @DisplayName("Another store or program at the address of a node is no older node")
+  void ignoresStrangers() throws InterruptedException {
+    assertThat(obstacle("catalog", Map.of("node", "catalog", "cluster", "other"), 404)).isNull();
+    assertThat(obstacle("catalog", "hello", 404)).isNull();
+  }
+}
