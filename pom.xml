@@ -51,6 +51,8 @@
     <java.command>java</java.command>
     <!-- The jar of a service lists the libraries that it needs, and is the class path of its nodes. -->
     <jar.lists.libraries>false</jar.lists.libraries>
+    <!-- Only a module outside the core may set this. -->
+    <uses.add-ons>false</uses.add-ons>
 
     <helidon.version>4.5.0</helidon.version>
     <!-- docs/internals/design/storage.md says what to check before you change this version. -->
@@ -246,6 +248,28 @@
                   <excludedScopes><scope>test</scope><scope>provided</scope></excludedScopes>
                 </dependencyConvergence>
                 <banDuplicatePomDependencyVersions/>
+              </rules>
+            </configuration>
+          </execution>
+          <!-- Without the dependency, an import of an add-on does not compile either. -->
+          <execution>
+            <id>core-uses-no-add-on</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <skip>${uses.add-ons}</skip>
+              <rules>
+                <bannedDependencies>
+                  <message>The core must not depend on an add-on. Let the add-on implement an interface of the core.</message>
+                  <excludes>
+                    <exclude>toystore:toystore-sales</exclude>
+                    <exclude>toystore:toystore-pages</exclude>
+                    <exclude>toystore:toystore-rehearsal</exclude>
+                    <exclude>toystore:toystore-sell</exclude>
+                    <exclude>toystore:toystore-backup</exclude>
+                    <exclude>toystore:toystore-deploy</exclude>
+                    <exclude>toystore:toystore-lab</exclude>
+                  </excludes>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

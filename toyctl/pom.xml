@@ -17,6 +17,19 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>no-web-server</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration><rules><bannedDependencies>
+              <message>toyctl needs no web server. What it shares with nodes belongs in services/settings.</message>
+              <excludes><exclude>toystore:toystore-node</exclude><exclude>io.helidon.*</exclude></excludes>
+            </bannedDependencies></rules></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

@@ -10,7 +10,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <properties><test.jvm>-Xmx512m ${computing.jvm}</test.jvm></properties>
+  <properties><uses.add-ons>true</uses.add-ons><test.jvm>-Xmx512m ${computing.jvm}</test.jvm></properties>
   <profiles>
     <!-- The quick build makes no jars of tests. -->
     <profile>

@@ -10,6 +10,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-backup</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <properties><uses.add-ons>true</uses.add-ons></properties>
   <profiles>
     <!-- The quick build makes no jars of tests. -->
     <profile>

@@ -22,6 +22,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>provided</scope></dependency>
   </dependencies>
   <properties>
+    <uses.add-ons>true</uses.add-ons>
     <dist>${project.basedir}/../target/dist</dist>
   </properties>
   <build>

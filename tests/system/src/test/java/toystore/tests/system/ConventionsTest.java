@@ -31,7 +31,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.toyctl.cluster.logs.StoreEvent;
 
-/** Checks the dependencies between the classes of the distribution. */
+/**
+ * Checks the dependencies between the classes of the distribution. That the core uses no add-on,
+ * and toyctl no web server, is checked in every build by the rules of the enforcer plugin.
+ */
 @Tag("conventions")
 class ConventionsTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
@@ -410,6 +413,7 @@ class ConventionsTest {
     "protocol, protocol db.framing",
     "config, config db.log.files protocol",
     "productfile, productfile config protocol",
+    "heap, heap",
     "client, client protocol tls",
     "call, call client config db.log.patience protocol tls",
     "cluster, cluster call client config db.log.patience protocol tls",
@@ -462,8 +466,8 @@ class ConventionsTest {
   @ParameterizedTest
   @CsvSource({
     "catalog, toystore-order toystore-frontend toystore-sales toystore-pages conscrypt opentelemetry preact uplot",
-    "order, toystore-catalog toystore-frontend toystore-pages toystore-rehearsal conscrypt opentelemetry preact uplot",
-    "frontend, toystore-catalog toystore-order toystore-raft toystore-storage h2- HikariCP"
+    "order, toystore-catalog toystore-frontend toystore-productfile toystore-pages toystore-rehearsal conscrypt opentelemetry preact uplot",
+    "frontend, toystore-catalog toystore-order toystore-productfile toystore-replica toystore-raft toystore-storage h2- HikariCP"
   })
   @DisplayName("A node's class path has neither toyctl, nor the laboratory, nor another service")
   void nodeHasOnlyWhatItNeeds(String service, String foreign) throws IOException {
