@@ -73,7 +73,7 @@ public record OrderLeader(
   }
 
   /** Raises the store's feature level as soon as all replicas know the newest one. */
-  void keepRaisingLevel(SalesAddOn.Sales sales) {
+  void keepRaisingLevel(OrderAddOn.Sales sales) {
     tasks.repeat(
         () -> {
           upgrade.tryToRaise(FeatureLevel.NEWEST);

@@ -36,13 +36,13 @@ public final class OrderMain {
     node.limitHeap(HeapGrowthLimit::startForReplica);
     SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT));
     LogEngines engines = new LogEngines(new BuiltinLogEngine());
-    SalesAddOn addOn = AddOns.find(SalesAddOn.class);
+    OrderAddOn addOn = AddOns.find(OrderAddOn.class);
 
     OrderReplica own = OrderReplica.open(node, engines, caller, addOn);
     Replica<OrderLog> replica = own.replica();
     OrderLeader leader = OrderLeader.start(node, replica, caller);
     own.startChecks(node);
-    SalesAddOn.Sales sales = addOn.start(node, replica, leader);
+    OrderAddOn.Sales sales = addOn.start(node, replica, leader);
     PurchaseService purchases = leader.purchases(sales::buyAsBaskets, node.metrics());
     TokenService tokens = leader.tokens(node);
     leader.keepRaisingLevel(sales);

@@ -43,7 +43,7 @@ record OrderReplica(
    * backup.
    */
   static OrderReplica open(
-      Node node, LogEngines engines, SocketNodeCaller caller, SalesAddOn sales) {
+      Node node, LogEngines engines, SocketNodeCaller caller, OrderAddOn sales) {
     Path backup = node.backup();
     MissedStateFetcher.Source<OrderPage.Key, OrderPage> missedOrders =
         backup == null

@@ -3,7 +3,7 @@ package toystore.order.log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
-import toystore.order.SalesAddOn;
+import toystore.order.OrderAddOn;
 import toystore.order.journal.Journal;
 import toystore.order.token.TokenFeature;
 
@@ -15,7 +15,7 @@ public final class TestFeatures {
 
   public static List<OrderFeature> of(Journal journal) {
     List<OrderFeature> features = new ArrayList<>(List.of(new TokenFeature(journal)));
-    ServiceLoader.load(SalesAddOn.class).forEach(sales -> features.addAll(sales.features(journal)));
+    ServiceLoader.load(OrderAddOn.class).forEach(sales -> features.addAll(sales.features(journal)));
     return features;
   }
 }

@@ -6,8 +6,8 @@ import toystore.client.Deadline;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 import toystore.node.replica.Replica;
+import toystore.order.OrderAddOn;
 import toystore.order.OrderLeader;
-import toystore.order.SalesAddOn;
 import toystore.order.calloff.CallOffService;
 import toystore.order.calloff.Payouts;
 import toystore.order.calloff.ReplicaCallOffRoutes;
@@ -40,7 +40,7 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.message.FeatureLevel;
 
 /** The services and routes of the add-on in one order replica. */
-final class OrderSales implements SalesAddOn.Sales {
+final class OrderSales implements OrderAddOn.Sales {
   private final Replica<OrderLog> replica;
   private final OrderLeader leader;
   private final Duration timeout;

@@ -3,8 +3,8 @@ package toystore.order.sales;
 import java.util.List;
 import toystore.node.Node;
 import toystore.node.replica.Replica;
+import toystore.order.OrderAddOn;
 import toystore.order.OrderLeader;
-import toystore.order.SalesAddOn;
 import toystore.order.calloff.CallOffFeature;
 import toystore.order.checkout.CheckoutFeature;
 import toystore.order.journal.Journal;
@@ -15,7 +15,7 @@ import toystore.order.ticket.RefundRules;
 import toystore.order.ticket.TicketFeature;
 
 /** The side of the add-on that runs in an order replica. */
-public final class OrderSalesAddOn implements SalesAddOn {
+public final class OrderSalesAddOn implements OrderAddOn {
   @Override
   public List<OrderFeature> features(Journal journal) {
     CheckoutFeature checkouts = new CheckoutFeature(journal, RefundRules.REFUNDS);

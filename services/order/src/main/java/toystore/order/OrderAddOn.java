@@ -16,7 +16,7 @@ import toystore.protocol.checkout.CheckoutRequest;
  * What an order replica needs of {@code services/sales}: checkouts, queues, tickets, call-offs,
  * reports and the feed.
  */
-public interface SalesAddOn {
+public interface OrderAddOn {
   /** The features that have entries in the journal, in the order in which they see a command. */
   List<OrderFeature> features(Journal journal);
 
