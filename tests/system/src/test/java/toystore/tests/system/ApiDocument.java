@@ -23,7 +23,7 @@ import toystore.tests.http.EventReader;
 /**
  * The description of the API that a running front end sends, and a check of responses against it.
  */
-final class ApiDocument {
+public final class ApiDocument {
   /** The headers that a response can always have, in lower case. */
   private static final Set<String> GENERAL_HEADERS =
       Set.of("connection", "content-length", "content-type", "date", "transfer-encoding");
@@ -33,7 +33,7 @@ final class ApiDocument {
    *
    * @param method the method in upper case
    */
-  record Operation(String method, String path) {
+  public record Operation(String method, String path) {
     @Override
     public String toString() {
       return method + " " + path;
@@ -48,7 +48,7 @@ final class ApiDocument {
     this.document = document;
   }
 
-  static ApiDocument read(TestStore store) {
+  public static ApiDocument read(TestStore store) {
     TestStore.Answer answer =
         store.send(
             HttpRequest.newBuilder(URI.create(store.frontEnd() + "/openapi"))
@@ -74,7 +74,7 @@ final class ApiDocument {
     node.forEach(ApiDocument::tighten);
   }
 
-  List<Operation> operations() {
+  public List<Operation> operations() {
     List<Operation> operations = new ArrayList<>();
     document
         .get("paths")
@@ -95,7 +95,7 @@ final class ApiDocument {
   }
 
   /** The documented statuses of an operation, and {@code default}. */
-  Set<String> statuses(Operation operation) {
+  public Set<String> statuses(Operation operation) {
     Set<String> statuses = new TreeSet<>();
     responses(operation).fieldNames().forEachRemaining(statuses::add);
     return statuses;
@@ -117,7 +117,7 @@ final class ApiDocument {
   }
 
   /** Fails if a response differs from the document: in its status, headers, type or body. */
-  void check(Operation operation, TestStore.Answer answer) {
+  public void check(Operation operation, TestStore.Answer answer) {
     JsonNode responses = responses(operation);
     String status = Integer.toString(answer.status());
     JsonNode response = resolved(responses.get(responses.has(status) ? status : "default"));
@@ -148,7 +148,7 @@ final class ApiDocument {
   }
 
   /** Fails if the document does not describe an event of a stream. */
-  void checkEvent(EventReader.Event event) throws IOException {
+  public void checkEvent(EventReader.Event event) throws IOException {
     ObjectNode parsed = Json.mapper().createObjectNode();
     parsed.put("id", event.id()).put("event", event.name());
     parsed.set("data", Json.mapper().readTree(event.data()));
@@ -156,7 +156,7 @@ final class ApiDocument {
   }
 
   /** Fails if the document does not allow the body of a request. */
-  void checkRequest(Operation operation, String body) throws IOException {
+  public void checkRequest(Operation operation, String body) throws IOException {
     JsonNode described = described(operation).path("requestBody");
     if (body.isEmpty()) {
       assertThat(described.path("required").asBoolean()).as("%s needs a body", operation).isFalse();

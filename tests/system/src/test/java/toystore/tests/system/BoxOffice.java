@@ -20,31 +20,31 @@ import toystore.protocol.api.ApiPaths;
  * A shop that sells through the public API. Its texts are JSON with single quotes. Closing it ends
  * its checkouts, and retires what it has added, so that other tests can use the same store.
  */
-final class BoxOffice implements AutoCloseable {
+public final class BoxOffice implements AutoCloseable {
 
   private final TestStore store;
   private final Deque<String> added = new ArrayDeque<>();
   private final List<String> checkouts = new ArrayList<>();
 
-  BoxOffice(TestStore store) {
+  public BoxOffice(TestStore store) {
     this.store = store;
   }
 
   /** The data of a response, which must have status 200. */
-  static JsonNode data(TestStore.Answer answer) {
+  public static JsonNode data(TestStore.Answer answer) {
     assertThat(answer.status()).as("%s", answer).isEqualTo(200);
     return answer.json().get("data");
   }
 
   /** The error of a response, which must have status 409 and this reason. */
-  static JsonNode refused(TestStore.Answer answer, String reason) {
+  public static JsonNode refused(TestStore.Answer answer, String reason) {
     assertThat(answer.status()).as("%s", answer).isEqualTo(409);
     assertThat(answer.json().at("/error/reason").asText()).as("%s", answer).isEqualTo(reason);
     return answer.json().get("error");
   }
 
   /** Some fields of an object, separated by spaces. An absent field is a hyphen. */
-  static String fields(JsonNode object, String names) {
+  public static String fields(JsonNode object, String names) {
     return Stream.of(names.split(" ", -1))
         .map(name -> object.at("/" + name))
         .map(
@@ -55,15 +55,15 @@ final class BoxOffice implements AutoCloseable {
         .collect(Collectors.joining(" "));
   }
 
-  TestStore.Answer get(String path) {
+  public TestStore.Answer get(String path) {
     return store.get(store.frontEnd() + path);
   }
 
-  TestStore.Answer post(String path, String body, String... headers) {
+  public TestStore.Answer post(String path, String body, String... headers) {
     return store.post(path, body.replace('\'', '"'), headers);
   }
 
-  String show(String path, String names) {
+  public String show(String path, String names) {
     return fields(data(get(path)), names);
   }
 
@@ -74,7 +74,7 @@ final class BoxOffice implements AutoCloseable {
         .pollInterval(Duration.ofMillis(25));
   }
 
-  void await(String path, String names, String expected) {
+  public void await(String path, String names, String expected) {
     patiently().untilAsserted(() -> assertThat(show(path, names)).as(path).isEqualTo(expected));
   }
 
@@ -82,7 +82,7 @@ final class BoxOffice implements AutoCloseable {
    * Sends one request, and repeats it after status 503, which a new store answers until it has its
    * feature level. Each change is an action, a name, and perhaps further fields.
    */
-  TestStore.Answer tryChange(String... changes) {
+  public TestStore.Answer tryChange(String... changes) {
     List<String> objects = new ArrayList<>();
     List<String> adding = new ArrayList<>();
     for (String change : changes) {
@@ -108,23 +108,23 @@ final class BoxOffice implements AutoCloseable {
     return answer;
   }
 
-  void change(String... changes) {
+  public void change(String... changes) {
     data(tryChange(changes));
   }
 
   /** The change that adds a product with the price 10, which uses pools such as "Hall 4". */
-  static String product(String name, int quantity, String pools) {
+  public static String product(String name, int quantity, String pools) {
     return "add %s 'price':10,'quantity':%d,'uses':%s".formatted(name, quantity, lines(pools));
   }
 
   /** The list for a text such as "Adult 2, Family 1". */
-  static String lines(String text) {
+  public static String lines(String text) {
     return Stream.of(text.split(", ", -1))
         .map(line -> "{'name':'" + line.replace(" ", "','quantity':") + "}")
         .collect(Collectors.joining(",", "[", "]"));
   }
 
-  TestStore.Answer tryCheckout(String basket, String fields, String... headers) {
+  public TestStore.Answer tryCheckout(String basket, String fields, String... headers) {
     TestStore.Answer answer =
         post(
             "/checkouts",
@@ -137,35 +137,35 @@ final class BoxOffice implements AutoCloseable {
   }
 
   /** Returns the path of a new checkout, which must have this state. */
-  String checkout(String basket, String fields, String state) {
+  public String checkout(String basket, String fields, String state) {
     assertThat(fields(data(tryCheckout(basket, fields)), "state")).as(basket).isEqualTo(state);
     return checkouts.getLast();
   }
 
   /** Returns the path of a checkout that has to wait. */
-  String enter(String basket, String customer) {
+  public String enter(String basket, String customer) {
     return checkout(basket, waits(customer), "waiting");
   }
 
-  static String waits(String customer) {
+  public static String waits(String customer) {
     return "'wait':true,'customer':'" + customer + "'";
   }
 
-  void release(String checkout) {
+  public void release(String checkout) {
     data(post(checkout + "/release", "{}"));
   }
 
-  TestStore.Answer payLate(String checkout) {
+  public TestStore.Answer payLate(String checkout) {
     return post(checkout + "/confirm", "{'if_expired':'retry'}");
   }
 
-  TestStore.Answer order(String name, int quantity, @Nullable String customer) {
+  public TestStore.Answer order(String name, int quantity, @Nullable String customer) {
     String more = customer == null ? "" : ",'customer':'" + customer + "'";
     return post("/orders", "{'name':'%s','quantity':%d%s}".formatted(name, quantity, more));
   }
 
   /** The place at the end of the feed. */
-  String endOfFeed() {
+  public String endOfFeed() {
     return get("/events?after=now").header("Link").replaceAll(".*after=|>.*", "");
   }
 

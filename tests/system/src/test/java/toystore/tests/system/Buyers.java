@@ -15,12 +15,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 
 /** Clients that buy random products at the same time, until a test ends them. */
-final class Buyers implements AutoCloseable {
+public final class Buyers implements AutoCloseable {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final int MAX_QUANTITY = 3;
 
   /** Makes one purchase, and returns the order number. */
-  interface Shop {
+  public interface Shop {
     long buy(String name, int quantity) throws InterruptedException;
 
     /** Sends another request before each purchase. Its time is measured separately. */
@@ -44,11 +44,11 @@ final class Buyers implements AutoCloseable {
    * @param pause the pause of each client between two purchases. Without a pause, the clients would
    *     use the cores that the nodes under test need.
    */
-  Buyers(TestStore store, List<String> products, int count, Duration pause) {
+  public Buyers(TestStore store, List<String> products, int count, Duration pause) {
     this(store::buy, products, count, pause);
   }
 
-  Buyers(Shop store, List<String> products, int count, Duration pause) {
+  public Buyers(Shop store, List<String> products, int count, Duration pause) {
     this.store = store;
     this.products = products;
     this.pause = pause;
@@ -88,7 +88,7 @@ final class Buyers implements AutoCloseable {
    *
    * @param when the state of the store, for the error message
    */
-  void awaitMore(int purchases, String when) {
+  public void awaitMore(int purchases, String when) {
     int before = acknowledged.size();
     long start = System.nanoTime();
     Awaitility.await(when)
@@ -100,7 +100,7 @@ final class Buyers implements AutoCloseable {
   }
 
   /** Kills a node, waits for further purchases, and starts the node again. */
-  void buyWithout(TestStore nodes, String node) {
+  public void buyWithout(TestStore nodes, String node) {
     nodes.kill(node);
     // The first of these purchases may have been decided before the kill.
     awaitMore(clients.size() + 1, "after the kill of " + node);
@@ -112,7 +112,7 @@ final class Buyers implements AutoCloseable {
    *
    * @return the acknowledged orders by number, each as number, product and quantity
    */
-  Map<Long, String> finish() throws InterruptedException {
+  public Map<Long, String> finish() throws InterruptedException {
     close();
     for (Thread client : clients) {
       assertThat(client.join(SOON)).as("a client ends").isTrue();
@@ -128,7 +128,7 @@ final class Buyers implements AutoCloseable {
   }
 
   /** The time of the slowest request since the last call. */
-  Duration takeSlowest() {
+  public Duration takeSlowest() {
     return Duration.ofNanos(slowestNanos.getAndSet(0));
   }
 

@@ -18,7 +18,7 @@ import toystore.lab.faults.PreloadedLibrary;
  * back while the node runs. It intercepts the calls that read the wall clock, so the clock of the
  * machine stays as it is. It needs a C compiler, but no privileges.
  */
-final class ClockShim {
+public final class ClockShim {
   private final Path library;
   private final Path directory;
   private final Map<String, MappedByteBuffer> offsets;
@@ -35,7 +35,7 @@ final class ClockShim {
    *
    * @param directory an empty directory for the library and its files
    */
-  static ClockShim forNodes(Path directory, List<String> nodes)
+  public static ClockShim forNodes(Path directory, List<String> nodes)
       throws IOException, InterruptedException {
     Path library = PreloadedLibrary.compile("clock", directory);
     Map<String, MappedByteBuffer> offsets = new HashMap<>();
@@ -56,7 +56,7 @@ final class ClockShim {
   }
 
   /** The environment variables that a process needs to load the library. */
-  Map<String, String> environment() {
+  public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", library.toAbsolutePath().toString(),
         "TOYCLOCK_DIRECTORY", directory.toAbsolutePath().toString());
@@ -68,7 +68,7 @@ final class ClockShim {
    *
    * @throws IllegalArgumentException if the library was not prepared for this node
    */
-  void set(String node, Duration ahead) {
+  public void set(String node, Duration ahead) {
     MappedByteBuffer offset = offsets.get(node);
     if (offset == null) {
       throw new IllegalArgumentException("no clock for " + node);

@@ -23,31 +23,31 @@ import toystore.protocol.api.FeedEvent;
  *
  * @param toyctl runs a command whose words are separated by spaces, and fails if the command does
  */
-record Concert(Sales sales, Consumer<String> toyctl) {
-  static final Duration PATIENCE = Duration.ofMinutes(1);
+public record Concert(Sales sales, Consumer<String> toyctl) {
+  public static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  void addTicket() {
+  public void addTicket() {
     toyctl.accept("product add Ticket --price=20 --quantity=100 --restock=never");
   }
 
-  void addHall() {
+  public void addHall() {
     toyctl.accept("pool add Hall --quantity=0 --limit=2 --queue --opens-at=9000-01-01T00:00:00Z");
   }
 
-  void joinHall() {
+  public void joinHall() {
     toyctl.accept("product set Ticket --uses=Hall");
   }
 
-  void open() {
+  public void open() {
     toyctl.accept("pool set Hall --opens-at=none");
   }
 
-  static Basket tickets(String customer, int count) {
+  public static Basket tickets(String customer, int count) {
     return Basket.of(new Basket.Line("Ticket", count)).forCustomer(customer).waiting();
   }
 
   /** Lets customers enter, opens the hall, and returns their checkouts in the order of the draw. */
-  List<String> draw(int customers) throws InterruptedException {
+  public List<String> draw(int customers) throws InterruptedException {
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < customers; i++) {
       ids.add(sales.create(tickets("fan-" + i, 1), "fan-" + i).id());
@@ -66,7 +66,7 @@ record Concert(Sales sales, Consumer<String> toyctl) {
   /**
    * Adds a place for each of these checkouts, which are the first in the queue, and pays for them.
    */
-  List<Checkout> sell(List<String> first) throws InterruptedException {
+  public List<Checkout> sell(List<String> first) throws InterruptedException {
     toyctl.accept("pool restock Hall " + first.size());
     List<Checkout> paid = new ArrayList<>();
     for (String id : first) {
@@ -76,7 +76,7 @@ record Concert(Sales sales, Consumer<String> toyctl) {
     return paid;
   }
 
-  List<Draw> draws() throws InterruptedException {
+  public List<Draw> draws() throws InterruptedException {
     return sales.fullEvents(null, 1_000).stream()
         .map(FeedEvent::data)
         .filter(Draw.class::isInstance)
@@ -85,7 +85,7 @@ record Concert(Sales sales, Consumer<String> toyctl) {
   }
 
   /** Fails unless exactly these checkouts wait, in this order. */
-  void assertQueue(List<String> ids) throws InterruptedException {
+  public void assertQueue(List<String> ids) throws InterruptedException {
     assertThat(sales.checkouts(null, null, Checkout.State.WAITING, null, 100).items())
         .map(Checkout::id)
         .containsExactlyInAnyOrderElementsOf(ids);
@@ -97,7 +97,7 @@ record Concert(Sales sales, Consumer<String> toyctl) {
   /**
    * Fails unless a report of {@code verify} has the hall as an exact pool, and not as a product.
    */
-  static void assertVerified(JsonNode report, long onHand, long sold) {
+  public static void assertVerified(JsonNode report, long onHand, long sold) {
     assertThat(report.get("stock").findValuesAsText("name"))
         .contains("Ticket")
         .doesNotContain("Hall");

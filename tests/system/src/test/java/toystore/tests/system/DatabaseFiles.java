@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /** Reads the H2 files of stopped nodes without using the code of the store. */
-final class DatabaseFiles {
+public final class DatabaseFiles {
   private DatabaseFiles() {}
 
   /** The rows of a query on the database of a node. The columns are separated by spaces. */
-  static List<String> rows(Path data, String node, String file, String sql) {
+  public static List<String> rows(Path data, String node, String file, String sql) {
     Path database = data.resolve(node).resolve(file);
     if (!Files.exists(Path.of(database + ".mv.db"))) {
       throw new AssertionError(database + ".mv.db does not exist");
@@ -48,7 +48,7 @@ final class DatabaseFiles {
    *
    * @param orders the result of {@link Buyers#finish}
    */
-  static void assertEachReplicaHas(Path data, Map<Long, String> orders) {
+  public static void assertEachReplicaHas(Path data, Map<Long, String> orders) {
     List<String> log = orders(data, "order-3");
     assertThat(orders(data, "order-1")).isEqualTo(log);
     assertThat(orders(data, "order-2")).isEqualTo(log);
@@ -64,7 +64,7 @@ final class DatabaseFiles {
   }
 
   /** All rows and columns of the order log of a replica. */
-  static List<String> orders(Path data, String node) {
+  public static List<String> orders(Path data, String node) {
     return rows(data, node, "orders", "SELECT * FROM orders ORDER BY number");
   }
 }

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  * The fields that a JSON object must have; it may have others. A null value stands for an absent
  * field, a set for an array in any order, and any other object but a number for its text.
  */
-record Expected(Map<String, @Nullable Object> fields) {
+public record Expected(Map<String, @Nullable Object> fields) {
   /** Takes alternating names and values. */
-  static Expected of(@Nullable Object... fields) {
+  public static Expected of(@Nullable Object... fields) {
     return new Expected(Map.of()).and(fields);
   }
 
-  static Expected refusal(String reason, @Nullable Object... fields) {
+  public static Expected refusal(String reason, @Nullable Object... fields) {
     return of("code", 409, "reason", reason).and(fields);
   }
 
-  Expected and(@Nullable Object... more) {
+  public Expected and(@Nullable Object... more) {
     Map<String, @Nullable Object> all = new LinkedHashMap<>(fields);
     for (int i = 0; i < more.length; i += 2) {
       all.put(String.valueOf(more[i]), more[i + 1]);
@@ -31,7 +31,7 @@ record Expected(Map<String, @Nullable Object> fields) {
     return new Expected(all);
   }
 
-  boolean matches(JsonNode actual) {
+  public boolean matches(JsonNode actual) {
     return matches(actual, this);
   }
 

@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 import toystore.protocol.codec.Json;
 
 /** Adds up the feed, as a shop without the report would. */
-final class FeedSums {
+public final class FeedSums {
   private static final ZoneId ZONE = ZoneId.of("Pacific/Chatham");
 
   private FeedSums() {}
@@ -28,7 +28,7 @@ final class FeedSums {
    *
    * @param get sends a request for a path
    */
-  static void assertReported(Function<String, TestStore.Answer> get) throws IOException {
+  public static void assertReported(Function<String, TestStore.Answer> get) throws IOException {
     Map<String, BigDecimal> expected = new HashMap<>();
     String path = "/events?view=all&limit=1000";
     for (JsonNode page = data(get, path); !page.isEmpty(); ) {

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Provides the same running store to all tests that neither crash a store nor need a new store.
  * Only one test class may use the store at a time, because some tests count its orders.
  */
-final class SharedStore implements ParameterResolver {
+public final class SharedStore implements ParameterResolver {
   /** The name of the lock that a test class of the shared store needs. */
-  static final String NAME = "shared store";
+  public static final String NAME = "shared store";
 
   private record Resource(TestStore store) implements AutoCloseable {
     @Override

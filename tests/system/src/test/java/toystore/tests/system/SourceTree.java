@@ -26,8 +26,8 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /** The Java sources of the repository. */
-final class SourceTree {
-  static final Path HOME = Path.of(System.getProperty("toyctl.home"));
+public final class SourceTree {
+  public static final Path HOME = Path.of(System.getProperty("toyctl.home"));
 
   private static final Set<String> TEST_ANNOTATIONS =
       Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
@@ -39,7 +39,7 @@ final class SourceTree {
   private SourceTree() {}
 
   /** All Java files, except files in build directories and hidden directories. */
-  static List<Path> files() throws IOException {
+  public static List<Path> files() throws IOException {
     return files(".java");
   }
 
@@ -48,7 +48,7 @@ final class SourceTree {
    * directories. Other programs can create and delete files in the excluded directories while this
    * method runs.
    */
-  static List<Path> files(String ending) throws IOException {
+  public static List<Path> files(String ending) throws IOException {
     List<Path> found = new ArrayList<>();
     Files.walkFileTree(
         HOME,
@@ -74,12 +74,12 @@ final class SourceTree {
     return found.stream().sorted().toList();
   }
 
-  static Path relative(Path file) {
+  public static Path relative(Path file) {
     return HOME.relativize(file);
   }
 
   /** The simple name of each top-level class. A name can occur several times. */
-  static List<String> topLevelClasses(List<CompilationUnitTree> units) {
+  public static List<String> topLevelClasses(List<CompilationUnitTree> units) {
     List<String> names = new ArrayList<>();
     for (CompilationUnitTree unit : units) {
       for (Tree type : unit.getTypeDecls()) {
@@ -92,7 +92,7 @@ final class SourceTree {
   }
 
   /** The top-level classes of a file, and their methods and fields as {@code Class.member}. */
-  static List<String> declarations(Path file) throws IOException {
+  public static List<String> declarations(Path file) throws IOException {
     List<String> names = new ArrayList<>();
     for (Tree type : parse(List.of(file)).getFirst().getTypeDecls()) {
       if (type instanceof ClassTree declared) {
@@ -115,10 +115,10 @@ final class SourceTree {
    * @param file the path of the source file of the test, relative to the repository
    * @param displayed whether the method has a {@code @DisplayName}
    */
-  record TestMethod(String file, String name, boolean displayed) {}
+  public record TestMethod(String file, String name, boolean displayed) {}
 
   /** All test methods of all modules. */
-  static List<TestMethod> testMethods(List<CompilationUnitTree> units) {
+  public static List<TestMethod> testMethods(List<CompilationUnitTree> units) {
     List<TestMethod> methods = new ArrayList<>();
     for (CompilationUnitTree unit : units) {
       String file = relative(Path.of(unit.getSourceFile().toUri())).toString();
@@ -142,7 +142,7 @@ final class SourceTree {
   }
 
   /** The syntax trees of all Java files. */
-  static List<CompilationUnitTree> parse() throws IOException {
+  public static List<CompilationUnitTree> parse() throws IOException {
     return parse(files());
   }
 

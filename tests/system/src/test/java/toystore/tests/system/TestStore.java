@@ -30,12 +30,12 @@ import toystore.tests.ports.TestPorts;
  * store through {@code toyctl} and the public API. Closing the store stops all nodes and deletes
  * the directory.
  */
-final class TestStore implements AutoCloseable {
-  static final String LEADER = "order-3";
-  static final List<String> ORDER_NODES = List.of("order-1", "order-2", "order-3");
+public final class TestStore implements AutoCloseable {
+  public static final String LEADER = "order-3";
+  public static final List<String> ORDER_NODES = List.of("order-1", "order-2", "order-3");
 
   /** The difference between the observe port of a node and its API port. */
-  static final int OBSERVE_OFFSET = 200;
+  public static final int OBSERVE_OFFSET = 200;
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
@@ -75,7 +75,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Starts a store with the shipped products. */
-  static TestStore start() {
+  public static TestStore start() {
     return prepare().upWith();
   }
 
@@ -84,12 +84,12 @@ final class TestStore implements AutoCloseable {
    *
    * @param engine the value of the setting {@code replication.engine}
    */
-  static TestStore startOnEngine(String engine) {
+  public static TestStore startOnEngine(String engine) {
     return startWithShippedProducts(engineSetting(engine));
   }
 
   /** Starts a store with the given settings, as YAML. */
-  static TestStore startWithShippedProducts(String settings) {
+  public static TestStore startWithShippedProducts(String settings) {
     try {
       Path directory = Files.createTempDirectory("toystore-test");
       Path file = directory.resolve("settings.yaml");
@@ -102,7 +102,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** The setting {@code replication.engine} as a line of YAML. */
-  static String engineSetting(String engine) {
+  public static String engineSetting(String engine) {
     return "replication: {engine: " + engine + "}\n";
   }
 
@@ -111,7 +111,7 @@ final class TestStore implements AutoCloseable {
    *
    * @param settings the settings that differ from the shipped settings, as YAML
    */
-  static TestStore startWithSettings(String settings, String... names) {
+  public static TestStore startWithSettings(String settings, String... names) {
     return startWithEnvironment(Map.of(), settings, names);
   }
 
@@ -120,7 +120,7 @@ final class TestStore implements AutoCloseable {
    *
    * @param environment the additional variables of all nodes
    */
-  static TestStore startWithEnvironment(
+  public static TestStore startWithEnvironment(
       Map<String, String> environment, String settings, String... names) {
     try {
       Path directory = Files.createTempDirectory("toystore-test");
@@ -148,7 +148,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Creates a directory and chooses ports for a store, but does not start the store. */
-  static TestStore prepare() {
+  public static TestStore prepare() {
     try {
       return new TestStore(Files.createTempDirectory("toystore-test"), TestPorts.storeBase());
     } catch (IOException e) {
@@ -180,47 +180,47 @@ final class TestStore implements AutoCloseable {
   }
 
   /** The directory that contains the data directory, the backups and the archive. */
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 
   /** The data directory of the store. */
-  Path data() {
+  public Path data() {
     return directory.resolve("data");
   }
 
-  int portBase() {
+  public int portBase() {
     return portBase;
   }
 
   /** Runs commands on this store. */
-  ToyctlInTest toyctl() {
+  public ToyctlInTest toyctl() {
     usesThisJvm = true;
     return toyctl;
   }
 
   /** The URL of the first front end. */
-  String frontEnd() {
+  public String frontEnd() {
     return "http://127.0.0.1:" + (portBase + 3);
   }
 
   /** The URL of the front end with this id. */
-  String frontEnd(int id) {
+  public String frontEnd(int id) {
     return "http://127.0.0.1:" + (portBase + (id == 1 ? 3 : 10 + id));
   }
 
-  String catalog() {
+  public String catalog() {
     return "http://127.0.0.1:" + (portBase + 1);
   }
 
   /** The URL of an order replica. */
-  String orderReplica(int id) {
+  public String orderReplica(int id) {
     return "http://127.0.0.1:" + (portBase + List.of(2, 4, 5).get(id - 1));
   }
 
   /** A response of any node. */
-  record Answer(int status, String body, Map<String, List<String>> headers) {
-    JsonNode json() {
+  public record Answer(int status, String body, Map<String, List<String>> headers) {
+    public JsonNode json() {
       try {
         return Json.mapper().readTree(body);
       } catch (IOException e) {
@@ -228,7 +228,7 @@ final class TestStore implements AutoCloseable {
       }
     }
 
-    String header(String name) {
+    public String header(String name) {
       return headers.entrySet().stream()
           .filter(e -> e.getKey().equalsIgnoreCase(name))
           .map(e -> e.getValue().getFirst())
@@ -237,12 +237,12 @@ final class TestStore implements AutoCloseable {
     }
   }
 
-  Answer get(String url) {
+  public Answer get(String url) {
     return send(HttpRequest.newBuilder(URI.create(url)).GET());
   }
 
   /** Sends a JSON body to the first front end. Headers are alternating names and values. */
-  Answer post(String path, String body, String... headers) {
+  public Answer post(String path, String body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(frontEnd() + path))
             .POST(HttpRequest.BodyPublishers.ofString(body));
@@ -253,7 +253,7 @@ final class TestStore implements AutoCloseable {
     return send(request);
   }
 
-  Answer send(HttpRequest.Builder request) {
+  public Answer send(HttpRequest.Builder request) {
     try {
       ApiHttpClient.Response response = http.send(request, REQUEST_TIMEOUT);
       return new Answer(
@@ -271,7 +271,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** The body of a purchase request. */
-  static String purchase(String name, int quantity) {
+  public static String purchase(String name, int quantity) {
     return "{\"name\":\"" + name + "\",\"quantity\":" + quantity + "}";
   }
 
@@ -285,12 +285,12 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Buys a product and returns the order number. Fails if the purchase does not succeed. */
-  long buy(String name, int quantity) {
+  public long buy(String name, int quantity) {
     return buyAt(1, name, quantity);
   }
 
   /** Does the same as {@link #buy} at the front end with this id. */
-  long buyAt(int frontEnd, String name, int quantity) {
+  public long buyAt(int frontEnd, String name, int quantity) {
     try {
       return succeeded(client(frontEnd).buy(name, quantity, null, Deadline.in(REQUEST_TIMEOUT)))
           .orderNumber();
@@ -307,12 +307,12 @@ final class TestStore implements AutoCloseable {
     };
   }
 
-  Answer product(String name) {
+  public Answer product(String name) {
     return get(frontEnd() + StoreClient.productPath(name));
   }
 
   /** The stock of every product, as clients see it. */
-  Map<String, Long> quantities() {
+  public Map<String, Long> quantities() {
     try {
       Map<String, Long> quantities = new TreeMap<>();
       for (Product product : succeeded(client().products(Deadline.in(REQUEST_TIMEOUT)))) {
@@ -325,7 +325,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Kills a node with SIGKILL. */
-  void kill(String node) {
+  public void kill(String node) {
     toyctl.run("stop", node, "--kill").succeeded();
   }
 
@@ -334,7 +334,7 @@ final class TestStore implements AutoCloseable {
    *
    * @param signal STOP, which pauses the process, or CONT, which resumes it
    */
-  static void signal(long pid, String signal) {
+  public static void signal(long pid, String signal) {
     try {
       int code = new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start().waitFor();
       if (code != 0) {
@@ -347,26 +347,26 @@ final class TestStore implements AutoCloseable {
     }
   }
 
-  ToyctlProcess.Outcome startNode(String node) {
+  public ToyctlProcess.Outcome startNode(String node) {
     return startNodes("start", node).succeeded();
   }
 
   /** Stops all nodes. */
-  void down() {
+  public void down() {
     toyctl.run("down").succeeded();
   }
 
-  JsonNode status() {
+  public JsonNode status() {
     return toyctl.run("status", "-o", "json").json();
   }
 
   /** The outcome of {@code toyctl verify} with JSON output. */
-  ToyctlProcess.Outcome verify() {
+  public ToyctlProcess.Outcome verify() {
     return toyctl.run("verify", "-o", "json");
   }
 
   /** Waits until an order replica is the leader, and returns its name. */
-  String awaitLeader() {
+  public String awaitLeader() {
     // A transfer of leadership to the replica with the highest id might be in progress.
     return Awaitility.await("a leader")
         .atMost(Duration.ofSeconds(90))
@@ -378,7 +378,7 @@ final class TestStore implements AutoCloseable {
    * Waits until the store is healthy and has its preferred leader, and returns the status. On a
    * busy machine, an election or a slow answer can change the status for some seconds.
    */
-  JsonNode awaitHealthy() {
+  public JsonNode awaitHealthy() {
     return Awaitility.await("a healthy store with the leader " + LEADER)
         .atMost(Duration.ofMinutes(2))
         .until(
@@ -389,7 +389,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** The status and the last minute of the logs, for the message of a failed test. */
-  String describe() {
+  public String describe() {
     return toyctl.run("status").out()
         + toyctl
             .run("logs", "--since", "1m", "catalog", "order-1", "order-2", "order-3", "frontend")
@@ -397,7 +397,7 @@ final class TestStore implements AutoCloseable {
   }
 
   /** Fails unless all replicas have the same data, and the stock matches the order log exactly. */
-  void assertExact() {
+  public void assertExact() {
     JsonNode verified = verify().succeeded().json();
     assertThat(verified.get("result").asText()).isEqualTo("equal");
     verified.get("stock").forEach(stock -> assertThat(stock.get("exact").asBoolean()).isTrue());
@@ -407,7 +407,7 @@ final class TestStore implements AutoCloseable {
    * The status of one node. Asks again while its process runs but misses the short time limit of a
    * probe, because such a status lacks most fields.
    */
-  JsonNode status(String node) {
+  public JsonNode status(String node) {
     return Awaitility.await("an answer of " + node)
         .pollDelay(Duration.ZERO)
         .until(

@@ -18,7 +18,7 @@ import toystore.tls.CertificateFiles;
 import toystore.tls.ProcessCertificate;
 
 /** Sends bytes to a port of this computer, with or without encryption and certificate. */
-final class TlsProbe {
+public final class TlsProbe {
   private static final int TIMEOUT_MS = 30_000;
 
   /** A listener need not answer a request without encryption, so this wait can run to its end. */
@@ -29,18 +29,18 @@ final class TlsProbe {
   private TlsProbe() {}
 
   /** A context of a client that has the certificate with this name. */
-  static SSLContext with(CertificateFiles files, String name) throws IOException {
+  public static SSLContext with(CertificateFiles files, String name) throws IOException {
     return ProcessCertificate.open(files, name).context(peer -> true);
   }
 
   /** A context of a client that trusts the store, but has no certificate. */
-  static SSLContext withoutCertificate(CertificateFiles files)
+  public static SSLContext withoutCertificate(CertificateFiles files)
       throws IOException, GeneralSecurityException {
     return context(files, new KeyManager[0]);
   }
 
   /** A context of a client that trusts the store, but has a certificate of another authority. */
-  static SSLContext withForeignCertificate(
+  public static SSLContext withForeignCertificate(
       CertificateFiles files, CertificateFiles others, String name)
       throws IOException, GeneralSecurityException {
     return context(files, new KeyManager[] {ProcessCertificate.open(others, name).keyManager()});
@@ -56,7 +56,7 @@ final class TlsProbe {
   }
 
   /** Sends bytes without encryption. Returns what the listener answers before it closes. */
-  static String plain(int port, byte[] request) throws IOException {
+  public static String plain(int port, byte[] request) throws IOException {
     try (Socket socket = connect(port)) {
       return answer(socket, request, PLAIN_TIMEOUT_MS);
     }
@@ -66,7 +66,7 @@ final class TlsProbe {
    * Sends bytes with encryption. Returns what the listener answers before it closes. The result is
    * empty if the listener refuses the certificate of the client.
    */
-  static String encrypted(SSLContext context, int port, byte[] request) throws IOException {
+  public static String encrypted(SSLContext context, int port, byte[] request) throws IOException {
     try (Socket socket = connect(port);
         SSLSocket encrypted =
             (SSLSocket) context.getSocketFactory().createSocket(socket, "localhost", port, true)) {
@@ -75,12 +75,13 @@ final class TlsProbe {
   }
 
   /** Sends bytes with encryption. Returns the first bytes of the answer, or an empty string. */
-  static String exchange(SSLContext context, int port, byte[] request) throws IOException {
+  public static String exchange(SSLContext context, int port, byte[] request) throws IOException {
     return exchange(context, connect(port), request);
   }
 
   /** Does the same on a connection, which it closes. */
-  static String exchange(SSLContext context, Socket socket, byte[] request) throws IOException {
+  public static String exchange(SSLContext context, Socket socket, byte[] request)
+      throws IOException {
     try (socket;
         SSLSocket encrypted =
             (SSLSocket)
@@ -98,12 +99,13 @@ final class TlsProbe {
   }
 
   /** Sends an HTTP request, after which the listener closes the connection. */
-  static String http(SSLContext context, int port, String method, String path, String... headers)
+  public static String http(
+      SSLContext context, int port, String method, String path, String... headers)
       throws IOException {
     return encrypted(context, port, request(method, path, headers));
   }
 
-  static byte[] request(String method, String path, String... headers) {
+  public static byte[] request(String method, String path, String... headers) {
     StringBuilder request = new StringBuilder(method + " " + path + " HTTP/1.1\r\nHost: x\r\n");
     for (String header : headers) {
       request.append(header).append("\r\n");

@@ -18,12 +18,12 @@ import toystore.protocol.codec.Json;
 import toystore.tls.CertificateFiles;
 
 /** The public API of a store with certificates, for clients that have tokens. */
-final class TokenApi implements AutoCloseable {
+public final class TokenApi implements AutoCloseable {
   private final ToyctlProcess toyctl;
   private final String url;
   private final HttpClient http;
 
-  TokenApi(ToyctlProcess toyctl, CertificateFiles files, String url)
+  public TokenApi(ToyctlProcess toyctl, CertificateFiles files, String url)
       throws IOException, GeneralSecurityException {
     this.toyctl = toyctl;
     this.url = url;
@@ -35,19 +35,19 @@ final class TokenApi implements AutoCloseable {
   }
 
   /** Creates a token, and returns its secret once the front end accepts it. */
-  String token(String name, String role) {
+  public String token(String name, String role) {
     String secret = toyctl.run("token", "create", name, "--role", role).succeeded().out().strip();
     await().until(() -> send(request("/access", secret)).statusCode() == 200);
     return secret;
   }
 
   /** The data of the response, which must have status 200. */
-  JsonNode get(String secret, String path) throws IOException {
+  public JsonNode get(String secret, String path) throws IOException {
     return data(request(path, secret));
   }
 
   /** Like {@link #get}. */
-  JsonNode post(String secret, String path, Object body) throws IOException {
+  public JsonNode post(String secret, String path, Object body) throws IOException {
     return data(
         request(path, secret)
             .headers(
@@ -56,7 +56,7 @@ final class TokenApi implements AutoCloseable {
   }
 
   /** The sum of a column of the report. */
-  BigDecimal reported(String secret, String column) throws IOException {
+  public BigDecimal reported(String secret, String column) throws IOException {
     return get(secret, "/reports/sales")
         .valueStream()
         .map(row -> row.get(column).decimalValue())

@@ -16,14 +16,14 @@ import toystore.toyctl.cluster.process.Distribution;
  *
  * @param globalOptions the options of each command
  */
-record ToyctlInTest(List<String> globalOptions) {
+public record ToyctlInTest(List<String> globalOptions) {
   /**
    * The resource lock of tests whose store has certificates. A command makes its certificate the
    * default of the JVM, with which a command on another store would then be refused.
    */
-  static final String CERTIFICATE = "the default certificate of the JVM";
+  public static final String CERTIFICATE = "the default certificate of the JVM";
 
-  ToyctlInTest {
+  public ToyctlInTest {
     globalOptions = List.copyOf(globalOptions);
   }
 
@@ -31,7 +31,7 @@ record ToyctlInTest(List<String> globalOptions) {
    * Gives a command that starts nodes three minutes, unless the command has its own limit. On a
    * busy machine, a start can take longer than the default limit.
    */
-  static String[] withTimeToStart(String... arguments) {
+  public static String[] withTimeToStart(String... arguments) {
     List<String> words = new ArrayList<>(List.of(arguments));
     if (!words.isEmpty()
         && List.of("up", "start", "restart", "heal").contains(words.getFirst())
@@ -42,7 +42,7 @@ record ToyctlInTest(List<String> globalOptions) {
   }
 
   /** Runs a command and waits until it ends. */
-  ToyctlProcess.Outcome run(String... arguments) {
+  public ToyctlProcess.Outcome run(String... arguments) {
     return run(new StringWriter(), new StringWriter(), arguments);
   }
 
@@ -50,7 +50,7 @@ record ToyctlInTest(List<String> globalOptions) {
    * Runs a command and waits until it ends. The output of the returned outcome also contains the
    * error output, as in a terminal.
    */
-  ToyctlProcess.Outcome runAsInTerminal(String... arguments) {
+  public ToyctlProcess.Outcome runAsInTerminal(String... arguments) {
     StringWriter terminal = new StringWriter();
     return run(terminal, terminal, arguments);
   }

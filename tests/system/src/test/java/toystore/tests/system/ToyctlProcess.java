@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
 
 /** Runs {@code bin/toyctl} as a process, like a user or a script. */
-final class ToyctlProcess {
+public final class ToyctlProcess {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final long TIMEOUT_SECONDS = 240;
   private static final long BUILD_TIMEOUT_SECONDS = 600;
@@ -26,7 +26,7 @@ final class ToyctlProcess {
   private final List<String> globalOptions;
   private final Map<String, String> environment;
 
-  ToyctlProcess(String... globalOptions) {
+  public ToyctlProcess(String... globalOptions) {
     this(Map.of(), globalOptions);
   }
 
@@ -35,27 +35,27 @@ final class ToyctlProcess {
    *
    * @param environment the additional variables
    */
-  ToyctlProcess(Map<String, String> environment, String... globalOptions) {
+  public ToyctlProcess(Map<String, String> environment, String... globalOptions) {
     this.environment = Map.copyOf(environment);
     this.globalOptions = List.of(globalOptions);
   }
 
   /** Uses the program of this checkout, and gives each command enough time for a build. */
-  ToyctlProcess ofCheckout(Path checkout) {
+  public ToyctlProcess ofCheckout(Path checkout) {
     return through(List.of(), checkout.resolve("bin/toyctl"));
   }
 
   /** The same for any program, behind a command such as {@code nsenter}. */
-  ToyctlProcess through(List<String> entry, Path toyctl) {
+  public ToyctlProcess through(List<String> entry, Path toyctl) {
     program = Stream.concat(entry.stream(), Stream.of(toyctl.toString())).toList();
     timeoutSeconds = BUILD_TIMEOUT_SECONDS;
     return this;
   }
 
   /** The exit code and the output of a command. */
-  record Outcome(List<String> command, int exitCode, String out, String err) {
+  public record Outcome(List<String> command, int exitCode, String out, String err) {
     /** The standard output as JSON. */
-    JsonNode json() {
+    public JsonNode json() {
       try {
         return Json.mapper().readTree(out);
       } catch (IOException e) {
@@ -64,7 +64,7 @@ final class ToyctlProcess {
     }
 
     /** Returns this outcome, or fails if the exit code is not 0. */
-    Outcome succeeded() {
+    public Outcome succeeded() {
       if (exitCode != 0) {
         throw new AssertionError("the command failed: " + this);
       }
@@ -73,7 +73,7 @@ final class ToyctlProcess {
   }
 
   /** Starts a command that runs until it is ended, and appends its output to a file. */
-  Process start(Path log, String... arguments) throws IOException {
+  public Process start(Path log, String... arguments) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
                 Stream.of(program, globalOptions, List.of(arguments))
@@ -86,7 +86,7 @@ final class ToyctlProcess {
   }
 
   /** Runs a command and waits until it ends. */
-  Outcome run(String... arguments) {
+  public Outcome run(String... arguments) {
     List<String> command = new ArrayList<>(program);
     command.addAll(globalOptions);
     command.addAll(List.of(arguments));

@@ -1,7 +1,7 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.system.RandomCheckoutsTest.expect;
+import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -17,12 +17,12 @@ import toystore.protocol.api.Ticket;
  *
  * @param oldCode the first ticket's code before its replacement
  */
-record UsedTickets(Tickets api, String oldCode, List<Ticket> tickets, Refund refund) {
+public record UsedTickets(Tickets api, String oldCode, List<Ticket> tickets, Refund refund) {
   private static final RefundRequest REFUND =
       RefundRequest.ofUnits(List.of(2), false).withAmount(new BigDecimal("1.25")).onlyOnce("rain");
 
   /** Uses an order of two units of a product that has no pool, and no other admissions. */
-  static UsedTickets of(Sales sales, long order) throws InterruptedException {
+  public static UsedTickets of(Sales sales, long order) throws InterruptedException {
     Tickets api = sales.tickets();
     List<Ticket> sold = api.ofOrder(order);
     String at = sold.getFirst().name();
@@ -36,7 +36,7 @@ record UsedTickets(Tickets api, String oldCode, List<Ticket> tickets, Refund ref
   }
 
   /** Fails unless the store has the same codes, knows the keys, and refuses what it must. */
-  void assertKept() throws Exception {
+  public void assertKept() throws Exception {
     long order = refund.orderNumber();
     Ticket admitted = tickets.getFirst();
     String at = admitted.name();

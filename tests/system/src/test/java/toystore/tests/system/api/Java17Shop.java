@@ -1,0 +1,197 @@
+package toystore.tests.system.api;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.client.FollowedOrders;
+import toystore.client.Sales;
+import toystore.client.StoreAccess;
+import toystore.client.StoreClient;
+import toystore.client.StoreException;
+import toystore.client.StoreResult;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FeedEvent;
+
+/**
+ * A program that {@link Java17ClientTest} compiles against the client of release ad13d045, and runs
+ * with today's client on Java 17. It prints what it sees.
+ */
+final class Java17Shop {
+  private static final String NAME = "D\u00fcke";
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Pattern PUBLISHED =
+      Pattern.compile("toystore/(client|protocol/api)/[^/]+\\.class");
+
+  private final String frontEnd;
+  private final @Nullable StoreAccess access;
+
+  private Java17Shop(String frontEnd, @Nullable StoreAccess access) {
+    this.frontEnd = frontEnd;
+    this.access = access;
+  }
+
+  /** Takes the address of a front end. With certificates, ca.pem and an operator's token follow. */
+  public static void main(String[] arguments) throws Exception {
+    System.out.println("Java " + Runtime.version().feature());
+    StoreAccess access =
+        arguments.length > 1 ? new StoreAccess(Path.of(arguments[1]), arguments[2]) : null;
+    new Java17Shop(arguments[0], access).run();
+  }
+
+  private void run() throws Exception {
+    ApiHttpClient http = new ApiHttpClient(access);
+    ToyStore store = new ToyStore(List.of(frontEnd), LIMIT, access);
+    try (http;
+        store) {
+      change(http, Map.of("action", "add", "name", NAME, "price", 12.5, "quantity", 5));
+      sell(store);
+      change(http, Map.of("action", "retire", "name", NAME));
+      leaveSilentHost();
+      readStream(http);
+    }
+    System.out.println("after close: " + failure(store::products));
+    loadPublishedClasses();
+    await(
+        () -> {
+          System.gc();
+          return Thread.getAllStackTraces().keySet().stream()
+              .noneMatch(thread -> thread.getName().endsWith("-SelectorManager"));
+        });
+    // The closed clients are still in use here, so they must have let go of the JDK's clients.
+    store.close();
+    http.close();
+  }
+
+  private void change(ApiHttpClient http, Map<String, Object> change) throws InterruptedException {
+    StoreResult<?> result =
+        new StoreClient(http, List.of(frontEnd), 0)
+            .sendUntilAnswered(
+                (client, end) ->
+                    client.changeProducts(
+                        "java17", List.of(change), "java17 " + change.get("action"), end),
+                Deadline.in(LIMIT),
+                true);
+    if (!(result instanceof StoreResult.Answered)) {
+      throw new IllegalStateException(result.toString());
+    }
+  }
+
+  private static void sell(ToyStore store) throws Exception {
+    Sales sales = store.sales();
+    String before = sales.endOfFeed();
+    long order = store.buy(NAME, 2, "java17 purchase").orderNumber();
+    System.out.println("replayed: " + store.buy(NAME, 2, "java17 purchase").replayed());
+    var followed = store.follow(new FollowedOrders.Position(order - 1, 0), 1).orders().get(0);
+    System.out.println("followed: " + followed.quantity() + " " + followed.name().equals(NAME));
+
+    Checkout checkout = sales.create(Basket.of(new Basket.Line(NAME, 1)), "java17 cart");
+    System.out.println(sales.confirm(checkout.id(), true).state() + " for " + checkout.total());
+    try {
+      sales.create(Basket.of(new Basket.Line(NAME, 3)), "java17 large cart");
+    } catch (StoreException e) {
+      System.out.println(e.status() + " " + Objects.requireNonNull(e.refusal()).reason());
+    }
+    System.out.println(
+        "remaining: " + sales.cancel(order, 1, true, null, "java17 refund").remaining());
+
+    Callable<List<String>> feed =
+        () ->
+            sales.events(before, FeedEvent.MAX_PAGE).stream()
+                .map(FeedEvent::type)
+                // Checkouts of other tests can end at any time.
+                .filter(type -> !type.equals("checkout.expired"))
+                .toList();
+    await(() -> feed.call().contains(FeedEvent.ORDER_CANCELLED));
+    System.out.println("feed: " + feed.call());
+  }
+
+  /** The first address accepts connections and never answers. */
+  private void leaveSilentHost() throws IOException, InterruptedException {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        ToyStore store =
+            new ToyStore(
+                List.of(
+                    URI.create(frontEnd).getScheme() + "://127.0.0.1:" + silent.getLocalPort(),
+                    frontEnd),
+                LIMIT,
+                access)) {
+      System.out.println("after a silent host: " + store.product("Tux").orElseThrow().name());
+      silent.setSoTimeout((int) LIMIT.toMillis());
+      try (Socket abandoned = silent.accept()) {
+        abandoned.setSoTimeout((int) LIMIT.toMillis());
+        abandoned.getInputStream().transferTo(OutputStream.nullOutputStream());
+        System.out.println("its connection is closed");
+      }
+    }
+  }
+
+  /** A stream has no end, so only the time limit or the end of the client ends its request. */
+  private void readStream(ApiHttpClient http) throws Exception {
+    String stream = frontEnd + "/streams/products";
+    System.out.println("stream: " + failure(() -> http.get(stream, Duration.ofMillis(300))));
+
+    var ended = new FutureTask<>(() -> failure(() -> http.get(stream, Duration.ofHours(1))));
+    Thread reader = new Thread(ended);
+    reader.start();
+    await(() -> reader.getState() == Thread.State.TIMED_WAITING);
+    http.close();
+    System.out.println("closed stream: " + ended.get());
+  }
+
+  /** Verifies and initializes each class, and resolves the types of its members. */
+  private static void loadPublishedClasses() throws IOException, ClassNotFoundException {
+    int members = 0;
+    for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      if (path.endsWith(".jar")) {
+        try (JarFile jar = new JarFile(path)) {
+          for (String name :
+              jar.stream().map(JarEntry::getName).filter(PUBLISHED.asMatchPredicate()).toList()) {
+            Class<?> type = Class.forName(name.replace(".class", "").replace('/', '.'));
+            members +=
+                type.getDeclaredMethods().length
+                    + type.getDeclaredConstructors().length
+                    + type.getDeclaredFields().length;
+          }
+        }
+      }
+    }
+    System.out.println("members loaded: " + (members > 500));
+  }
+
+  private static String failure(Callable<?> request) {
+    try {
+      return "no failure, but " + request.call();
+    } catch (Exception e) {
+      return e.getClass().getSimpleName() + ": " + e.getMessage();
+    }
+  }
+
+  private static void await(Callable<Boolean> condition) throws Exception {
+    Deadline end = Deadline.in(LIMIT);
+    while (!condition.call()) {
+      if (end.passed()) {
+        throw new IllegalStateException("the condition does not hold after " + end.inWords());
+      }
+      end.pause(Duration.ofMillis(100));
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package toystore.tests.system.crashes;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import toystore.tests.simulation.PlantedFault;
+
+/** A bug in the processes of a store that the checkers must find. */
+enum PlantedBug {
+  /** The order log forgets order ids, so a repeated purchase becomes a second order. */
+  FORGOTTEN_ORDER_IDS(
+      PlantedFault.in(
+              "order/log/table/UnwrittenOrders.java",
+              "return byOrderId.get(orderId);",
+              "return null;")
+          .and("db/storage/IdIndex.java", "!chains.positions(hash(id), 0, 1).isEmpty()", "false")
+          // The scrub would halt the node before a client notices the bug.
+          .and(
+              "order/log/table/OrderVerification.java",
+              "!orderIds.leadsTo(connection, row)",
+              "false")),
+
+  /** A late log entry can still use a hold whose stock was released. */
+  MISSING_TOMBSTONE(
+      PlantedFault.in(
+          "order/log/OrderStateMachine.java",
+          "changes.add(tombstones.add(holdId, logTimeMs, position.index()));",
+          ";")),
+
+  /**
+   * The log position of the last entry is committed in one transaction, and the row of the entry in
+   * the next transaction.
+   */
+  TORN_APPLY(
+      PlantedFault.in(
+              "db/storage/WriteBehind.java",
+              "sink.write(connection, changes);",
+              """
+          List<C> now = new ArrayList<>(late);
+          now.addAll(changes);
+          int kept = now.size() > 2 ? now.size() - 2 : now.size();
+          late = List.copyOf(now.subList(kept, now.size()));
+          sink.write(connection, now.subList(0, kept));
+          """)
+          // Keeps all rows in memory. Otherwise, reads would miss the late rows even without a
+          // crash.
+          .and("db/storage/WriteBehind.java", "onPersisted.accept(position);", ";")
+          .and(
+              "db/storage/WriteBehind.java",
+              "private final Sink<C> sink;",
+              "private final Sink<C> sink; private List<C> late = List.of();")),
+
+  /** The product cache ignores invalidations. */
+  IGNORED_INVALIDATIONS(
+      PlantedFault.in("cache/ProductCache.java", "current.entries.remove(n);", ";")),
+
+  /** A draw leaves the checkouts in the order of their entry. */
+  IGNORED_DRAW(
+      PlantedFault.in("order/queue/DrawOrder.java", "order[at] = index;", "order[i] = i;")),
+
+  /** Units can be taken before the opening. */
+  IGNORED_OPENING(PlantedFault.in("protocol/checkout/Demand.java", "return last;", "return null;")),
+
+  /** The first code of a ticket still gets in after its replacement. */
+  OLD_CODE_ADMITS(
+      PlantedFault.in(
+          "order/ticket/TicketCodes.java",
+          "return 0;",
+          "return new OrderTickets(journal, order.number(), order.quantity()).ticket(unit).replacements().size();")),
+
+  /** A copy of a ticket gets in too. */
+  COPY_ADMITS(
+      PlantedFault.in(
+          "order/ticket/TicketRules.java",
+          "scan != null && ticket.isAdmitted(scan.at())",
+          "false")),
+
+  /** The report counts the price of the cancelled units, whatever was refunded. */
+  AMOUNT_NOT_REPORTED(
+      PlantedFault.in(
+          "order/log/report/UnitCounter.java",
+          "made.cents() == order.unitPriceCents() * units",
+          "true")),
+
+  /** An exchange cancels nothing. */
+  OLD_TICKETS_STAY(
+      PlantedFault.in(
+              "order/checkout/ExchangeRules.java",
+              "CheckoutRow checkout = wanted.in(link, paidBy);",
+              "CheckoutRow checkout = wanted.in(link, paidBy); if (false)")
+          .and("order/checkout/ExchangeRules.java", "count() + 1", "count()")
+          .and("order/checkout/ExchangeRules.java", "book.exchangedBy(swap)", "old")),
+
+  /** An exchange does not confirm its checkout. */
+  NO_NEW_TICKETS(
+      PlantedFault.in(
+          "order/checkout/ExchangeRules.java",
+          "writer.append(new CheckoutEntry.Confirmed(confirmed));",
+          ";")),
+
+  /** An exchange with another difference than the expected one is refused, but takes place. */
+  REFUSAL_EXCHANGES(
+      PlantedFault.in("order/checkout/ExchangeRules.java", "return refusal;", ";")
+          .and(
+              "order/checkout/ExchangeRules.java",
+              "return new CheckoutAnswer.Done(",
+              "return refusal != null ? refusal : new CheckoutAnswer.Done(")),
+
+  /** The places that an exchange keeps go back on sale. */
+  KEPT_PLACES_FREED(
+      PlantedFault.in(
+          "protocol/journal/OrderCancelled.java",
+          ".in(refund == null ? null : refund.exchange())",
+          ".in(null)")),
+
+  /** An exchange credits the price of a ticket, whatever was refunded before. */
+  EXCHANGE_AT_PRICE(
+      PlantedFault.in(
+          "order/ticket/RefundRules.java",
+          "units.stream().mapToLong(values::of).sum()",
+          "Math.min(remainingCents, bought.order().unitPriceCents() * units.size())"));
+
+  @SuppressWarnings("ImmutableEnumChecker") // A PlantedFault is immutable.
+  private final PlantedFault fault;
+
+  PlantedBug(PlantedFault fault) {
+    this.fault = fault;
+  }
+
+  /** Compiles the changed sources, and returns the directory with the compiled classes. */
+  Path plant(Path directory) throws IOException {
+    return fault.plant(directory);
+  }
+}

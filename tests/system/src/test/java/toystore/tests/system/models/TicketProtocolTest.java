@@ -1,0 +1,86 @@
+package toystore.tests.system.models;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import toystore.lab.check.ExpectedOrder;
+import toystore.tests.models.BreadthFirstSearch;
+import toystore.tests.simulation.PlantedFault;
+import toystore.tests.suites.LongSuite;
+
+/** Explores every state of the {@link TicketModel}, with and without planted faults. */
+class TicketProtocolTest {
+  private static final String DOOR = "order/ticket/TicketRules.java";
+  private static final String REFUNDS = "order/ticket/RefundRules.java";
+  private static final String TICKETS = "order/ticket/OrderTickets.java";
+
+  @Test
+  @DisplayName(
+      "No sequence of admissions, undos, replacements and refunds breaks a rule of tickets")
+  void noSequenceBreaksARule() {
+    Set<String> refusals = new TreeSet<>();
+    for (TicketModel.Setup setup : TicketModel.SETUPS) {
+      var result =
+          BreadthFirstSearch.explore(
+              new TicketModel(
+                  setup,
+                  outcome -> {
+                    if (outcome instanceof ExpectedOrder.Refused refused) {
+                      refusals.add(refused.reason().toString());
+                    }
+                  }));
+      System.out.println(setup.quantity() + " tickets: " + result.states() + " states");
+      assertThat(result.violation()).isNull();
+    }
+    assertThat(String.join(" ", refusals))
+        .isEqualTo(
+            "already_admitted already_refunded cancelled not_admitted replaced too_many too_much wrong_place");
+  }
+
+  private static Arguments fault(String file, String right, String wrong, String violation) {
+    return Arguments.of(PlantedFault.in(file, right, wrong), violation);
+  }
+
+  static Stream<Arguments> faults() {
+    return Stream.of(
+        fault(DOOR, "scan != null && ticket.isAdmitted(scan.at())", "false", "=already_admitted]"),
+        fault(DOOR, "scan.replacements() != ticket.replacements().size()", "false", "=replaced]"),
+        fault(DOOR, "if (ticket.cancelled())", "if (false)", "=cancelled]"),
+        fault(DOOR, "if (first != null)", "if (false)", "key 0: Scan"),
+        fault(TICKETS, "each -> each.at().equals(made.at())", "each -> true", "ticket 1 is wrong"),
+        fault(TICKETS, "used ? allFrom() : unusedFrom()", "unusedFrom()", "ticket 2 is wrong"),
+        fault("order/ticket/TicketIndex.java", "-made.places()", "-1", "the count at Friday"),
+        fault(
+            REFUNDS,
+            "used == 0 && ticket.used()",
+            "used == 0 && !ticket.admissions().isEmpty()",
+            "=already_admitted]"),
+        fault(REFUNDS, "if (terms.ifUnused()) {", "if (false) {", "=already_admitted]"),
+        fault(REFUNDS, "once != null &&", "false &&", "=already_refunded]"),
+        fault(REFUNDS, "remainingCents - cents", "remainingCents", "instead of"),
+        fault(
+            "protocol/checkout/RefundRow.java",
+            "unitPriceCents * made.remaining()",
+            "unitPriceCents * (made.remaining() + made.quantity())",
+            "=too_much]"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  @LongSuite.Models
+  @DisplayName("The search finds each fault that is planted in the production rules")
+  void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
+      throws Exception {
+    assertThat(CheckoutProtocolTest.searchWith(fault, TicketModel.Search.class, directory))
+        .contains(violation);
+  }
+}

@@ -1,0 +1,59 @@
+package toystore.tests.system.operating;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import toystore.tests.system.SourceTree;
+
+/** Checks the alerts in config/prometheus-rules.yml and their tests. */
+class AlertRulesTest {
+  private static final Path CONFIG = SourceTree.HOME.resolve("config");
+  private static final String TESTS = "prometheus-rules-test.yml";
+
+  private static List<String> find(String file, String pattern) throws IOException {
+    return Pattern.compile(pattern)
+        .matcher(Files.readString(CONFIG.resolve(file), UTF_8))
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+
+  @Test
+  @DisplayName("Each alert has a test in which it fires, and a test in which it does not fire")
+  void eachAlertHasBothTests() throws IOException {
+    List<String> alerts = find("prometheus-rules.yml", "- alert: (\\w+)");
+
+    assertThat(alerts).isNotEmpty();
+    assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts:\n +- exp_labels"))
+        .hasSameElementsAs(alerts);
+    assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts: \\[]")).hasSameElementsAs(alerts);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("The tests of the alerts succeed")
+  void testsOfAlertsSucceed() throws Exception {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "command -v promtool").start().waitFor() == 0,
+        "promtool is not installed (Debian: apt-get install prometheus)");
+    Process promtool =
+        new ProcessBuilder("promtool", "test", "rules", TESTS)
+            .directory(CONFIG.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(promtool.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(promtool.exitValue()).as(output).isZero();
+  }
+}

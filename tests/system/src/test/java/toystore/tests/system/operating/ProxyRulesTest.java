@@ -1,0 +1,322 @@
+package toystore.tests.system.operating;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import toystore.protocol.codec.Json;
+import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
+import toystore.tests.system.TestStore;
+import toystore.tests.system.ToyctlInTest;
+import toystore.tls.CertificateFiles;
+import toystore.tls.ProcessCertificate;
+
+/** Checks the manual's list of what any proxy must do, with each proxy that it configures. */
+@LongSuite.Browsers
+@ResourceLock(ToyctlInTest.CERTIFICATE)
+class ProxyRulesTest {
+  /** Debian's Caddy, and the newer one that {@code .ci/run long} installs. */
+  static final List<String> PROXIES = List.of("/usr/bin/caddy", "/opt/caddy/bin/caddy", "nginx");
+
+  /** How many new buyers reach the store at a time. */
+  private static final int PLACES = 256;
+
+  /** More than a proxy opens for one kind of request. */
+  private static final int MANY = 300;
+
+  private static final String PURCHASE = "{\"name\":\"Tux\",\"quantity\":1}";
+
+  private static TestStore store;
+  private static Path certificates;
+  private static String token;
+
+  private final List<Socket> sockets = new ArrayList<>();
+  private ManualProxy proxy;
+
+  @BeforeAll
+  static void startStore() throws IOException {
+    store = TestStore.prepare();
+    certificates = store.directory().resolve("certificates");
+    Files.writeString(
+        store.directory().resolve("store.yaml"),
+        "security: {certificates: '" + certificates + "'}");
+    toyctl("certs init");
+    toyctl("certs issue frontend --host " + ManualProxy.SITE);
+    token = toyctl("token create shop --role sell").strip();
+    toyctl("up --skip-cache");
+  }
+
+  @AfterAll
+  static void stopStore() {
+    store.close();
+  }
+
+  @BeforeEach
+  void prepare() throws IOException {
+    proxy = new ManualProxy(certificates);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    proxy.close();
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+  }
+
+  private static String toyctl(String command) {
+    List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+    words.add("--config=" + store.directory().resolve("store.yaml"));
+    return store.toyctl().run(words.toArray(String[]::new)).succeeded().out();
+  }
+
+  private void start(String program, String frontEnd) throws IOException {
+    if (program.equals("nginx")) {
+      proxy.startNginx(frontEnd);
+    } else {
+      proxy.startCaddy(program, frontEnd);
+    }
+  }
+
+  private String origin() {
+    return "http://127.0.0.1:" + proxy.plainPort;
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create(origin() + path))
+        .header("Authorization", "Bearer " + token);
+  }
+
+  private HttpRequest.Builder post(String path, String body) {
+    return request(path)
+        .header("Content-Type", "application/json")
+        .header("Idempotency-Key", UUID.randomUUID().toString())
+        .POST(HttpRequest.BodyPublishers.ofString(body));
+  }
+
+  private static JsonNode data(HttpRequest.Builder request) throws IOException {
+    TestStore.Answer answer = store.send(request);
+    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    return Json.tree(answer.body().getBytes(UTF_8)).path("data");
+  }
+
+  private HttpRequest.Builder scanOfNewTicket() throws IOException {
+    JsonNode order = data(post("/orders", PURCHASE)).path("order_number");
+    JsonNode code = data(request("/orders/" + order + "/tickets")).path(0).path("code");
+    return post("/admissions", "{\"at\":\"Tux\",\"code\":" + code + "}");
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROXIES")
+  @DisplayName(
+      "A browser without Sec-Fetch-Site admits from the store's own page, and from no other")
+  void olderBrowserAdmits(String program) throws IOException {
+    start(program, store.frontEnd(1));
+
+    assertThat(store.send(scanOfNewTicket().header("Origin", origin())).status()).isEqualTo(200);
+    assertThat(store.send(scanOfNewTicket().header("Origin", "https://other.example")).status())
+        .isEqualTo(403);
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROXIES")
+  @DisplayName("Open pages and slow senders keep neither a buyer nor a scan out")
+  void nobodyTakesAllConnections(String program) throws IOException {
+    start(program, store.frontEnd(1));
+    for (int i = 0; i < MANY; i++) {
+      assertThat(status(begin("GET /streams/products", 0))).endsWith("200");
+    }
+    List<Socket> slowBuyers = new ArrayList<>();
+    for (int i = 0; i < MANY; i++) {
+      slowBuyers.add(begin("POST /orders", PURCHASE.length()));
+      var _ = begin("POST /admissions", PURCHASE.length());
+      var _ = begin("GET /products", PURCHASE.length());
+    }
+
+    assertThat(store.send(scanOfNewTicket()).status()).isEqualTo(200);
+
+    slowBuyers.getFirst().getOutputStream().write(PURCHASE.getBytes(UTF_8));
+    assertThat(status(slowBuyers.getFirst())).as("no time limit has made room").endsWith("200");
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROXIES")
+  @DisplayName(
+      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
+  void crowdWaitsInTheProxy(String program) throws Exception {
+    Semaphore arrivals = new Semaphore(0);
+    CountDownLatch failure = new CountDownLatch(1);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      HttpsServer slow =
+          HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 2 * MANY);
+      slow.setHttpsConfigurator(
+          new HttpsConfigurator(
+              ProcessCertificate.open(new CertificateFiles(certificates), "frontend")
+                  .context(_ -> true)));
+      slow.setExecutor(threads);
+      slow.createContext("/admissions", scan -> scan.sendResponseHeaders(200, -1));
+      slow.createContext(
+          "/orders",
+          purchase -> {
+            try (purchase) {
+              arrivals.release();
+              failure.await();
+            } catch (InterruptedException _) {
+              Thread.currentThread().interrupt();
+            }
+          });
+      slow.start();
+      try {
+        start(program, "https://127.0.0.1:" + slow.getAddress().getPort());
+        List<Socket> leaving = crowd(MANY);
+        assertThat(arrivals.tryAcquire(PLACES, 1, TimeUnit.MINUTES)).isTrue();
+        assertThat(store.send(post("/admissions", "{}")).status()).isEqualTo(200);
+        assertThat(arrivals.availablePermits()).isZero();
+
+        for (Socket buyer : leaving.reversed()) {
+          buyer.close();
+        }
+        List<Socket> failing = crowd(PLACES);
+        assertThat(arrivals.tryAcquire(PLACES, 1, TimeUnit.MINUTES)).isTrue();
+        failure.countDown();
+        failing.addAll(crowd(1));
+        for (Socket buyer : failing) {
+          assertThat(status(buyer)).endsWith("502");
+        }
+      } finally {
+        failure.countDown();
+        slow.stop(0);
+      }
+    }
+  }
+
+  private List<Socket> crowd(int size) throws IOException {
+    List<Socket> buyers = new ArrayList<>();
+    for (int i = 0; i < size; i++) {
+      buyers.add(begin("POST /orders", PURCHASE.length()));
+      buyers.getLast().getOutputStream().write(PURCHASE.getBytes(UTF_8));
+    }
+    return buyers;
+  }
+
+  /** Sends only the head of a request. */
+  private Socket begin(String request, int length) throws IOException {
+    Socket socket = proxy.connect();
+    sockets.add(socket);
+    socket.setSoTimeout(60_000);
+    String head =
+        String.join(
+            "\r\n",
+            request + " HTTP/1.1",
+            "Host: 127.0.0.1:" + proxy.plainPort,
+            "Authorization: Bearer " + token,
+            "Content-Type: application/json",
+            "Content-Length: " + length,
+            "\r\n");
+    socket.getOutputStream().write(head.getBytes(UTF_8));
+    return socket;
+  }
+
+  private static String status(Socket socket) throws IOException {
+    return new String(socket.getInputStream().readNBytes("HTTP/1.1 200".length()), UTF_8);
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROXIES")
+  @DisplayName("A buyer's text reaches the store unchanged, also if it looks like a variable")
+  void textStaysText(String program) throws IOException {
+    start(program, store.frontEnd(1));
+    String customer = "{env.HOME} $host Bär";
+
+    JsonNode checkout =
+        data(
+            post("/checkouts", "{\"lines\":[" + PURCHASE + "],\"customer\":\"" + customer + "\"}"));
+
+    assertThat(checkout.path("customer").asText()).isEqualTo(customer);
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROXIES")
+  @DisplayName("A failed request leaves no code of a ticket and no token in the proxy's logs")
+  void logsHaveNoSecrets(String program) throws IOException {
+    start(program, "https://127.0.0.1:" + TestPorts.next());
+
+    assertThat(store.send(request("/tickets/THE-CODE")).status()).isEqualTo(502);
+
+    // Caddy logs no error that a route has handled, and nginx writes its line later.
+    if (program.equals("nginx")) {
+      Awaitility.await().untilAsserted(() -> assertThat(proxy.logs()).contains("GET /tickets 502"));
+    }
+    assertThat(proxy.logs()).doesNotContain("THE-CODE", token);
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROXIES")
+  @DisplayName("A wrong token leaves a line with its sender in the store's log")
+  void wrongTokenIsLogged(String program) throws IOException {
+    start(program, store.frontEnd(1));
+    long before = loggedRefusals();
+
+    assertThat(
+            store
+                .send(
+                    request("/products")
+                        .setHeader("Authorization", "Bearer " + token + "x")
+                        .header("X-Forwarded-For", "192.0.2.1"))
+                .status())
+        .isEqualTo(401);
+
+    Awaitility.await().until(() -> loggedRefusals() == before + 1);
+    assertThat(toyctl("logs frontend")).doesNotContain(token);
+  }
+
+  @Test
+  @DisplayName("The newer Caddy logs an interrupted answer without the request's path and headers")
+  void interruptedAnswerLeavesNoSecret() throws IOException {
+    start(PROXIES.get(1), store.frontEnd(1));
+    try (Socket page = begin("GET /streams/products", 0)) {
+      assertThat(status(page)).endsWith("200");
+    }
+
+    Awaitility.await().untilAsserted(() -> assertThat(proxy.logs()).contains("\"method\":\"GET\""));
+    assertThat(proxy.logs()).doesNotContain("/streams/products", "Content-Type");
+  }
+
+  private static long loggedRefusals() {
+    return toyctl("logs frontend")
+        .lines()
+        .filter(
+            line ->
+                line.contains("from 127.0.0.1 (forwarded for 127.0.0.1): its token is not valid"))
+        .count();
+  }
+}

@@ -1,0 +1,312 @@
+package toystore.tests.system.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.tests.system.BoxOffice.data;
+import static toystore.tests.system.pages.OfficeSuite.button;
+import static toystore.tests.system.pages.OfficeSuite.field;
+import static toystore.tests.system.pages.OfficeSuite.link;
+import static toystore.tests.system.pages.OfficeSuite.row;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.journal.PoolCalledOff;
+import toystore.tests.suites.LongSuite;
+import toystore.tests.system.BoxOffice;
+import toystore.tests.system.TestStore;
+
+/**
+ * An operator makes and changes shows in a real browser, in a store that began without products.
+ */
+@LongSuite.Browsers
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(600)
+class ShowOfficeTest {
+  private final TestStore store = TestStore.prepare();
+  private final BoxOffice shop = new BoxOffice(store);
+  private TestBrowser browser;
+
+  @BeforeAll
+  void start() {
+    browser = TestBrowser.launch();
+    toyctl("up", "--empty", "--skip-cache");
+  }
+
+  @AfterAll
+  void stop() {
+    try (store) {
+      if (browser != null) {
+        browser.close();
+      }
+    }
+  }
+
+  @AfterEach
+  void closePages() {
+    List<String> errors = browser.takeErrors();
+    browser.closePages();
+    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
+  }
+
+  private void toyctl(String... words) {
+    store.toyctl().run(words).succeeded();
+  }
+
+  private Page open(String view) {
+    return browser.signIn(store.frontEnd() + "/office#/" + view, "", "Europe/Berlin");
+  }
+
+  private static void fill(Page page, Map<String, String> fields) {
+    fields.forEach((name, text) -> page.locator("#" + name).fill(text));
+  }
+
+  private String free(String product) {
+    return shop.show("/products/" + ApiPaths.encode(product), "quantity");
+  }
+
+  @Test
+  @Order(1)
+  @DisplayName(
+      "A store without products stays so after a restore, and its box office says what to do")
+  void storeStaysEmpty() {
+    String backups = "--dir=" + store.directory().resolve("backups");
+    store.assertExact();
+    toyctl("backup", "create", backups);
+    toyctl("down", "--wipe", "--yes");
+    toyctl("backup", "restore", backups);
+    toyctl("up", "--skip-cache");
+    assertThat(data(shop.get("/products"))).isEmpty();
+    assertThat(open("").locator("main")).containsText("Nothing is for sale");
+    for (String query :
+        List.of("dated=no", "starts_from=today", "dated=false&starts_before=2099-01-01T00:00Z")) {
+      assertThat(shop.get("/pools?" + query).status()).as(query).isEqualTo(400);
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "A typed show outlasts Back and a reload, and is then corrected, postponed and enlarged")
+  void showIsMadeAndChanged() {
+    Page page = open("");
+    link(page, "Add a show").click();
+    button(page, "One more kind").click();
+    fill(
+        page,
+        Map.of(
+            "title",
+            "Macbteh",
+            "starts-0",
+            "2099-03-06T20:00",
+            "closes-0",
+            "2099-03-06T19:00",
+            "places-0",
+            "6",
+            "guests-0",
+            "2",
+            "kind-0",
+            "Adult",
+            "price-0",
+            "30",
+            "kind-1",
+            "Child",
+            "price-1",
+            "10",
+            "limit",
+            "4"));
+    page.goBack();
+    link(page, "Add a show").click();
+    page.reload();
+    assertThat(field(page, "Kind 2")).hasValue("Child");
+    TestBrowser.checkAccessibility(page);
+    button(page, "Add the show").click();
+    button(page, "Add it now").click();
+    assertThat(row(page, "Macbteh")).containsText("Fri 6 Mar 2099, 20:00");
+    String evening = "Macbteh, 2099-03-06 20:00";
+    data(shop.order(evening + ": Adult", 3, "ada"));
+    data(shop.order(evening + ": Child", 1, "ada"));
+    assertThat(row(page, "Macbteh")).containsText("Sold out");
+    link(page, "Add a show").click();
+    assertThat(field(page, "Title")).isEmpty();
+
+    ShowForms.correctTitle(page, evening, "<b>Macbeth");
+    ShowForms.postpone(page, evening, "2099-04-03T20:00");
+    ShowForms.enlarge(page, evening, 56);
+    assertThat(free(evening + ": Adult")).isEqualTo("50");
+    assertThat(shop.show(ApiPaths.pool(evening), "starts_at closes_at"))
+        .isEqualTo("2099-04-03T18:00:00Z 2099-04-03T17:00:00Z");
+    link(page, "Report").click();
+    assertThat(row(page, "<b>Macbeth").locator("td").last()).hasText("100.00");
+    link(page, "<b>Macbeth").click();
+    assertThat(page.locator("tbody th")).containsText(new String[] {"Adult", "Child"});
+  }
+
+  @Test
+  @DisplayName("A save of several requests that two tabs continue adds its places once")
+  void longSaveCountsOnce() {
+    for (int day = 10; day < 30; day++) {
+      shop.change(
+          "add-pool R%d 'quantity':10,'group':'Ring','starts_at':'2099-05-%dT18:00:00Z'"
+              .formatted(day, day));
+    }
+    Page page = open("");
+    ShowForms.open(page, "R29").getByLabel("All places").fill("60");
+    for (int i = 0; i < 4; i++) {
+      fill(page, Map.of("kind-" + i, i + "\u9f8d".repeat(190), "price-" + i, "5"));
+      button(page, "One more kind").click();
+    }
+    List<String> writes = OfficeSuite.loseAnswers(page);
+    ShowForms.submit(page);
+    page.waitForCondition(() -> !writes.isEmpty());
+    assertThat(shop.show("/pools/R29", "quantity")).isEqualTo("10");
+
+    Page other = browser.openTab(page.context(), store.frontEnd() + "/office");
+    button(other, "Send it again").click();
+    assertThat(other.locator(".outcome")).hasText("Your changes are saved.");
+    page.reload();
+    assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
+    assertThat(shop.show("/pools/R29", "quantity")).isEqualTo("60");
+    assertThat(data(shop.get("/products?group=Ring"))).hasSize(80);
+  }
+
+  /** Lets something happen after the page has read the store, and before its save arrives. */
+  private static void beforeNextSave(Page page, Runnable action) {
+    page.route(
+        "**/product-changes",
+        route -> {
+          action.run();
+          route.resume();
+        },
+        new Page.RouteOptions().setTimes(1));
+  }
+
+  @Test
+  @DisplayName(
+      "Places count once if a colleague adds them first, or if a sale and a lost answer come between")
+  void placesAreAddedOnce() {
+    shop.change(
+        "add-pool Lear 'quantity':10,'group':'Lear','starts_at':'2099-06-01T18:00:00Z'",
+        BoxOffice.product("Stalls", 1000, "Lear 1"));
+    Page page = open("");
+    ShowForms.open(page, "Lear").getByLabel("All places").fill("60");
+    beforeNextSave(page, () -> shop.change("adjust Lear 'quantity':50"));
+    ShowForms.submit(page);
+    assertThat(page.locator(".outcome")).containsText("nothing has changed. A colleague");
+    assertThat(free("Stalls")).isEqualTo("60");
+
+    fill(page, Map.of("places-0", "70", "guests-0", "5"));
+    ShowForms.save(page);
+    ShowForms.open(page, "Lear");
+    fill(page, Map.of("title", "King Lear", "places-0", "80", "guests-0", "8"));
+    beforeNextSave(page, () -> data(shop.order("Stalls", 3, "ada")));
+    page.evaluate(
+        """
+        () => {
+          const send = fetch;
+          window.fetch = async (url, options) => {
+            const answer = await send(url, options);
+            return options.method === 'POST' && answer.ok ? Promise.reject(new TypeError('lost')) : answer;
+          };
+        }
+        """);
+    ShowForms.save(page);
+    assertThat(free("Stalls")).isEqualTo("69");
+    assertThat(free("Lear: Guest")).isEqualTo("8");
+    assertThat(shop.show("/pools/Lear", "quantity")).isEqualTo("77");
+  }
+
+  @Test
+  @DisplayName(
+      "A call-off of release 1.2.0 is repeated, and the pages tell its refunds from the new ones")
+  void oldCallOffIsRepeated() {
+    shop.change(
+        "add-pool Faust 'quantity':10,'group':'Faust','starts_at':'2099-01-01T18:00:00Z'",
+        BoxOffice.product("Box", 10, "Faust 1"));
+    String sale =
+        "{'lines':[{'name':'Box','quantity':%d}],'customer':'ada','reference':'counter:cash','confirm':true}";
+    long order =
+        data(shop.post("/checkouts", sale.formatted(3), "Idempotency-Key", "first"))
+            .at("/lines/0/order_number")
+            .asLong();
+    data(shop.post("/checkouts", sale.formatted(1), "Idempotency-Key", "second"));
+    String refund =
+        "{'quantity':3,'restock':true,'once':'%s'}".formatted(PoolCalledOff.label("Faust"));
+    data(shop.post("/orders/" + order + "/cancellations", refund, "Idempotency-Key", "refund"));
+    Page counter = open("sell");
+    row(counter, "Box").locator("button").click();
+    assertThat(counter.locator(".basket li")).containsText("Faust");
+    shop.change("set Faust 'closes_at':'2020-12-20T10:41:07.250Z'");
+    button(counter, "Sell for 10.00").click();
+    assertThat(counter.locator(".outcome")).containsText("has closed. This concerns \u201cFaust");
+
+    Page page = open("");
+    page.setViewportSize(1150, 800);
+    BoundingBox close = ShowForms.open(page, "Faust").getByLabel("Sale closes").boundingBox();
+    TestBrowser.screenshot(page, "office-stopped-sale");
+    assertThat(close.x + close.width).isLessThan(field(page, "All places").boundingBox().x);
+    link(page, "Cancel").click();
+    link(page, "Call off").click();
+    assertThat(page.locator(".tiles")).containsText("10.00 of it is noted as owed");
+    assertThat(page.locator("main")).containsText("does not note 30.00");
+    button(page, "Review the call-off").click();
+    assertThat(page.locator("dialog li"))
+        .containsText(
+            new String[] {
+              "30.00 was refunded earlier for 1 order", "10.00 is refunded for 1 more order."
+            });
+    TestBrowser.screenshot(page, "office-second-call-off");
+    button(page, "Call it off now").click();
+    assertThat(page.locator("main")).containsText("It has refunded 40.00 for 2 orders");
+    assertThat(counter.locator(".offers")).not().containsText("Faust");
+    assertThat(open("order?number=" + order).locator("main"))
+        .containsText("no record of whether this buyer got 30.00 back");
+    assertThat(row(open("order?number=" + (order + 1)), "1 for 10.00"))
+        .containsText("Called off: Faust");
+  }
+
+  @Test
+  @DisplayName("An event of release 1.2.0 names the pool that limits it, and is described once")
+  void oldEventIsDescribed() {
+    String evening = "Gala, 6 Feb 2099";
+    data(
+        shop.post(
+            "/product-changes",
+            """
+        {'user':'ada','changes':[{'action':'add-pool','name':'HALL','quantity':4},
+          {'action':'add-pool','name':'Gala, all evenings','quantity':4,'limit':4},
+          {'action':'add','name':'HALL: Adult','price':30,'quantity':1000000,
+           'uses':[{'name':'HALL','quantity':1},{'name':'Gala, all evenings','quantity':1}]}]}
+        """
+                .replace("HALL", evening),
+            "Idempotency-Key",
+            "gala"));
+    data(shop.order(evening + ": Adult", 4, "ada"));
+    Page page = open("change-pool?name=" + ApiPaths.encode(evening));
+    field(page, "Number of units").fill("50");
+    button(page, "Save changes").click();
+    assertThat(page.locator("dialog")).containsText("Gala, all evenings\u201d (0 free)");
+    button(page, "Change it now").click();
+    assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
+
+    link(page, "Overview").click();
+    link(page, "Describe the events").click();
+    button(page, "Save the descriptions").click();
+    button(page, "Describe them now").click();
+    assertThat(row(page, "Gala")).containsText("Fri 6 Feb 2099, 20:00");
+    assertThat(link(page, "Describe the events")).hasCount(0);
+    assertThat(free(evening + ": Adult")).isEqualTo("50");
+  }
+}

@@ -1,0 +1,2 @@
+/** The web pages in a real browser. */
+package toystore.tests.system.pages;

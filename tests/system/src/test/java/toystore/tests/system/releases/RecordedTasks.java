@@ -1,0 +1,176 @@
+package toystore.tests.system.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.UUID;
+import org.awaitility.Awaitility;
+import toystore.tests.system.TestStore;
+import toystore.tests.system.ToyctlInTest;
+import toystore.tests.system.releases.Transcript.Request;
+
+/** Continues the admissions, exchanges and call-offs of one sale of {@link StoredDataRecorder}. */
+final class RecordedTasks {
+  /** How far the recorded exchanges have come. Each gives up the second of two tickets at 20. */
+  static final List<String> EXCHANGES = List.of("begun", "halfway", "bought", "owed");
+
+  /** The box office's second step of an exchange. It takes the id of the new checkout. */
+  static final String CANCEL_OLD_TICKET =
+      "{'quantity':1,'units':[2],'restock':true,'if_unused':true,'amount':0.00,'pay_back':false,"
+          + "'reason':'exchange','once':'exchange:%s'}";
+
+  private final Transcript transcript;
+  private final List<Request> requests;
+  private final String sale;
+  private final String operator;
+
+  RecordedTasks(Transcript transcript, List<Request> requests, String sale) {
+    this.transcript = transcript;
+    this.requests = requests;
+    this.sale = sale;
+    this.operator = requests.getLast().secret();
+  }
+
+  /** The first guest is inside, and has a new code. Of the order's 90.00, 52.50 were refunded. */
+  void assertAdmissionsAndAmountsBind() {
+    String order = order("guests");
+    String code = read(order + "/tickets").at("/0/code").asText();
+    String scan = "{'code':'" + code + "','at':'" + sale + " Hall','undo':%b}";
+    assertThat(outcome("/admissions", scan.formatted(false))).isEqualTo("already_admitted");
+    assertThat(outcome("/admissions", scan.formatted(true))).isEqualTo("200");
+    assertThat(outcome("/admissions", scan.formatted(false))).isEqualTo("200");
+
+    assertThat(amounts(order)).containsExactly(2.5, 30.0, 20.0);
+    String refunds = order + "/cancellations";
+    assertThat(outcome(refunds, "{'quantity':0,'amount':37.51}")).isEqualTo("too_much");
+    assertThat(outcome(refunds, "{'quantity':0,'amount':37.50}")).isEqualTo("200");
+  }
+
+  /**
+   * Sends all steps of each exchange, as a box office of the release does. Each buyer gets the new
+   * ticket, or else the money. Returns the number of new orders.
+   *
+   * @param keepsReservations false after a restore, which ends them
+   */
+  int assertExchangesEnd(boolean keepsReservations) {
+    for (String stage : EXCHANGES) {
+      String old = order("old-" + stage);
+      String id = recorded("new-" + stage).get("id").asText();
+      boolean getsTicket = stage.equals("bought") || (keepsReservations && !stage.equals("owed"));
+
+      assertThat(outcome(old + "/cancellations", CANCEL_OLD_TICKET.formatted(id)))
+          .as(stage)
+          .isEqualTo(stage.equals("begun") ? "200" : "already_refunded");
+      assertThat(outcome("/checkouts/" + id + "/confirm", "{'if_expired':'retry'}"))
+          .as(stage)
+          .isEqualTo(getsTicket ? "200" : stage.equals("owed") ? "released" : "expired");
+      String credit =
+          "{'quantity':0,'amount':20,'pay_back':%b,'once':'exchange-amount:%s'}"
+              .formatted(!getsTicket, id);
+      assertThat(outcome(old + "/cancellations", credit)).isEqualTo("200");
+
+      assertThat(states(old)).containsExactly("valid", "cancelled");
+      assertThat(amounts(old)).containsExactly(0.0, 20.0);
+      if (getsTicket) {
+        assertThat(states("/checkouts/" + id)).containsExactly("valid");
+      }
+    }
+    return keepsReservations ? 2 : 0;
+  }
+
+  /** Today's command must recognise the two refunds of the release, and add the other two. */
+  void assertCallOffEnds(ToyctlInTest toyctl) {
+    String passes = "--refund=" + sale + " Gala pass=7.50";
+    JsonNode result =
+        toyctl
+            .run("pool", "call-off", sale + " Gala", passes, "--cancel-others", "--yes", "-o=json")
+            .succeeded()
+            .json();
+
+    assertThat(result.get("amount").asDouble()).isEqualTo(55);
+    assertThat(result.findValuesAsText("earlier_orders")).containsExactly("1", "1");
+    for (String progress : List.of("refunded", "due")) {
+      assertThat(amounts(order("seat-" + progress))).containsExactly(40.0);
+      assertThat(states(order("seat-" + progress))).containsExactly("cancelled", "cancelled");
+      assertThat(amounts(order("pass-" + progress))).containsExactly(15.0);
+      assertThat(states(order("pass-" + progress))).containsExactly("valid", "valid");
+    }
+  }
+
+  /**
+   * Two seats at 20.00 were paid in cash, and 3.00 went back. One seat was exchanged for two passes
+   * at 50.00. Then the evening was called off, and staff have paid out the other seat.
+   */
+  void assertExchangeCallOffAndPayoutAreWhole() {
+    String seats = "/orders/" + recorded("counter").requiredAt("/lines/0/order_number");
+    String id = recorded("exchange").requiredAt("/checkout/id").asText();
+    JsonNode exchanged = read("/checkouts/" + id);
+    String passes = "/orders/" + exchanged.requiredAt("/lines/0/order_number");
+    String pool = sale + "-Ball";
+    assertThat("/orders/" + exchanged.get("exchange_of")).isEqualTo(seats);
+    assertThat(exchanged.path("paid_by").asText()).isEqualTo("cash");
+    JsonNode evening = read("/pools/" + pool);
+    assertThat(List.of("state", "called_off", "group", "starts_at"))
+        .map(field -> evening.path(field).asText())
+        .containsExactly("closed", "done", "Winter", "2999-02-01T19:00:00Z");
+
+    // A repetition of the call-off must refund nothing more.
+    Request callOff =
+        Request.post(operator, "/pools/" + pool + "/call-off", null, "{'fair_share':true}");
+    JsonNode sums =
+        Awaitility.await().until(() -> transcript.data(callOff), s -> s.get("done").asBoolean());
+    assertThat(sums.get("amount").asDouble()).as("%s", sums).isEqualTo(118.5);
+    assertThat(amounts(seats)).containsExactly(3.0, 18.5, 18.5);
+    assertThat(amounts(passes)).containsExactly(100.0);
+    JsonNode refunds = read(seats + "/cancellations?view=all");
+    assertThat(refunds.at("/0/paid_by").asText()).isEqualTo("card");
+    assertThat(refunds.at("/1/exchanged_for").asText()).isEqualTo(id);
+    assertThat(refunds.at("/2/called_off").asText()).isEqualTo(pool);
+    assertThat(states(seats)).containsExactly("cancelled", "cancelled");
+    assertThat(states(passes)).containsExactly("cancelled", "cancelled");
+
+    assertAccount(seats, 0, "18.5 cash");
+    assertAccount(passes, 100);
+    assertThat(outcome(seats + "/payouts", "{'paid_by':'card'}")).isEqualTo("already_refunded");
+    assertThat(outcome(passes + "/payouts", "{'paid_by':'card'}")).isEqualTo("200");
+    assertAccount(passes, 0, "100.0 card");
+  }
+
+  private void assertAccount(String order, double owed, String... payouts) {
+    JsonNode account = read(order + "/payouts");
+    assertThat(account.get("owed").asDouble()).as("%s", account).isEqualTo(owed);
+    assertThat(account.get("payouts"))
+        .map(paid -> paid.get("amount").asDouble() + " " + paid.get("paid_by").asText())
+        .containsExactly(payouts);
+  }
+
+  private JsonNode recorded(String key) {
+    return transcript.data(StoredDataTest.withKey(requests, sale + "-" + key));
+  }
+
+  private String order(String key) {
+    return "/orders/" + recorded(key).required("order_number");
+  }
+
+  private JsonNode read(String path) {
+    return transcript.data(Request.get(operator, path));
+  }
+
+  private List<String> states(String orderOrCheckout) {
+    return read(orderOrCheckout + "/tickets").findValuesAsText("state");
+  }
+
+  private List<Double> amounts(String order) {
+    return read(order + "/cancellations?view=all").findValues("amount").stream()
+        .map(JsonNode::asDouble)
+        .toList();
+  }
+
+  /** Returns the reason of the refusal, or else the status. */
+  private String outcome(String path, String body) {
+    String key = UUID.randomUUID().toString();
+    TestStore.Answer answer = transcript.send(Request.post(operator, path, key, body));
+    return answer.json().at("/error/reason").asText("" + answer.status());
+  }
+}

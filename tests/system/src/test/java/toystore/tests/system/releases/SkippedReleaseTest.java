@@ -1,0 +1,127 @@
+package toystore.tests.system.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import toystore.tests.suites.LongSuite;
+import toystore.tests.system.TestStore;
+import toystore.tests.system.ToyctlProcess;
+
+/** Upgrades of a store of release 1.2.0 on one host. */
+@LongSuite.Upgrades
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class SkippedReleaseTest {
+  private static final String BASKET = "{'lines':[{'name':'Tux','quantity':2}],'confirm':true%s}";
+  private static final String WAIT = "--wait-timeout=300";
+
+  private static ToyctlProcess toyctl(TestStore store, PreviousRelease release) throws Exception {
+    release.build();
+    return new ToyctlProcess(store.toyctl().globalOptions().toArray(String[]::new))
+        .ofCheckout(release.home());
+  }
+
+  /** Repeats the request while its outcome is unknown. In the body, ' stands for a double quote. */
+  private static TestStore.Answer post(TestStore store, String path, String body) {
+    String key = UUID.randomUUID().toString();
+    return Awaitility.await()
+        .until(
+            () -> store.post(path, body.replace('\'', '"'), "Idempotency-Key", key),
+            answer -> answer.status() != 503 || answer.body().contains("all replicas upgraded"));
+  }
+
+  private static Map<Path, String> sizesAndTimes(Path directory) throws IOException {
+    Map<Path, String> found = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.toList()) {
+        found.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
+      }
+    }
+    return found;
+  }
+
+  @Test
+  @DisplayName(
+      "A rolling upgrade and a new node refuse the running store, but it opens after a stop")
+  void refusesUntilTheStoreStops() throws Exception {
+    try (TestStore store = TestStore.prepare()) {
+      ToyctlProcess old = toyctl(store, PreviousRelease.WITHOUT_SEASONS);
+      old.run("up", "--skip-cache", WAIT).succeeded();
+      long first = store.buy("Tux", 1);
+      List<String> pids = old.run("status", "-o", "json").json().findValuesAsText("pid");
+
+      ToyctlProcess.Outcome rolling = store.toyctl().run("restart", "--rolling");
+
+      assertThat(rolling.exitCode()).isEqualTo(1);
+      assertThat(rolling.err())
+          .contains("catalog", "order-1", "frontend", "a release before 1.3.0", "toyctl down");
+      assertThat(old.run("status", "-o", "json").json().findValuesAsText("pid"))
+          .isNotEmpty()
+          .isEqualTo(pids);
+
+      old.run("stop", "order-1").succeeded();
+      Map<Path, String> files = sizesAndTimes(store.data().resolve("order-1"));
+
+      ToyctlProcess.Outcome start = store.toyctl().run("start", "order-1");
+
+      assertThat(start.exitCode()).isEqualTo(2);
+      assertThat(start.err()).contains("order-1 cannot join", "before 1.3.0", "toyctl down");
+      assertThat(sizesAndTimes(store.data().resolve("order-1"))).isEqualTo(files);
+      old.run("start", "order-1", WAIT).succeeded();
+
+      old.run("down").succeeded();
+      store.toyctl().run("up", "--skip-cache").succeeded();
+      assertThat(store.buy("Tux", 1)).isEqualTo(first + 1);
+      store.assertExact();
+    }
+  }
+
+  @Test
+  @DisplayName("A store of the last release that is still at level 4 sells with either side new")
+  void sellsBelowTheNewestLevel() throws Exception {
+    try (TestStore store = TestStore.prepare()) {
+      ToyctlProcess old = toyctl(store, PreviousRelease.WITHOUT_SEASONS);
+      ToyctlProcess last = toyctl(store, PreviousRelease.LAST);
+      old.run("up", "--skip-cache", WAIT).succeeded();
+      assertThat(post(store, "/checkouts", BASKET.formatted("")).status()).isEqualTo(200);
+      old.run("down").succeeded();
+      // The level cannot rise while order-1 is down.
+      last.run("start", "catalog", "order-2", "order-3", WAIT).succeeded();
+      store.startNode("frontend").succeeded();
+      assertSellsWithoutLabels(store);
+
+      store.toyctl().run("stop", "frontend", "order-2", "order-3").succeeded();
+      store.toyctl().run("start", "order-2", "order-3").succeeded();
+      last.run("start", "frontend", WAIT).succeeded();
+      assertSellsWithoutLabels(store);
+
+      store.startNode("order-1").succeeded();
+      Awaitility.await()
+          .until(
+              () ->
+                  post(store, "/checkouts", BASKET.formatted(",'paid_by':'cash'")).status() == 200);
+      store.assertExact();
+    }
+  }
+
+  private static void assertSellsWithoutLabels(TestStore store) {
+    TestStore.Answer sale = post(store, "/checkouts", BASKET.formatted(""));
+    assertThat(sale.status()).as(sale.body()).isEqualTo(200);
+    String order = "/orders/" + sale.json().at("/data/lines/0/order_number");
+    assertThat(post(store, order + "/cancellations", "{'quantity':1,'restock':true}").status())
+        .isEqualTo(200);
+    assertThat(post(store, "/checkouts", BASKET.formatted(",'paid_by':'cash'")).body())
+        .contains("needs all replicas upgraded");
+  }
+}

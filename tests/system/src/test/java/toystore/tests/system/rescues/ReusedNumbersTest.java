@@ -1,0 +1,104 @@
+package toystore.tests.system.rescues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import toystore.client.Sales;
+import toystore.client.StoreException;
+import toystore.client.Tickets;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.ExchangeRequest;
+import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
+import toystore.tests.suites.LongSuite;
+import toystore.tests.system.TestStore;
+
+/** A shop repeats its requests after a restore has given their numbers to other orders. */
+@LongSuite.Rescues
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class ReusedNumbersTest {
+  private static final RefundRequest REFUND = RefundRequest.ofUnits(List.of(1), true);
+  private static final ExchangeRequest EXCHANGE =
+      ExchangeRequest.of(List.of(1), new Basket.Line("Box", 1));
+
+  private final TestStore store = TestStore.startWithSettings("", "Tux");
+  private final ToyStore client = new ToyStore(List.of(store.frontEnd()), Duration.ofMinutes(1));
+  private final Sales sales = client.sales();
+  private final Tickets tickets = sales.tickets();
+
+  @AfterEach
+  void stop() {
+    client.close();
+    store.close();
+  }
+
+  private String run(String command) {
+    return store.toyctl().run(command.split(" ", -1)).succeeded().out();
+  }
+
+  private Checkout.Line sell(String customer) throws InterruptedException {
+    Basket basket = Basket.of(new Basket.Line("Seat", 1)).forCustomer(customer);
+    return sales.create(basket.confirmedAtOnce().withPaidBy("cash"), customer).lines().getFirst();
+  }
+
+  private static void assertWrongOrder(ThrowingCallable write) {
+    assertThatExceptionOfType(StoreException.class)
+        .isThrownBy(write)
+        .extracting(StoreException::refusal)
+        .isEqualTo(new Refusal(Refusal.Reason.WRONG_ORDER));
+  }
+
+  @Test
+  @DisplayName("A refund and an exchange with old keys and proofs leave the new buyers' tickets")
+  void repeatsHitNoStranger() throws Exception {
+    run("pool add Hall --quantity=9");
+    run("product add Seat --price=20 --quantity=9 --uses=Hall");
+    run("product add Box --price=20 --quantity=9 --uses=Hall");
+    String kept = sell("kept").proof();
+    run("backup create");
+    String ada = sell("ada").proof();
+    String bob = sell("bob").proof();
+    tickets.refund(1, ada, REFUND, "refund");
+    tickets.exchange(2, bob, EXCHANGE, "exchange");
+
+    run("down --wipe --yes");
+    run("backup restore");
+    run("up --skip-cache");
+    assertWrongOrder(() -> tickets.refund(1, ada, REFUND, "refund"));
+    String stranger = sell("cy").proof();
+    sell("di");
+
+    assertWrongOrder(() -> tickets.refund(1, ada, REFUND, "refund"));
+    assertWrongOrder(() -> tickets.exchange(2, bob, EXCHANGE, "exchange"));
+    assertThat(List.of(tickets.ofOrder(1).getFirst(), tickets.ofOrder(2).getFirst()))
+        .extracting(Ticket::state)
+        .containsOnly(Ticket.State.VALID);
+
+    // The shop repeats a lost sale with its key, and goes on with the new number and proof.
+    Checkout.Line again = sell("ada");
+    assertThat(again.orderNumber()).isEqualTo(3);
+    tickets.refund(3, again.proof(), REFUND, "refund");
+
+    // An order keeps its proof through a restore and in the archive.
+    assertThat(sales.order(0).proof()).isEqualTo(kept);
+    run("pool call-off Hall --cancel-others --yes");
+    run("archive create --keep=1");
+    assertThat(tickets.payouts(1).proof()).isEqualTo(stranger);
+    assertWrongOrder(() -> tickets.payOut(1, ada, "cash", "payout"));
+    assertThat(tickets.payOut(1, stranger, "cash", "payout").amount()).isEqualByComparingTo("20");
+    assertThat(store.toyctl().run("order", "payout", "0", "--paid-by=cash", "--proof=" + ada).err())
+        .contains("order 0 is not the order of this Order-Proof");
+    assertThat(run("order payout 0 --paid-by=cash --proof=" + kept)).contains("paid out 20.00");
+  }
+}
