@@ -25,7 +25,6 @@ import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
-import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /**
@@ -39,7 +38,7 @@ final class StoreTokens {
   private final CommandContext context;
   private final StoreConfig config;
   private final TokenFile file;
-  private final NodeClient nodes;
+
   private final TokenLogClient log;
   private final boolean started;
 
@@ -56,8 +55,8 @@ final class StoreTokens {
     }
     this.file =
         new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens());
-    this.nodes = context.nodeClient(config);
-    this.log = new TokenLogClient(nodes, config.nodes(Role.ORDER), context.timeout());
+    this.log =
+        new TokenLogClient(context.nodeClient(config), config.nodes(Role.ORDER), context.timeout());
     this.started = ClusterFile.read(context.dataDirectory()) != null;
   }
 
