@@ -157,6 +157,8 @@ class BrowserHabitsTest {
     field(page, "Number of Drum").fill("2");
     // Like a duplicated tab, this one begins with a copy of the tab's storage.
     Page copy = page.waitForPopup(() -> page.evaluate("void open(location.href)"));
+    // A tab that opens during the sale would first ask about that unanswered sale.
+    assertThat(field(copy, "Number of Drum")).hasValue("2");
     press(page, "Sell for 20.00");
     assertThat(page.locator(".outcome")).containsText("Collect 20.00 by card");
     link(page, "Next sale").click();
