@@ -178,7 +178,9 @@ public final class Node {
         SharedProcess.isFirst(self.name())
             ? OwnCertificate.use(config, self.name())
             : OwnCertificate.read(config, self.name());
-    refuseOlderNodes(config, self);
+    if (arguments.joinsStore()) {
+      refuseOlderNodes(config, self);
+    }
     if (certificate != null) {
       certificate.watch(CERTIFICATE_CHECK_INTERVAL);
     }

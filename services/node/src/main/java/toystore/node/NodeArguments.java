@@ -3,6 +3,7 @@ package toystore.node;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ConfigException;
 
@@ -51,6 +52,11 @@ final class NodeArguments {
   @Nullable Path config() {
     String file = values.get("--config");
     return file == null ? null : Path.of(file);
+  }
+
+  /** False if the process only rewrites the node's files, and then ends. */
+  boolean joinsStore() {
+    return Stream.of("--restore", "--recover", "--convert-to").noneMatch(values::containsKey);
   }
 
   /** The value of an argument, or null if it was not given. */

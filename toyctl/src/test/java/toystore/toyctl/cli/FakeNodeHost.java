@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.cluster.NodeSettings;
+import toystore.cluster.ReleaseCheck;
 import toystore.config.RecordedSettings;
 import toystore.config.RememberedSettings;
 import toystore.config.Role;
@@ -101,6 +102,10 @@ final class FakeNodeHost {
   private Reply answer(Request request) throws IOException {
     return switch (request.path()) {
       case ApiPaths.STATUS -> {
+        if (request.query().contains(ReleaseCheck.PARAMETER)) {
+          yield Reply.ok(
+              new ReleaseCheck.Told(self.name(), config.cluster(), ReleaseCheck.RELEASE));
+        }
         if (answersLeft.getAndDecrement() == 0) {
           process.shutdownOutput();
         }

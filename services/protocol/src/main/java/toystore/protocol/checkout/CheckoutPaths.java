@@ -8,6 +8,9 @@ public final class CheckoutPaths {
   /** Only a leader of release 1.3.0 has this path. Below level 5, it refuses {@link #REQUESTS}. */
   public static final String RELEASE_1_3_REQUESTS = "/pool-requests";
 
+  /** Like {@link #RELEASE_1_3_REQUESTS}, for cancellations with the fields of level 4. */
+  public static final String RELEASE_1_3_REFUNDS = "/refund-requests";
+
   /** The catalog leader changes products and pools. */
   public static final String POOL_EDITS = "/pool-edits";
 

@@ -9,7 +9,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
@@ -68,6 +67,11 @@ public final class CheckoutSender implements AutoCloseable {
 
   /** Whether a leader has accepted a batch, so that a later refusal can follow an effect. */
   private volatile boolean accepted;
+
+  /**
+   * Whether the store may have level 5, so that a refusal can come from a leader that is behind.
+   */
+  private volatile boolean mayHaveSeasons;
 
   public CheckoutSender(LeaderClient orders, StoreConfig config) {
     this.orders = orders;
@@ -176,31 +180,49 @@ public final class CheckoutSender implements AutoCloseable {
     return ProvenWrite.send(
         writes,
         (requests, proofs) -> send(CheckoutPaths.REQUESTS, requests, proofs, deadline),
-        (reply, requests) ->
-            reply.status() == CheckoutPaths.NOT_UPGRADED
-                ? callRelease13(requests, NodeErrors.ofMessage(reply), deadline)
-                : attempts(reply, requests.size()));
+        (reply, requests) -> {
+          if (reply.ok()) {
+            mayHaveSeasons = true;
+          }
+          return reply.status() == CheckoutPaths.NOT_UPGRADED
+              ? callRelease13(requests, NodeErrors.ofMessage(reply), deadline)
+              : attempts(reply, requests.size());
+        });
   }
 
   /**
-   * A leader of release 1.3.0 refuses every batch while its store is below level 5. Its other path
-   * checks no level, so that path gets only the requests that need the lowest one.
+   * A leader of release 1.3.0 refuses every batch while its store is below level 5. It has a path
+   * for cancellations at level 4, and one that checks no level.
    */
   private List<Attempt<CheckoutAnswer>> callRelease13(
       List<CheckoutRequest> requests, ApiException why, Deadline deadline) throws IOException {
-    Predicate<CheckoutRequest> isPlain = request -> request.level() == FeatureLevel.CHECKOUTS;
-    List<CheckoutRequest> plain =
-        requests.stream().filter(isPlain).map(CheckoutRequest::anonymous).toList();
-    Attempt<CheckoutAnswer> refused = new Attempt.Refused<>(why.problem());
-    if (plain.isEmpty()) {
-      return Collections.nCopies(requests.size(), refused);
+    Attempt<CheckoutAnswer> tooNew =
+        mayHaveSeasons
+            ? new Attempt.Undecided<>(why.problem().message())
+            : new Attempt.Refused<>(why.problem());
+    List<CheckoutRequest> known = upTo(FeatureLevel.TICKETS, requests);
+    NodeReply reply =
+        known.stream().anyMatch(CheckoutRequest.Cancel.class::isInstance)
+            ? send(CheckoutPaths.RELEASE_1_3_REFUNDS, known, null, deadline)
+            : null;
+    if (reply == null || reply.status() == CheckoutPaths.NOT_UPGRADED) {
+      known = upTo(FeatureLevel.CHECKOUTS, requests);
+      if (known.isEmpty()) {
+        return Collections.nCopies(requests.size(), tooNew);
+      }
+      List<CheckoutRequest> anonymous = known.stream().map(CheckoutRequest::anonymous).toList();
+      reply = send(CheckoutPaths.RELEASE_1_3_REQUESTS, anonymous, null, deadline);
     }
-    NodeReply reply = send(CheckoutPaths.RELEASE_1_3_REQUESTS, plain, null, deadline);
     if (reply.status() == 404) {
       throw new IOException("an upgraded leader has taken over");
     }
-    Iterator<Attempt<CheckoutAnswer>> ofPlain = attempts(reply, plain.size()).iterator();
-    return requests.stream().map(each -> isPlain.test(each) ? ofPlain.next() : refused).toList();
+    Set<CheckoutRequest> sent = Set.copyOf(known);
+    Iterator<Attempt<CheckoutAnswer>> ofSent = attempts(reply, known.size()).iterator();
+    return requests.stream().map(each -> sent.contains(each) ? ofSent.next() : tooNew).toList();
+  }
+
+  private static List<CheckoutRequest> upTo(int level, List<CheckoutRequest> requests) {
+    return requests.stream().filter(request -> request.level() <= level).toList();
   }
 
   private NodeReply send(

@@ -50,13 +50,16 @@ class CheckoutSenderTest {
   /** Whether the leader runs release 1.3.0 in a store below level 5. */
   private volatile boolean belowSeasons;
 
+  /** The paths on which that leader decides. */
+  private volatile List<String> olderPaths = List.of("/pool-requests");
+
   /** Its leader first gives the prepared replies, and then final answers. */
   private final CheckoutSender sender =
       new CheckoutSender(
           orderLeader(
               CheckoutRequest.Batch.class,
               (path, batch) -> {
-                if (!path.equals(belowSeasons ? "/pool-requests" : "/season-requests")) {
+                if (!(belowSeasons ? olderPaths : List.of("/season-requests")).contains(path)) {
                   return error(belowSeasons ? 501 : 404, "order-2 does not answer", null);
                 }
                 CompletableFuture<NodeReply> prepared = replies.poll();
@@ -169,6 +172,33 @@ class CheckoutSenderTest {
 
     assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
     assertThat(received).containsExactly(List.of(RELEASE), List.of(RELEASE));
+  }
+
+  @Test
+  @DisplayName("A leader of release 1.3.0 gets the name of who cancels, unless it is below level 4")
+  void olderLeaderLearnsWhoCancels() throws InterruptedException {
+    CheckoutRequest cancel = new CheckoutRequest.Cancel(CHECKOUT, 7, 1, false, null, null, "ada");
+    belowSeasons = true;
+    assertThat(sender.decide(cancel)).isEqualTo(FINAL);
+    olderPaths = List.of("/pool-requests", "/refund-requests");
+    assertThat(sender.decide(cancel)).isEqualTo(FINAL);
+
+    assertThat(received).containsExactly(List.of(cancel.anonymous()), List.of(cancel));
+  }
+
+  @Test
+  @DisplayName("After an accepted batch, an older leader that is behind refuses no labelled sale")
+  void olderLeaderThatIsBehindRefusesNothing() throws InterruptedException {
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    replies.add(CompletableFuture.failedFuture(new IOException("connection reset")));
+    replies.add(error(501, "not all have answered yet", null));
+    List<Basket.Line> lines = List.of(new Basket.Line("Adult", 1));
+
+    assertThat(
+            sender.decide(
+                new CheckoutRequest.Create(
+                    Uuids.fresh(), lines, "ada", null, 60, null, false, null, "cash")))
+        .isEqualTo(FINAL);
   }
 
   /** Returns when the request waits for its answer. */

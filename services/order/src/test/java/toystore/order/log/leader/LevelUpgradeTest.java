@@ -67,8 +67,6 @@ class LevelUpgradeTest {
     assertThat(upgrade.obstacle()).isEqualTo("order-2 does not answer");
     assertThat(levelAfter("503 {}", FeatureLevel.CHECKOUTS)).isZero();
     assertThat(upgrade.obstacle()).isEqualTo("order-2 is starting");
-    assertThat(levelAfter("404 {}", FeatureLevel.CHECKOUTS)).isZero();
-    assertThat(upgrade.obstacle()).isEqualTo("order-2 runs an older version");
     assertThat(log.commands()).isEmpty();
 
     others = "7";

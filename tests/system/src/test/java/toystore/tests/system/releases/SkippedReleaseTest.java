@@ -121,6 +121,8 @@ class SkippedReleaseTest {
     String order = "/orders/" + sale.json().at("/data/lines/0/order_number");
     assertThat(post(store, order + "/cancellations", "{'quantity':1,'restock':true}").status())
         .isEqualTo(200);
+    assertThat(post(store, order + "/cancellations", "{'quantity':0,'amount':1}").status())
+        .isEqualTo(200);
     assertThat(post(store, "/checkouts", BASKET.formatted(",'paid_by':'cash'")).body())
         .contains("needs all replicas upgraded");
   }

@@ -346,8 +346,21 @@ public final class ProductFileCommands {
       ThrowingStoreClient store = context.store();
       List<FullProduct> full =
           store.sales("product export", null, context.timeout(), Sales::products);
-      export(store.sales("product export", null, context.timeout(), Sales::pools), full);
+      export(pools(store, full), full);
       return ExitCode.OK;
+    }
+
+    private List<Pool> pools(ThrowingStoreClient store, List<FullProduct> products)
+        throws InterruptedException {
+      if (products.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
+        return store.sales("product export", null, context.timeout(), Sales::pools);
+      }
+      // A catalog that does not know the store's feature level cannot list pools.
+      List<Pool> pools = store.ifKnown(context.timeout(), Sales::pools);
+      if (pools == null) {
+        context.output().warn("the store has not told its pools; no product uses one");
+      }
+      return requireNonNullElse(pools, List.of());
     }
 
     private void export(List<Pool> pools, List<FullProduct> full) {

@@ -55,6 +55,7 @@ class ImportCommandTest {
   private volatile List<ProductChanges.State> answer = List.of();
   private volatile RestockPolicy restock = RestockPolicy.NEVER;
   private volatile long limit = 4;
+  private volatile boolean listsPools = true;
   private final AtomicInteger reads = new AtomicInteger();
 
   /** The catalog's answer to the first, second and each further read. */
@@ -89,7 +90,7 @@ class ImportCommandTest {
       return Reply.data(answer);
     }
     if (request.path().equals(ApiPaths.POOLS)) {
-      return Reply.data(List.of());
+      return listsPools ? Reply.data(List.of()) : Reply.problem(404, "no pools yet");
     }
     Stream<Stock> onSale = stock.stream().filter(s -> !s.retired());
     if (!request.path().equals(ApiPaths.PRODUCTS)) {
@@ -151,6 +152,18 @@ class ImportCommandTest {
     has("Stalls", 10, 0, false);
     assertThat(imports(exported, SET).out()).contains("1 product unchanged");
     assertThat(sent).isEmpty();
+  }
+
+  @Test
+  @DisplayName("Products without pools are exported although the store cannot list its pools")
+  void exportNeedsNoPools() {
+    has("Stalls", 6, 0, false);
+    listsPools = false;
+
+    CliHarness.Result result = cli.run("product", "export");
+
+    assertThat(result.out()).contains("Stalls,20.00,6");
+    assertThat(result.err()).contains("has not told its pools");
   }
 
   @Test
