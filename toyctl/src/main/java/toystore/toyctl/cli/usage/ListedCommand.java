@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public record ListedCommand(Task task, String name, String summary, Supplier<Object> command) {
   /** The order of the help, in which the commands of the core and of add-ons alternate. */
   public static final Comparator<ListedCommand> ORDER =
-      Comparator.comparing(ListedCommand::task).thenComparing(ListedCommand::position);
+      Comparator.comparing(ListedCommand::task).thenComparingInt(ListedCommand::position);
 
   private int position() {
     int position = (" " + task.names + " ").indexOf(" " + name + " ");

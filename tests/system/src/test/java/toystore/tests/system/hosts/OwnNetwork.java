@@ -81,7 +81,9 @@ public final class OwnNetwork {
       Class<? extends Scenario> scenario, String engine, Path temp, DeployedHosts hosts)
       throws Exception {
     try (hosts) {
-      scenario.getDeclaredConstructor().newInstance().run(new DeployedStore(hosts, engine, temp));
+      var constructor = scenario.getDeclaredConstructor();
+      constructor.setAccessible(true);
+      constructor.newInstance().run(new DeployedStore(hosts, engine, temp));
     }
   }
 }
