@@ -110,7 +110,7 @@ final class CoreCommands {
             group.getCommandSpec().usageMessage().synopsisSubcommandLabel().split("[ (|)]+", -1));
     all.stream()
         .map(command -> new CommandLine(command))
-        .sorted(Comparator.comparing(command -> usage.indexOf(command.getCommandName())))
+        .sorted(Comparator.comparingInt(command -> usage.indexOf(command.getCommandName())))
         .forEach(command -> group.addSubcommand(command));
     return group;
   }
