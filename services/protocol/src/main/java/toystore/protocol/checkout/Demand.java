@@ -142,7 +142,10 @@ public final class Demand {
     return totalCents;
   }
 
-  /** The pools with a queue of which this basket needs units. */
+  /**
+   * The pools with a queue of which this basket needs units. An exchange can have to obey further
+   * queues, which only the order leader checks.
+   */
   public List<Article> queues() {
     return shares.isEmpty()
         ? List.of()

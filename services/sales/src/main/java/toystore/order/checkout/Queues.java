@@ -10,7 +10,7 @@ public interface Queues {
   /** The pools of a product, as far as the leader knows them. */
   List<PoolUse> uses(String product);
 
-  /** Whether a request that wants units is willing to wait, or has a product with a queue. */
+  /** Whether a request that wants units is willing to wait, or may have to obey a queue. */
   boolean concern(CheckoutAttempt attempt);
 
   /** Gives each of these requests its answer. A refusal comes after all earlier entries. */

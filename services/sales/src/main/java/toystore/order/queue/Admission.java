@@ -4,14 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.order.checkout.CheckoutAttempt;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.ByteBudget;
@@ -107,7 +110,7 @@ public final class Admission {
     }
     List<Refusal.Line> shortage = stock.shortage(demand);
     List<Article> busy =
-        demand.queues().stream()
+        queuesAhead(demand).stream()
             .filter(
                 pool ->
                     entered.containsKey(pool.name())
@@ -134,6 +137,32 @@ public final class Admission {
     }
     stock.take(demand, customer);
     return new Serve(null);
+  }
+
+  /**
+   * The queues that come before a request: those of its products. An exchange can keep its units of
+   * a queue's own pool, and still take a place of another evening. So it is spared a queue only for
+   * a product that needs no further unit of any pool, and has enough for those who wait.
+   */
+  private Set<Article> queuesAhead(Demand demand) {
+    Set<String> further =
+        demand.needs().stream()
+            .filter(need -> need.units() > 0)
+            .map(need -> need.article().name())
+            .collect(Collectors.toSet());
+    Set<Article> ahead = new LinkedHashSet<>();
+    for (Demand.Need need : demand.needs()) {
+      List<PoolUse> uses = need.article().saleTerms().uses();
+      boolean takesPlaces = uses.stream().anyMatch(use -> further.contains(use.name()));
+      for (PoolUse use : uses) {
+        Article pool = requireNonNull(stock.row(use.name()));
+        if (pool.saleTerms().queue()
+            && (takesPlaces || stock.leavesTooFew(need, room.queue(pool.name())))) {
+          ahead.add(pool);
+        }
+      }
+    }
+    return ahead;
   }
 
   private boolean hasObstacle(Article pool) {
@@ -188,7 +217,7 @@ public final class Admission {
     if (time == null && stock.mayFit(demand)) {
       behindOpenHolds.add(pool.name());
     }
-    stock.addPlace(customer, pool.name(), 1);
+    stock.addPlace(customer, pool.name(), create.lines(), 1);
     return new Wait(
         entry,
         demand.needs().stream()

@@ -1,6 +1,7 @@
 package toystore.order.queue;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -18,6 +19,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.Demand;
 import toystore.protocol.checkout.QueueRound;
 
 /**
@@ -81,7 +83,7 @@ final class PlannedRound {
       attempt.answer(REPLAN);
       if (each.getValue() instanceof Admission.Serve) {
         CheckoutStep.Held held = nextHold.next();
-        complete &= held != null;
+        complete &= held != null && hasPlannedPools(attempt, held);
         if (held != null) {
           attempt.grant(held);
         }
@@ -119,6 +121,12 @@ final class PlannedRound {
         .filter(attempt -> !logged.contains(attempt))
         .forEach(attempt -> attempt.answer(REPLAN));
     return false;
+  }
+
+  /** A product can get other pools between the plan and the hold, and with them another queue. */
+  private boolean hasPlannedPools(CheckoutAttempt attempt, CheckoutStep.Held held) {
+    Demand planned = requireNonNull(attempt.wanted()).demand(plan.stock()::row);
+    return planned.shares().equals(requireNonNullElse(held.shares(), List.of()));
   }
 
   /** The outcome that an entry without steps would have. */

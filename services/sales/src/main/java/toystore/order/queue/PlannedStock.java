@@ -1,5 +1,7 @@
 package toystore.order.queue;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CustomerUnits;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.checkout.Demand;
 import toystore.protocol.pool.Article;
@@ -22,6 +25,9 @@ final class PlannedStock {
   private final Function<String, @Nullable Article> rows;
   private final Map<String, Long> taken = new HashMap<>();
   private final Map<String, Customer> customers = new HashMap<>();
+
+  /** By how much the round changes the units of each product for which checkouts wait. */
+  private final Map<String, Long> awaited = new HashMap<>();
 
   PlannedStock(CheckoutBook book, Function<String, @Nullable Article> rows) {
     this.book = book;
@@ -54,6 +60,22 @@ final class PlannedStock {
     return demand.beyond(this::atBest).isEmpty();
   }
 
+  /**
+   * Whether a need leaves less of a product's own stock than a queue wants of it. The queue can use
+   * no more than the product's pools allow.
+   */
+  boolean leavesTooFew(Demand.Need need, PoolQueue queue) {
+    Article product = need.article();
+    long left = free(product) - need.units();
+    long allowed = Long.MAX_VALUE;
+    for (PoolUse use : product.saleTerms().uses()) {
+      allowed = Math.min(allowed, atBest(requireNonNull(row(use.name()))) / use.quantity());
+    }
+    return need.units() > 0
+        && left < allowed
+        && left < queue.awaited(product.name()) + awaited.getOrDefault(product.name(), 0L);
+  }
+
   List<Refusal.Line> overLimit(Demand demand, @Nullable String customer) {
     return customer == null ? List.of() : demand.overLimit(name -> owned(customer, name));
   }
@@ -71,8 +93,9 @@ final class PlannedStock {
     }
   }
 
-  /** Notes that a customer gets a place, or with -1 gives one up. */
-  void addPlace(String customer, String pool, long places) {
+  /** Notes that a customer gets a place for a basket, or with -1 gives one up. */
+  void addPlace(String customer, String pool, List<Basket.Line> basket, long places) {
+    basket.forEach(line -> awaited.merge(line.name(), places * line.quantity(), Long::sum));
     customer(customer).planned().merge(CustomerUnits.placeIn(pool), places, Long::sum);
   }
 

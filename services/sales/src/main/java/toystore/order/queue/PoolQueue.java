@@ -299,6 +299,17 @@ final class PoolQueue {
     wishes.values().forEach(wish -> wish.endsBelow = 0);
   }
 
+  /** The units of a product for which checkouts wait. */
+  synchronized long awaited(String product) {
+    long units = 0;
+    for (Wish wish : wishes.values()) {
+      for (Basket.Line line : wish.lines()) {
+        units += line.name().equals(product) ? (long) wish.waiting * line.quantity() : 0;
+      }
+    }
+    return units;
+  }
+
   synchronized boolean hasWish(List<Basket.Line> lines) {
     return wishes.containsKey(lines);
   }

@@ -26,6 +26,7 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.PoolChanges;
@@ -162,9 +163,19 @@ public final class QueueService implements Queues {
 
   @Override
   public boolean concern(CheckoutAttempt attempt) {
+    BasketHold wanted = requireNonNull(attempt.wanted());
     return (attempt.request() instanceof CheckoutRequest.Create create && create.waits() != null)
-        || requireNonNull(attempt.wanted()).lines().stream()
-            .anyMatch(line -> rows.hasQueue(line.name()));
+        || bringsPlaces(wanted)
+        || wanted.lines().stream().anyMatch(line -> rows.hasQueue(line.name()));
+  }
+
+  /**
+   * Whether the old tickets of an exchange have units of a pool besides those of their product. The
+   * rows may be too old to know that pool's queue, and the catalog reports a queue only if it must
+   * hold units of its pool.
+   */
+  private static boolean bringsPlaces(BasketHold wanted) {
+    return wanted.brought() != null && wanted.brought().size() > 1;
   }
 
   @Override

@@ -267,7 +267,7 @@ public final class RoundPlanner {
     } else {
       turns.add(checkout);
       stock.take(demand, checkout.customer());
-      stock.addPlace(requireNonNull(checkout.customer()), pool.name(), -1);
+      stock.addPlace(requireNonNull(checkout.customer()), pool.name(), checkout.basket(), -1);
       countTurn(pool);
     }
     leaving.merge(pool.name(), 1, Integer::sum);

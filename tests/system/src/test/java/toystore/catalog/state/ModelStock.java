@@ -116,6 +116,24 @@ public final class ModelStock {
         row("Whale", 9).withTerms(Terms.first(false, uses, 0)));
   }
 
+  /**
+   * Like {@link #pool}, with a queue that gives one turn a minute. There is only one Whale.
+   *
+   * @param evening whether a second pool limits the Whale, and not its own stock
+   */
+  public static ModelStock show(int units, boolean evening) {
+    var times = new TermsChange(null, OPENS_MS, CLOSES_MS, true, 1);
+    var hall = new PoolUse(POOL, 1);
+    var tux = new TermsChange(List.of(hall), null, null, null, null);
+    var both = new TermsChange(List.of(hall, new PoolUse("Sunday", 1)), null, null, null, null);
+    return new ModelStock(
+        row(POOL, units).withTerms(Terms.first(true, times, 0)),
+        row("Sunday", 1)
+            .withTerms(Terms.first(true, new TermsChange(null, null, null, null, null), 0)),
+        row("Tux", 9).withTerms(Terms.first(false, tux, 0)),
+        row("Whale", evening ? 9 : 1).withTerms(Terms.first(false, evening ? both : tux, 0)));
+  }
+
   private static ProductRow row(String name, int units) {
     return new ProductRow(name, 0, 100, units, units, 0, 0, 1);
   }

@@ -29,17 +29,23 @@ import toystore.order.queue.WaitingRoom;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.QueueRound;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolDrawn;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.OrdersSince;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.models.ModelState;
 
@@ -58,14 +64,35 @@ final class QueueModel implements ModelState<QueueModel> {
   /**
    * The requests are texts of letters: a and b wait for one unit of different products, c for two,
    * d for three, and p wants one without waiting. Each letter is a customer, who may release at any
-   * time.
+   * time. Also, t buys a Tux, and x exchanges it for a Whale, which is the product of b.
    *
    * @param early whether the pool is upcoming at the start
    * @param before the requests that are decided at the start, in their order
    * @param later the requests that can come in any round
    * @param rounds the most rounds in one run
    */
-  record Setup(int stock, boolean early, String before, String later, int rounds, boolean closes) {}
+  record Setup(
+      int stock,
+      boolean early,
+      String before,
+      String later,
+      int rounds,
+      boolean closes,
+      Whales whales) {
+    Setup(int stock, boolean early, String before, String later, int rounds, boolean closes) {
+      this(stock, early, before, later, rounds, closes, Whales.PLENTY);
+    }
+  }
+
+  /**
+   * What limits the Whale besides the pool. If there is only one, the queue has a pace, which gives
+   * turns only in rounds without a request.
+   */
+  enum Whales {
+    PLENTY,
+    ONE_IN_STOCK,
+    ONE_IN_EVENING
+  }
 
   /** A fault in the leader's steps, which the model takes itself. */
   enum Fault {
@@ -88,6 +115,12 @@ final class QueueModel implements ModelState<QueueModel> {
           new Setup(2, true, "ac", "bp", 3, true),
           new Setup(2, false, "", "acp", 3, false),
           new Setup(2, false, "cab", "p", 2, true));
+
+  static final List<Setup> EXCHANGE_SETUPS =
+      List.of(
+          new Setup(2, false, "t", "bx", 2, false, Whales.ONE_IN_STOCK),
+          new Setup(2, false, "t", "bx", 2, false, Whales.ONE_IN_EVENING),
+          new Setup(2, false, "tb", "x", 2, false, Whales.ONE_IN_EVENING));
 
   /** Returns the first violation in any setup. Another class loader can run it. */
   public static final class Search implements Supplier<String> {
@@ -124,9 +157,36 @@ final class QueueModel implements ModelState<QueueModel> {
    * @param holds the holds that the catalog has granted
    */
   private record Round(
-      QueueRound entry, long returned, List<Planned> unheld, List<CheckoutStep.Held> holds) {}
+      QueueRound entry, Units returned, List<Planned> unheld, List<CheckoutStep.Held> holds) {}
+
+  /** Units of the pool, and of the product Whale. */
+  private record Units(long places, long whales) {
+    static final Units NONE = new Units(0, 0);
+
+    Units plus(Units other) {
+      return new Units(places + other.places, whales + other.whales);
+    }
+
+    Units minus(Units other) {
+      return new Units(places - other.places, whales - other.whales);
+    }
+
+    boolean cover(CheckoutRow checkout) {
+      CheckoutRow.Line line = checkout.lines().getFirst();
+      return line.quantity() <= (line.name().equals("Whale") ? Math.min(places, whales) : places);
+    }
+  }
 
   private static final UUID RANDOM = new UUID(1, 2);
+
+  /** A time of the log at which the pace allows a turn. */
+  private static final long DUE_MS = 100_000;
+
+  private static final BoughtOrder TICKET =
+      new BoughtOrder(
+          new OrdersSince.Sale(0, Uuids.fromIdempotencyKey("from the journal"), "Tux", 1, 100, 1),
+          "t",
+          List.of(new PoolUse(ModelStock.POOL, 1)));
 
   private final Setup setup;
   private final Fault fault;
@@ -147,8 +207,14 @@ final class QueueModel implements ModelState<QueueModel> {
   QueueModel(Setup setup, Fault fault) {
     this.setup = setup;
     this.fault = fault;
-    stock = ModelStock.pool(setup.stock(), 0, true);
+    stock =
+        setup.whales() == Whales.PLENTY
+            ? ModelStock.pool(setup.stock(), 0, true)
+            : ModelStock.show(setup.stock(), setup.whales() == Whales.ONE_IN_EVENING);
     log = new ModelJournal(stock);
+    if (setup.later().contains("x")) {
+      log.writer(0).raise(FeatureLevel.SEASONS);
+    }
     if (!setup.early()) {
       stock.passTime();
       decideAtOnce("");
@@ -226,7 +292,7 @@ final class QueueModel implements ModelState<QueueModel> {
           customer + " releases",
           next -> {
             var _ = new CheckoutRules(next.log, next.log.writer(0)).decide(release);
-            next.checkRecords(log.count(), 0);
+            next.checkRecords(log.count(), Units.NONE);
           });
     }
   }
@@ -237,8 +303,8 @@ final class QueueModel implements ModelState<QueueModel> {
     return room;
   }
 
-  private RoundPlanner planner(ModelStock rows) {
-    return new RoundPlanner(room(), log, rows::article, rows, new Pace(log), 0);
+  private RoundPlanner planner(ModelStock rows, long nowMs) {
+    return new RoundPlanner(room(), log, rows::article, rows, new Pace(log), nowMs);
   }
 
   /** Plans a draw, or else the ends, the turns and perhaps the request of a customer. */
@@ -246,7 +312,7 @@ final class QueueModel implements ModelState<QueueModel> {
     if (fault != Fault.PLAN_BEFORE_RETURNS) {
       log.catchUp(stock);
     }
-    RoundPlanner plan = planner(stock);
+    RoundPlanner plan = planner(stock, customer.isEmpty() ? DUE_MS : 0);
     var draws = plan.draws(List.of(ModelStock.POOL), () -> "%064x".formatted(begun & 0xff));
     List<Planned> steps = new ArrayList<>();
     if (draws.isEmpty()) {
@@ -258,7 +324,9 @@ final class QueueModel implements ModelState<QueueModel> {
                 wanted(steps.size(), QueueRules.turnKey(turn.id()), turn.basket()),
                 held -> new QueueRound.Turn(turn.number(), requireNonNull(held))));
       }
-      if (!customer.isEmpty()) {
+      if (customer.equals("x")) {
+        exchange(plan, steps);
+      } else if (!customer.isEmpty()) {
         admit(plan, customer, steps);
       }
     }
@@ -286,8 +354,8 @@ final class QueueModel implements ModelState<QueueModel> {
             null,
             1,
             null,
-            false,
-            customer.equals("p") ? null : true);
+            customer.equals("t"),
+            "pt".contains(customer) ? null : true);
     CheckoutAttempt attempt = new CheckoutAttempt(create);
     attempt.want(wanted(steps.size(), create.keyId(), create.lines()), customer);
     switch (new Admission(plan).decide(attempt)) {
@@ -305,6 +373,22 @@ final class QueueModel implements ModelState<QueueModel> {
                   null,
                   _ -> new QueueRound.Enter(create, RANDOM, wait.prices(), wait.entry())));
       case Admission.Refuse _ -> {}
+    }
+  }
+
+  private void exchange(RoundPlanner plan, List<Planned> steps) {
+    var lines = List.of(new Basket.Line("Whale", 1));
+    var swap =
+        new CheckoutRequest.Swap(new UUID(8, 'x'), 0, List.of(1), lines, null, "cash", true, null);
+    CheckoutAttempt attempt = new CheckoutAttempt(swap);
+    attempt.want(
+        wanted(steps.size(), swap.keyId(), lines).bringing(TICKET.unitsOf(1)), TICKET.customer());
+    if (new Admission(plan).decide(attempt) instanceof Admission.Serve) {
+      steps.add(
+          new Planned(
+              "the exchange",
+              attempt.wanted(),
+              held -> new QueueRound.Pass(new CheckoutStep(swap, held, TICKET), null)));
     }
   }
 
@@ -348,22 +432,30 @@ final class QueueModel implements ModelState<QueueModel> {
     checkRecords(from, round.returned());
   }
 
-  private static int units(CheckoutRow checkout) {
-    return checkout.lines().getFirst().quantity();
+  private Units stocked() {
+    return new Units(setup.stock(), setup.whales() == Whales.PLENTY ? 9 : 1);
+  }
+
+  /** The units of the pool that a move takes or returns are those that no exchange keeps. */
+  private static Units units(StockMove move) {
+    CheckoutRow.Line line = move.lines().getFirst();
+    return new Units(
+        move.moved(ModelStock.POOL, line.quantity()),
+        line.name().equals("Whale") ? line.quantity() : 0);
   }
 
   /** The units that the records before a number have taken (1) or returned (-1). */
-  private long moved(int direction, long end) {
+  private Units moved(int direction, long end) {
     return log.records()
         .limit(end)
         .map(JournalRecord::move)
         .filter(move -> move.way().taken() == direction)
-        .mapToLong(move -> move.lines().getFirst().quantity())
-        .sum();
+        .map(QueueModel::units)
+        .reduce(Units.NONE, Units::plus);
   }
 
   /** Follows the new records with the list of places, and notes a record that is unfair. */
-  private void checkRecords(long from, long returned) {
+  private void checkRecords(long from, Units returned) {
     for (long number = from; number < log.count(); number++) {
       JournalEntry entry = log.entry(number);
       if (entry instanceof PoolDrawn(Draw draw, _)) {
@@ -377,7 +469,7 @@ final class QueueModel implements ModelState<QueueModel> {
       } else if (entry instanceof CheckoutEntry change) {
         int place = places.stream().map(CheckoutRow::id).toList().indexOf(change.checkout().id());
         if (change.way().taken() > 0) {
-          checkTurn(change, place, setup.stock() - moved(1, number) + returned);
+          checkTurn(change, place, stocked().minus(moved(1, number)).plus(returned));
         } else if (change.checkout().state() == Checkout.State.EXPIRED && !stock.isClosed()) {
           unfair = "a checkout has lost its place";
         }
@@ -390,13 +482,13 @@ final class QueueModel implements ModelState<QueueModel> {
   }
 
   /** Units that return while a round is on its way belong to the next one, so they are not free. */
-  private void checkTurn(CheckoutEntry turn, int place, long free) {
+  private void checkTurn(CheckoutEntry turn, int place, Units free) {
     if (turn instanceof CheckoutEntry.Turn && place < 0) {
       unfair = "a checkout that waits no more has a turn";
     } else if (log.made(PoolDrawn.class) == 0) {
       unfair = "a turn has come before the draw";
     } else if (places.subList(0, place < 0 ? places.size() : place).stream()
-        .anyMatch(before -> units(before) <= free)) {
+        .anyMatch(free::cover)) {
       unfair = turn.checkout().customer() + " has passed a checkout that fits";
     }
   }
@@ -413,14 +505,15 @@ final class QueueModel implements ModelState<QueueModel> {
       return "a unit was taken outside the sale's times";
     }
     ModelStock rested = log.atRest(stock);
-    long reserved = moved(1, log.count()) - moved(-1, log.count());
-    String wrong = stock.imbalance(ModelStock.POOL, reserved, 0, rested);
-    return wrong != null ? wrong : standstill(rested, setup.stock() - reserved);
+    Units taken = moved(1, log.count()).minus(moved(-1, log.count()));
+    long sold = setup.before().contains("t") ? 1 : 0;
+    String wrong = stock.imbalance(ModelStock.POOL, taken.places() - sold, sold, rested);
+    return wrong != null ? wrong : standstill(rested, stocked().minus(taken));
   }
 
   /** After all faults, a new leader must go on with the draw, the ends, or the right turn. */
-  private @Nullable String standstill(ModelStock rested, long free) {
-    RoundPlanner plan = planner(rested);
+  private @Nullable String standstill(ModelStock rested, Units free) {
+    RoundPlanner plan = planner(rested, DUE_MS);
     boolean open = !stock.isUpcoming() && !stock.isClosed();
     boolean drawIsDue = open && log.made(PoolDrawn.class) == 0;
     if (plan.draws(List.of(ModelStock.POOL), () -> "").isEmpty() == drawIsDue) {
@@ -428,7 +521,7 @@ final class QueueModel implements ModelState<QueueModel> {
     }
     plan.serve(0);
     Optional<CheckoutRow> next =
-        places.stream().limit(open ? placed : 0).filter(each -> units(each) <= free).findFirst();
+        places.stream().limit(open ? placed : 0).filter(free::cover).findFirst();
     return plan.turns().stream().findFirst().equals(next)
             && plan.ends().size() == (stock.isClosed() ? places.size() : 0)
         ? null

@@ -31,10 +31,23 @@ class QueueProtocolTest {
   }
 
   @Test
+  @DisplayName("No exchange passes a checkout, although it keeps its unit of the queue's pool")
+  void noExchangePasses() {
+    assertThat(explore(QueueModel.EXCHANGE_SETUPS)).contains("Waiting", "Turn", "Exchanged");
+  }
+
+  @Test
   @LongSuite.Models
   @DisplayName("No longer sequence makes a turn unfair")
   void noLongerSequenceIsUnfair() {
     assertThat(explore(QueueModel.LONG_SETUPS)).contains("Turn");
+  }
+
+  /** Only an exchange cancels an order in this model. */
+  private static String lastKind(ModelJournal log) {
+    return log.cancelled(0) > 0
+        ? "Exchanged"
+        : requireNonNull(log.last()).entry().getClass().getSimpleName();
   }
 
   /** Returns the kinds of the records that the search has reached. */
@@ -44,8 +57,7 @@ class QueueProtocolTest {
       var result =
           BreadthFirstSearch.explore(
               new QueueModel(setup, QueueModel.Fault.NONE),
-              state ->
-                  reached.add(requireNonNull(state.log.last()).entry().getClass().getSimpleName()));
+              state -> reached.add(lastKind(state.log)));
       System.out.println(setup + ": " + result.states() + " states");
       assertThat(result.violation()).isNull();
     }
