@@ -53,6 +53,8 @@ test('What a change does at once is named', () => {
     [/closes now, because “Old” is closed.*loses its place in the queue of “Tent”/, product({Tent: 1}), uses('Old')],
     [/closes now, because 1 Jan 2009, 10:00 has passed.*queue ends, with 7 checkouts/, tent, {closes_at: PAST}],
     [/^The queue ends/, tent, {queue: false}],
+    [/opens now\. This ends the call-off/, pool('Off', {state: 'closed', closes_at: PAST, called_off: 'done'}), {closes_at: APRIL}],
+    [/^$/, pool('Off', {state: 'closed', closes_at: PAST, called_off: 'done'}), {limit: 2}],
   ]) {
     assert.match(lastingEffects(item, after(item, settings), pools).join(' '), expected);
   }

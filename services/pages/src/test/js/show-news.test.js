@@ -24,3 +24,9 @@ test('An evening is compared with itself after an earlier one has passed', () =>
   const present = {title: 'Hamlet', 'hall-0': 'Saturday', 'places-0': '200', 'part-0-0': 'Balcony', 'share-0-0': '25', 'kind-0': 'Adult', 'price-0': '30.00'};
   assert.match(newsOf(FIRST, FIRST, present).join('\n'), /^.*no longer have evening 1.*\n.*“Balcony” to “25”\. That stays\.$/);
 });
+
+test('A price that has come to differ is named with its evenings', () => {
+  const others = {'price-0': '', 'price-0-differs': '30.00 on Friday; 35.00 on Saturday'};
+  assert.match(news({}, others), /to “30.00 on Friday; 35.00 on Saturday”\. That stays\.$/);
+  assert.deepEqual(newsOf({...FIRST, ...others}, {...FIRST, 'price-0': ''}, {...FIRST, ...others}), []);
+});

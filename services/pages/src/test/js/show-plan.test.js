@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {byName, load, pool, product} from './page.js';
 
-const {QUEUE, recounted, showOf, UNCAPPED} = await load('office/show');
+const {Failure} = await load('common/api');
+const {admittedAt} = await load('office/review');
+const {fewerForGuests, otherRules, passedPools, QUEUE, recounted, showOf, UNCAPPED} = await load('office/show');
 const {formOf, ShowPlan} = await load('office/show-plan');
 const {beginningIn, closedEarly, descriptionOf, oldEvents} = await load('office/describe-plan');
 
@@ -223,4 +225,94 @@ test('A postponement opens a sale that ended with its evening, but none that was
     assert.match(said(store.plan({...typed, 'closes-0': '2037-04-05T19:00'})), /The sale opens now/);
     assert.equal(store.save(typed).get(FIRST).closes_at !== closes, opens);
   }
+});
+
+const priced = (store, ...prices) => prices.reduce((same, price, i) => same.apply([[{action: 'price', name: `${[FIRST, SECOND][i]}: Adult`, price}]]), store);
+
+test('Prices that differ are all named, stay unless one is typed, and are then named again', () => {
+  const store = priced(made(WHOLE), 30, 35);
+  assert.equal(store.form()['price-0'], '');
+  assert.match(store.form()['price-0-differs'], /^30.00 on Sun 1 Mar 2037, 20:00; 35.00 on Mon 2 Mar/);
+  assert.deepEqual(store.plan({}).parts.flat(), []);
+  assert.match(said(store.plan({'price-0': '40'})), /costs 40.00 in place of 30.00 on Sun 1 Mar.*; 35.00 on Mon 2 Mar/);
+  assert.deepEqual(store.plan({'price-0': '35'}).parts.flat(), [{action: 'price', name: `${FIRST}: Adult`, price: 35}]);
+});
+
+test('A new evening gets what differs from the last evening of the form, also after an interrupted save', () => {
+  const before = () => priced(made(WHOLE), 30, 35).apply([[{action: 'set', name: `${SECOND}: Family`, uses: [{name: SECOND, quantity: 5}, {name: 'Hamlet, queue', quantity: 5}]}]]);
+  assert.deepEqual([before().form()['takes-1'], /^4 on .*; 5 on /.test(before().form()['takes-1-differs'])], ['', true]);
+  const typed = {...evening(2), 'kind-0': 'Full'};
+  const plan = before().plan(typed);
+  assert.match(said(plan), /“Full” goes on sale for 35.00, as on Mon 2 Mar/);
+  for (let done = 0; done <= plan.parts.length; done++) {
+    const store = before().apply(plan.parts.slice(0, done)).save(typed, before().form());
+    assert.deepEqual([store.get('Hamlet, 2037-03-03 20:00: Full').price, store.free('Hamlet, 2037-03-03 20:00: Family')], ['35.00', 40]);
+  }
+});
+
+test('A kind that an evening lacks says so', () => {
+  const store = made(WHOLE);
+  store.delete(`${SECOND}: Family`);
+  assert.deepEqual([store.form()['kind-0-lacking'], store.form()['kind-1-lacking']], [undefined, 'Mon 2 Mar 2037, 20:00']);
+});
+
+test('If the guests have other tickets than places, the form names both, and a number sets both', () => {
+  for (const [spoil, text] of [
+    [(store) => store.delete(`${FIRST}: Guest`), '20 places held back, but 0 tickets'],
+    [(store) => store.apply([[{action: 'adjust', name: FIRST, quantity: -15}]]), '5 places held back, but 20 tickets'],
+    [(store) => store.delete(`${FIRST}, public`) && store.products().forEach((one) => Object.assign(one, {uses: one.uses.filter(({name}) => store.has(name))})),
+      '0 places held back, but 20 tickets'],
+  ]) {
+    const store = made(WHOLE);
+    spoil(store);
+    assert.deepEqual([store.form()['guests-0'], store.form()['guests-0-differs'], store.plan({}).parts.flat()], ['', text, []]);
+    store.save({'guests-0': '20'});
+    assert.deepEqual([store.form()['guests-0'], store.get(FIRST).quantity - store.free(`${FIRST}: Adult`)], ['20', 20]);
+  }
+});
+
+test('Rules that only a part of the show has are named, and so is a ticket that comes under those of the whole show', () => {
+  const store = made(WHOLE);
+  assert.deepEqual(otherRules(store.show(), NOW_MS), []);
+  Object.assign(store.get(SECOND), {limit: 2, opens_at: '2037-02-05T09:00:00Z'});
+  store.get(`${FIRST}, public`).closes_at = '2037-03-01T15:00:00Z';
+  store.set('Press', product({[FIRST]: 1}, {name: 'Press'}));
+  assert.deepEqual(otherRules(store.show(), NOW_MS), [
+    `“${FIRST}, public” has its own close (1 Mar 2037, 16:00).`, `“${SECOND}” has its own limit (2) and opening (5 Feb 2037, 10:00).`,
+    'The rules of the whole show do not hold for “Press”.',
+  ]);
+  assert.match(said(store.plan({limit: '8'})), /now also hold for “Press”.*own limit \(2\)/);
+  assert.match(said(store.plan(evening(2))), /A new evening gets only the rules of the whole show/);
+});
+
+test('A product is warned of each public share that it passes, and of a share without its evening', () => {
+  const {evenings: both} = made({...WHOLE, ...evening(1, '5')}).show();
+  const warned = (uses, before, fields) => passedPools(before && product(before), product(uses, fields), both).join(' ');
+  assert.match(warned({[FIRST]: 1, [SECOND]: 1}), /for guests.*“Hamlet, 2037-03-01 20:00, public” and “Hamlet, 2037-03-02 20:00, public”/);
+  assert.match(warned({[FIRST]: 4, [`${FIRST}, public`]: 1}), /for guests/);
+  assert.match(warned({[FIRST]: 1}, {[FIRST]: 1, [`${FIRST}, public`]: 1}), /for guests/);
+  assert.match(warned({[`${FIRST}, public`]: 1}), /neither counts nor admits/);
+  assert.deepEqual([warned({[FIRST]: 1, [`${FIRST}, public`]: 1}), warned({[FIRST]: 1}, {[FIRST]: 1}), warned({[FIRST]: 1}, undefined, {listed: false, price: '0.00'})], ['', '', '']);
+  const balcony = made(SMALLEST).set('Balcony', pool('Balcony', {part_of: FIRST}));
+  balcony.delete(`${FIRST}: Adult`);
+  assert.deepEqual(passedPools(undefined, product({[FIRST]: 1}), balcony.show().evenings), []);
+});
+
+test('A change of one pool says what it takes from the guests', () => {
+  const {evenings: both} = made(WHOLE).show();
+  assert.match(fewerForGuests(FIRST, -15, both).join(), /holds 5 places back for guests in place of 20/);
+  assert.match(fewerForGuests(`${FIRST}, public`, 30, both).join(), /holds 0 places back/);
+  assert.deepEqual([fewerForGuests(FIRST, 15, both), fewerForGuests(SECOND, -15, both)], [[], []]);
+});
+
+test('A postponement names the admitted tickets of each door, also if the store cannot count them', async () => {
+  const store = made(WHOLE).set('Box', pool('Box', {part_of: FIRST, door: true}));
+  assert.deepEqual(store.plan({'places-0': '210'}).moved, []);
+  const {moved} = store.plan({'starts-0': '2037-04-05T20:00'});
+  const warned = async (count) => (await admittedAt(moved, async (_, {at}) => ({tickets: count(at)}))).join('\n');
+  assert.match(await warned((at) => (at === FIRST ? 2 : 1)), /^.*20:00” has already admitted 2 tickets\.\n.*“Box” has already admitted 1 ticket\.\n.*“Already in”.*“Undo that admission”.*$/);
+  assert.equal(await warned(() => 0), '');
+  assert.match(await warned(() => {
+    throw new Failure(503);
+  }), /cannot tell.*Undo that admission/s);
 });

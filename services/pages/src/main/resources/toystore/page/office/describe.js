@@ -2,7 +2,7 @@
 
 import {readAll} from '../common/api.js';
 import {h} from '../common/elements.js';
-import {counted} from '../common/format.js';
+import {counted, listed} from '../common/format.js';
 import {load, save as saveChoice} from '../common/saved.js';
 import {ZONE_PHRASE} from '../common/zone.js';
 import {now} from './dates.js';
@@ -60,17 +60,23 @@ async function review(values) {
   };
 }
 
+/** @param {import('./settings.js').Item[]} halls gives the titles of shows that they have already */
+const groupsOf = (halls) => [...new Set(halls.flatMap((hall) => hall.group ?? []))];
+
 /** @param {{user: import('../common/api.js').Access, events: import('./describe-plan.js').OldEvent[]}} props */
 function Form({user, events}) {
   const guesses = Object.fromEntries(events.flatMap(({title, halls}) =>
-    [[fieldOf('title', title), halls[0].group ?? title], ...halls.flatMap((hall) => (hall.starts_at ? Object.entries(timeValues(fieldOf('starts', hall.name), hall.starts_at))
+    [[fieldOf('title', title), groupsOf(halls).length > 1 ? '' : groupsOf(halls)[0] ?? title], ...halls.flatMap((hall) => (hall.starts_at ? Object.entries(timeValues(fieldOf('starts', hall.name), hall.starts_at))
       : [[fieldOf('starts', hall.name), beginningIn(hall.name.slice(title.length), hall.closes_at, now())]]))]));
   const {draft: {typed}, opened, onInput} = drafting(() => ({typed: guesses}), JSON.stringify(guesses));
   const {save, busy, problem, question} = reviewing(user, review, {title: 'Describe these events?', yes: 'Describe them now'});
   return [h('form', {class: 'card form event', onInput},
     h('p', {}, `Please check each beginning, because tickets will show it. It is a guess from the name and from the close of the sale, or else 20:00. Times are in ${ZONE_PHRASE}.`),
     events.map(({title, halls}) => h('div', {key: title}, group(title, '',
-      h(Field, {label: 'Title', name: fieldOf('title', title), ...text(100), defaultValue: opened[fieldOf('title', title)]}),
+      h(Field, {
+        label: 'Title', name: fieldOf('title', title), ...text(100), defaultValue: opened[fieldOf('title', title)],
+        hint: groupsOf(halls).length > 1 ? `These evenings belong to ${listed(groupsOf(halls).map((name) => `“${name}”`))}. A title makes them one show.` : undefined,
+      }),
       halls.map(({name}) => h(TimeField, {key: name, label: `“${name.slice(title.length + 2)}” begins`, name: fieldOf('starts', name), first: opened, typed}))))),
     h('div', {class: 'actions'}, h(Submit, {onValues: save, disabled: busy}, 'Save the descriptions'), cancelLink(linkTo(''))), problem),
   question];

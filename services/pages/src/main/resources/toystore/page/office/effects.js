@@ -81,6 +81,7 @@ export function lastingEffects(before, after, pools) {
   const leaves = queue && (closes || is.queue?.name !== queue.name);
   return [
     ...state === 'open' && before.state !== 'open' ? ['The sale opens now.'] : [],
+    ...before.called_off && state !== 'closed' ? ['This ends the call-off. Its cancelled tickets stay cancelled, and a second call-off gives its orders nothing more.'] : [],
     ...closes ? [`The sale closes now, because ${cause}.`] : [],
     ...state === 'upcoming' && before.state === 'open' && is.opensMs > -Infinity ? [`The sale stops now, and opens again on ${saleTime(is.opensMs)}.`] : [],
     ...leaves ? [before.uses ? `Each checkout with this product loses its place in the queue of “${queue.name}”.`

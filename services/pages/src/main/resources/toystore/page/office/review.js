@@ -1,12 +1,14 @@
 // Holds a form against the store as it is now, just before the form is saved.
 
-import {Failure, readAll} from '../common/api.js';
+import {Failure, forEach, read, readAll} from '../common/api.js';
+import {counted, dayAndTime} from '../common/format.js';
+import {eveningsOf, startOf} from '../common/season.js';
 import {addition, differences} from './changes.js';
 import {now} from './dates.js';
 import {changed, lastingEffects, warnings} from './effects.js';
 import {readItem, readPools, withUses} from './items.js';
 import {differing, nameIn, settingsOf} from './settings.js';
-import {bottlenecks} from './show.js';
+import {bottlenecks, fewerForGuests, passedPools, showOf} from './show.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -30,6 +32,53 @@ export const pastOf = (kind, name) => readItem(kind, name).then(() => 'present',
 });
 
 /**
+ * An admission belongs to a pool, and so stays when its evening moves.
+ *
+ * @param {Item[]} pools that get another beginning
+ * @return {Promise<string[]>} sentences about the tickets that their doors would refuse on the new day
+ */
+export async function admittedAt(pools, readCount = read) {
+  const found = [];
+  for (const {name} of pools.filter((pool) => pool.door ?? !pool.part_of)) {
+    // The catalog can move an evening while the order service is down.
+    const count = await readCount('/admissions', {at: name}).catch(() => undefined);
+    if (count?.tickets !== 0) {
+      found.push(count ? `The door of “${name}” has already admitted ${counted(count.tickets, 'ticket')}.` : `The store cannot tell now whether the door of “${name}” has admitted tickets.`);
+    }
+  }
+  return found.length === 0 ? [] : [...found, 'An admitted ticket gets “Already in” at the new time too, with the time of its admission. '
+    + 'Tell the door to choose “Undo that admission” if that was before this change, and to scan the ticket again.'];
+}
+
+/** @param {Item} item gives its evenings with their shares. It is a product, an evening or a share */
+async function readEveningsOf(item) {
+  /** @type {Map<string, Item>} */
+  const pools = new Map((await readAll('/pools')).map((pool) => [pool.name, pool]));
+  const halls = eveningsOf(item, pools);
+  const divided = new Set([...pools.values()].map((pool) => pool.part_of));
+  /** @type {Map<string, Item>} */
+  const products = new Map();
+  await forEach(halls.filter(({name}) => divided.has(name)), async ({name}) => (await readUsers(name)).forEach((user) => products.set(user.name, user)));
+  return showOf(halls, pools, [...products.values()]).evenings;
+}
+
+/** @type {(before: Item | undefined, after: Item, units: number) => Promise<string[]>} what a change does to the guests and doors of evenings */
+async function eveningEffects(before, after, units) {
+  if (after.uses) {
+    return after.uses.length > 0 ? passedPools(before, after, await readEveningsOf(after)) : [];
+  }
+  if (!before?.starts_at && !before?.part_of) {
+    return [];
+  }
+  const evenings = await readEveningsOf(before);
+  const moves = Math.abs(startOf(after) - startOf(before)) > 0;
+  return [...fewerForGuests(before.name, units, evenings), ...moves ? [
+    `${dayAndTime(startOf(before))} moves to ${dayAndTime(startOf(after))}. In this form, no sale time moves with it.`,
+    ...await admittedAt(evenings.flatMap(({hall, open, shares}) => [hall, open ?? [], shares].flat())),
+  ] : []];
+}
+
+/**
  * @param {Item | undefined} before
  * @param {Item} after
  * @param {import('./changes.js').Plan} plan
@@ -39,7 +88,10 @@ export const pastOf = (kind, name) => readItem(kind, name).then(() => 'present',
 async function review(before, after, {changes, notes, units}, users = []) {
   const pools = await readPools([before ?? after, after, ...users]);
   const short = units > 0 ? bottlenecks(users.filter(({price}) => Number(price) > 0), pools, after, units) : [];
-  return {name: after.name, parts: [changes], effects: [...notes, ...short, ...lastingEffects(before, after, pools), ...warnings(before, after, pools, users)]};
+  return {
+    name: after.name, parts: [changes],
+    effects: [...notes, ...short, ...await eveningEffects(before, after, units), ...lastingEffects(before, after, pools), ...warnings(before, after, pools, users)],
+  };
 }
 
 /**

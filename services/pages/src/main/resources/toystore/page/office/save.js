@@ -40,7 +40,7 @@ function packed(parts) {
 }
 
 /** @param {unknown} effect without the figures that change all the time */
-const gist = (effect) => String(effect).replace(/with [\d,]+ checkouts?|\d+ free/g, '');
+const gist = (effect) => String(effect).replace(/with [\d,]+ checkouts?|\d+ free|admitted [\d,]+ tickets?/g, '');
 
 /**
  * @param {import('./edit.js').Props} props

@@ -11,10 +11,10 @@ import {group, NOT_ALLOWED, text, TimeField} from './edit.js';
 import {live, ONCE} from './live.js';
 import {AMOUNT} from './money.js';
 import {Choice, empty, Field, loaded, Submit, Title} from './parts.js';
-import {pastOf} from './review.js';
+import {admittedAt, pastOf} from './review.js';
 import {reviewing} from './save.js';
 import {Mistake, nameIn} from './settings.js';
-import {readShow, UNCAPPED} from './show.js';
+import {namesOf, otherRules, readShow, takesFromGuests, UNCAPPED} from './show.js';
 import {newsOf} from './show-news.js';
 import {formOf, rowsOf, ShowPlan} from './show-plan.js';
 import {kept, linkTo, showAndFocus} from './view.js';
@@ -44,20 +44,23 @@ async function review(evening, draft, values) {
   for (;;) {
     // A name can be taken because a colleague has just added the same evening, so each round reads the show.
     const show = await readShow(evening, [first.title, exists ? undefined : title]);
-    const [{parts, effects, sizes}, known] = [new ShowPlan(show, first, values, now(), taken), taken.length];
+    const [{parts, effects, sizes, moved}, known] = [new ShowPlan(show, first, values, now(), taken), taken.length];
     // Adding a retired name would bring back its old stock and its sales.
     await forEach(parts.flat().filter(({action}) => ['add', 'add-pool'].includes(action)),
       async ({action, name}) => await pastOf(action === 'add' ? 'product' : 'pool', name) && taken.push(name));
     if (taken.length === known) {
       const news = evening ? newsOf(first, values, formOf(show, evening, now())) : [];
       return {
-        parts, sizes, effects: [...news, ...effects, ...exists ? ['Another show has this title, so the two become one.'] : []],
+        parts, sizes, effects: [...news, ...effects, ...await admittedAt(moved), ...exists ? ['Another show has this title, so the two become one.'] : []],
         then: evening ? linkTo('pool', {name: evening}) : linkTo(''),
         what: evening ? `the change of “${title}”` : `the new show “${title}”`, done: evening ? 'Your changes are saved.' : `The show “${title}” is added.`,
       };
     }
   }
 }
+
+/** @param {(string | false | undefined)[]} texts say what the fields above them cannot show */
+const notes = (...texts) => texts.map((note) => note && h('p', {class: 'note whole'}, note));
 
 /** @param {{user: import('../common/api.js').Access, evening?: string, show: import('./show.js').Show}} props */
 function Form({user, evening, show}) {
@@ -66,8 +69,13 @@ function Form({user, evening, show}) {
   const {first, typed} = draft;
   const {save, busy, problem, question} = reviewing(user, (values) => review(evening, draft, values),
     evening ? {title: 'Change this show?', yes: 'Change it now'} : {title: 'Add this show?', yes: 'Add it now'});
+  const differs = (/** @type {string} */ name) => first[`${name}-differs`];
+  /** @param {number} i */
+  const intruders = (i) => show.evenings.filter(({hall}) => hall.name === first[`hall-${i}`])
+    .flatMap((one) => [...one.tickets, ...one.passes].filter((product) => takesFromGuests(product, one)));
+  const otherPasses = [...new Set(show.evenings.flatMap(({passes}) => passes))].filter((pass) => pass !== show.pass);
   /** @type {(label: string, name: string, input?: object) => unknown} */
-  const field = (label, name, input) => h(Field, {label, name, defaultValue: opened[name], ...input});
+  const field = (label, name, input) => h(Field, {label, name, defaultValue: opened[name], ...input, ...differs(name) && {placeholder: 'Differs', required: false}});
   /** @type {(label: string, name: string, input?: object) => unknown} */
   const time = (label, name, input) => h(TimeField, {label, name, first: opened, typed, ...input});
   /** @type {(key: 'starts' | 'kind', noun: string, cells: (i: number, required: boolean) => unknown[]) => unknown} */
@@ -96,20 +104,27 @@ function Form({user, evening, show}) {
         field('Note (optional)', `note-${i}`, {...text(200), placeholder: i || evening ? '' : 'Such as Premiere'}),
         rowsOf(first, `part-${i}`).map((k) =>
           field(`Places of ${show.pools.get(first[`part-${i}-${k}`])?.title ?? first[`part-${i}-${k}`]}`, `share-${i}-${k}`, {...wholeNumber(0, UNCAPPED), required})),
+        notes(differs(`guests-${i}`) && `The guests have ${differs(`guests-${i}`)}. A number for guests sets both.`,
+          intruders(i).length > 0 && `${namesOf(intruders(i))} can take the places for guests. To prevent that, add the public’s share to the pools of each.`),
       ])),
     group('Kinds of ticket', 'Each kind, such as Adult, is sold for each evening above. A family ticket can take several places.',
       rows('kind', 'kind', (i, required) => [
         field(`Kind ${i + 1}`, `kind-${i}`, {...text(200), required}),
         field(CURRENCY ? `Price in ${CURRENCY}` : 'Price', `price-${i}`, {...AMOUNT, required}),
         field('Places it takes', `takes-${i}`, {...PLACES, placeholder: '1', readOnly: Boolean(first[`kind-${i}`])}),
+        notes(differs(`price-${i}`) && `The price is ${differs(`price-${i}`)}. Leave it empty to keep these, or type one for all evenings above.`,
+          differs(`takes-${i}`) && `The places that it takes are ${differs(`takes-${i}`)}. A new evening gets those of the last one.`,
+          first[`kind-${i}-lacking`] && `It is not sold for ${first[`kind-${i}-lacking`]}.`),
       ])),
     group('Pass', first['pass-price'] ? '' : 'A pass takes one place of every evening. Leave its price empty for no pass.',
       field('Price of a pass', 'pass-price', AMOUNT),
-      field('Most passes', 'passes', {...wholeNumber(0, UNCAPPED), hint: 'Leave it empty to sell them while places are free.'})),
+      field('Most passes', 'passes', {...wholeNumber(0, UNCAPPED), hint: 'Leave it empty to sell them while places are free.'}),
+      notes(otherPasses.length > 0 && `These fields ${show.pass ? `are those of ${namesOf([show.pass])}, and ` : ''}do not change ${namesOf(otherPasses)}.`)),
     group('Sale', 'These rules hold for all evenings together.',
       time('Opens', 'opens_at', {hint: 'Leave it empty to open at once.'}),
       field('Limit for each customer', 'limit', {...PLACES, hint: 'In places. A pass counts as one.'}),
-      h(Choice, {label: 'Buyers can wait in a queue', hint: 'All who come before the opening get their positions by a draw.', name: 'queue', defaultChecked: Boolean(opened.queue)})),
+      h(Choice, {label: 'Buyers can wait in a queue', hint: 'All who come before the opening get their positions by a draw.', name: 'queue', defaultChecked: Boolean(opened.queue)}),
+      notes(...otherRules(show, now()))),
     h('div', {class: 'actions'},
       h(Submit, {onValues: save, disabled: busy}, evening ? 'Save changes' : 'Add the show'), cancelLink(evening ? linkTo('pool', {name: evening}) : linkTo(''))),
     problem),

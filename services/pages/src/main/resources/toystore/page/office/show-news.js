@@ -19,7 +19,8 @@ const quoted = (value) => (value ? `â€œ${value.replace(/^([\d-]{10})T/, '$1 ')}â
 export function newsOf(first, typed, present) {
   /** @type {(label: string, field: string, presentField: string) => string[]} */
   const compare = (label, field, presentField) => {
-    const [before, wanted, now] = [first[field], typed[field], present[presentField]].map((value = '') => value.trim());
+    const differs = first[`${field}-differs`];
+    const [before, wanted, now] = [first[field] || differs, typed[field] || differs, present[presentField] || present[`${presentField}-differs`]].map((value = '') => value.trim());
     return now === before || now === wanted ? []
       : [`Since you opened this form, somebody has changed the ${label} to ${quoted(now)}. ${wanted === before ? 'That stays.' : `You now change that to ${quoted(wanted)}.`}`];
   };

@@ -2,12 +2,12 @@
 // as it is now. So it keeps a colleague's changes, and a second save does only what is still missing.
 
 import {counted, dayAndTime, listed, saleTime} from '../common/format.js';
-import {periodOf, startOf} from '../common/season.js';
+import {startOf} from '../common/season.js';
 import {DAY_MS, localTime} from './dates.js';
 import {changed, lastingEffects} from './effects.js';
 import {cents, decimal, money} from './money.js';
 import {Mistake, nameIn, settingsOf, timeIn, timeValues, WORDS} from './settings.js';
-import {bottlenecks, countOf, isUnplanned, MAX_POOLS, ownSize, QUEUE, takes, titleOf, UNCAPPED} from './show.js';
+import {bottlenecks, countOf, heldBack, isComing, isUnplanned, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, takes, titleOf, UNCAPPED} from './show.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -15,10 +15,8 @@ import {bottlenecks, countOf, isUnplanned, MAX_POOLS, ownSize, QUEUE, takes, tit
  * @typedef {import('./show.js').Show} Show
  * @typedef {import('./show.js').Evening} Evening
  * @typedef {{action: string, name: string}} Change
+ * @typedef {{ticket: Item, evening: Evening}} Offer
  */
-
-/** @type {(evening: Evening, nowMs: number) => boolean} */
-const isComing = ({hall}, nowMs) => !hall.called_off && periodOf(hall, nowMs) !== 'past';
 
 /** @type {(text: string, length: number) => string} */
 const cut = (text, length) => [...text].slice(0, length).join('').trim();
@@ -26,8 +24,44 @@ const cut = (text, length) => [...text].slice(0, length).join('').trim();
 /** @param {string} typed has at most ten digits, which a number in JSON keeps */
 const priceIn = (typed) => Number(decimal(cents(typed)));
 
+/** @type {(evenings: Evening[]) => Offer[]} */
+const offersOf = (evenings) => evenings.flatMap((evening) => evening.tickets.map((ticket) => ({ticket, evening})));
+
 /** @param {Evening[]} evenings gives the latest ticket of each kind */
-const kindsOf = (evenings) => new Map(evenings.flatMap((evening) => evening.tickets.map((ticket) => [titleOf(ticket), {ticket, evening}])));
+const kindsOf = (evenings) => new Map(offersOf(evenings).map((offer) => [titleOf(offer.ticket), offer]));
+
+/** @param {Evening[]} evenings gives the first one, and the number of the others */
+const daysOf = (evenings) => dayAndTime(startOf(evenings[0].hall)) + (evenings.length > 1 ? ` and ${counted(evenings.length - 1, 'other evening')}` : '');
+
+/** @type {(offers: Offer[], word: (offer: Offer) => string) => string[]} each value with its evenings */
+const variantsOf = (offers, word) => [...new Set(offers.map(word))].map((value) =>
+  `${value} on ${daysOf([...new Set(offers.filter((offer) => word(offer) === value).map(({evening}) => evening))])}`);
+
+/** @param {Offer} offer */
+const costOf = ({ticket}) => money(String(ticket.price));
+
+/** @param {Offer} offer */
+const placesOf = ({ticket, evening}) => String(takes(ticket, evening.hall));
+
+/** @type {(field: string, value: string, variants: string[]) => Values} a field for things that differ is empty, and has a text that names them */
+const oneOrAll = (field, value, variants) => (variants.length > 1 ? {[field]: '', [`${field}-differs`]: variants.join('; ')} : {[field]: value});
+
+/** @type {(evening: Evening, field: string) => Values} */
+function guestValues(evening, field) {
+  const [places, tickets] = [Math.max(0, heldBack(evening)), ownSize(evening.guest)];
+  return places === tickets ? {[field]: evening.guest ? String(tickets) : ''}
+    : {[field]: '', [`${field}-differs`]: `${counted(places, 'place')} held back, but ${counted(tickets, 'ticket')}`};
+}
+
+/** @type {(evenings: Evening[]) => Values[]} */
+const kindValues = (evenings) => [...kindsOf(evenings)].map(([title, latest], i) => {
+  const offers = offersOf(evenings).filter(({ticket}) => titleOf(ticket) === title);
+  const lacking = evenings.filter((evening) => !offers.some((offer) => offer.evening === evening));
+  return {
+    [`kind-${i}`]: title, ...lacking.length > 0 && {[`kind-${i}-lacking`]: daysOf(lacking)},
+    ...oneOrAll(`price-${i}`, String(latest.ticket.price), variantsOf(offers, costOf)), ...oneOrAll(`takes-${i}`, placesOf(latest), variantsOf(offers, placesOf)),
+  };
+});
 
 /** @type {(values: Values, field: string) => number[]} the numbers of the rows that have this field */
 export const rowsOf = (values, field) => Object.keys(values).filter((key) => new RegExp(`^${field}-\\d+$`).test(key)).map((_, i) => i);
@@ -43,13 +77,12 @@ export function formOf({evenings, queue, pass}, chosen, nowMs) {
   return Object.assign(
     {title: evenings[0]?.hall.group ?? '', limit: String(queue?.limit || ''), queue: queue?.queue ? 'on' : ''}, timeValues('opens_at', queue?.opens_at),
     pass && {'pass-price': pass.price, passes: ownSize(pass) < UNCAPPED ? String(ownSize(pass)) : ''},
-    ...rows.flatMap(({hall, guest, shares}, i) => [
-      {[`hall-${i}`]: hall.name, [`note-${i}`]: hall.title ?? '', [`places-${i}`]: String(ownSize(hall)), [`guests-${i}`]: guest ? String(ownSize(guest)) : ''},
+    ...rows.flatMap(({hall, shares}, i) => [
+      {[`hall-${i}`]: hall.name, [`note-${i}`]: hall.title ?? '', [`places-${i}`]: String(ownSize(hall))}, guestValues(rows[i], `guests-${i}`),
       timeValues(`starts-${i}`, hall.starts_at), timeValues(`closes-${i}`, hall.closes_at),
       ...shares.map((share, k) => ({[`part-${i}-${k}`]: share.name, [`share-${i}-${k}`]: String(ownSize(share))})),
     ]),
-    ...[...kindsOf(rows.length ? rows : evenings)].map(([title, {ticket, evening}], i) =>
-      ({[`kind-${i}`]: title, [`price-${i}`]: ticket.price, [`takes-${i}`]: String(takes(ticket, evening.hall))})));
+    ...kindValues(rows.length ? rows : evenings));
 }
 
 export class ShowPlan {
@@ -59,6 +92,8 @@ export class ShowPlan {
   effects = new Set();
   /** @type {import('./show.js').Size[]} */
   sizes = [];
+  /** @type {Item[]} the halls and shares of the evenings that get another beginning */
+  moved = [];
 
   /**
    * @param {Show} show as it is now. The plan keeps a copy up to date with its changes
@@ -75,7 +110,9 @@ export class ShowPlan {
     this.nowMs = nowMs;
     this.taken = [...taken, ...show.pools.keys(), ...show.products.map(({name}) => name)];
     this.group = (!this.edited('title') && show.evenings[0]?.hall.group) || nameIn(values.title);
-    this.models = kindsOf(this.show.evenings);
+    /** The evenings that the form had at first. */
+    this.shown = this.show.evenings.filter(({hall}) => rowsOf(first, 'hall').some((i) => first[`hall-${i}`] === hall.name));
+    this.models = kindsOf([...this.show.evenings, ...this.shown]);
     this.kinds = this.rows(['kind', 'price'], ['takes']);
     const evenings = this.rows(['starts', 'places'], ['guests', 'closes', 'note']);
     this.correctTitle();
@@ -96,7 +133,7 @@ export class ShowPlan {
     const text = (/** @type {string} */ field) => (this.values[field] ?? '').trim().toLowerCase();
     const rows = rowsOf(this.values, needed[0]).filter((i) => [...needed, ...optional].some((field) => text(`${field}-${i}`)));
     for (const i of rows) {
-      const [key, missing] = [`${needed[0]}-${i}`, needed.find((field) => !text(`${field}-${i}`))];
+      const [key, missing] = [`${needed[0]}-${i}`, needed.find((field) => !text(`${field}-${i}`) && !this.first[`${field}-${i}-differs`])];
       if (missing) {
         throw new Mistake(`${missing}-${i}`, 'Please fill in this field, or empty the others of its row.');
       }
@@ -184,6 +221,8 @@ export class ShowPlan {
     const fields = edited.filter((field) => typed[field] !== present[field]);
     const rules = Object.fromEntries(fields.map((field) => [field, typed[field]]));
     this.parts.push([]);
+    const groups = edited.length ? [...show.evenings.map(({tickets}) => tickets), show.pass ? [show.pass] : []] : [];
+    const joining = show.queue ? groups.flat().filter((product) => !takes(product, show.queue)) : [];
     this.say(show.evenings.length === 0 && !(Date.parse(typed.opens_at) > this.nowMs) && 'The sale opens now.',
       ...fields.map((field) => `The ${WORDS[field][0]} of the whole show: ${WORDS[field][1](typed)}.`));
     if (fields.length && show.queue) {
@@ -193,21 +232,22 @@ export class ShowPlan {
       show.queue = this.add(`${cut(this.group, 40)}, queue`, {...QUEUE, ...rules});
       this.say(show.evenings.length > 0 && typed.limit > 0 && 'Earlier sales do not count towards the limit.');
     }
-    for (const products of edited.length ? [...show.evenings.map(({tickets}) => tickets), show.pass ? [show.pass] : []] : []) {
+    for (const products of groups) {
       this.parts.push([]);
       this.join(products, /** @type {Item} */ (show.queue));
     }
+    this.say(joining.length > 0 && `All rules of the whole show now also hold for ${namesOf(joining)}.`, ...edited.length ? otherRules(show, this.nowMs) : []);
     if (show.queue?.title === QUEUE.title && ownSize(show.queue) < QUEUE.quantity / 2) {
       this.adjust(show.queue, QUEUE.quantity - ownSize(show.queue), 'limit');
     }
   }
 
-  /** @type {(product: Item, field: string, what: string) => void} */
-  setPrice(product, field, what) {
-    const price = priceIn(this.values[field]);
-    if (this.edited(field) && price !== Number(product.price)) {
+  /** @type {(product: Item, field: string, what: string, old?: string) => void} */
+  setPrice(product, field, what, old = money(String(product.price))) {
+    const price = this.edited(field) ? priceIn(this.values[field]) : Number(product.price);
+    if (price !== Number(product.price)) {
       this.send('price', product.name, {price});
-      this.say(`${what} now costs ${money(price.toFixed(2))} in place of ${money(String(product.price))}. Sold and reserved tickets keep their price.`);
+      this.say(`${what} now costs ${money(price.toFixed(2))} in place of ${old}. Sold and reserved tickets keep their price.`);
     }
   }
 
@@ -220,16 +260,16 @@ export class ShowPlan {
     if (Number(this.values[`takes-${k}`]) > (this.show.queue?.limit || Infinity)) {
       throw new Mistake('limit', `Nobody could buy “${title}”, which takes more places than this.`);
     }
-    for (const {hall, tickets} of this.show.evenings) {
-      for (const ticket of tickets.filter((one) => titleOf(one) === old)) {
-        this.parts.push([]);
-        if (rowsOf(this.first, 'hall').some((i) => this.first[`hall-${i}`] === hall.name)) {
-          this.setPrice(ticket, `price-${k}`, `“${title}”`);
-        }
-        if (title !== old) {
-          this.send('set', ticket.name, {title});
-          this.say(`“${old}” is now called “${title}”.`);
-        }
+    const offers = offersOf(this.show.evenings).filter(({ticket}) => titleOf(ticket) === old);
+    const prices = variantsOf(offers.filter(({evening}) => this.shown.includes(evening)), costOf).join('; ');
+    for (const {ticket, evening} of offers) {
+      this.parts.push([]);
+      if (this.shown.includes(evening)) {
+        this.setPrice(ticket, `price-${k}`, `“${title}”`, prices);
+      }
+      if (title !== old) {
+        this.send('set', ticket.name, {title});
+        this.say(`“${old}” is now called “${title}”.`);
       }
     }
   }
@@ -241,7 +281,7 @@ export class ShowPlan {
     const [name, day] = [first[`hall-${i}`], dayAndTime(Date.parse(starts))];
     // An interrupted save may have added this evening already.
     let evening = show.evenings.find(({hall}) => !hall.called_off
-      && (name ? hall.name === name : startOf(hall) === Date.parse(starts) && !rowsOf(first, 'hall').some((k) => first[`hall-${k}`] === hall.name)));
+      && (name ? hall.name === name : startOf(hall) === Date.parse(starts) && !this.shown.some((other) => other.hall === hall)));
     const isNew = !evening;
     this.parts.push([]);
     if (evening) {
@@ -256,7 +296,9 @@ export class ShowPlan {
         {quantity: Number(values[`places-${i}`]), starts_at: starts, ...title && {title}, ...closes !== 'none' && {closes_at: closes}});
       evening = {hall, shares: [], tickets: [], passes: []};
       show.evenings.push(evening);
-      this.say(`${day} is a new evening with ${counted(hall.quantity, 'place')}.`, show.pass && 'The pass does not cover a new evening.');
+      this.say(`${day} is a new evening with ${counted(hall.quantity, 'place')}.`, show.pass && 'The pass does not cover a new evening.',
+        this.shown.some(({hall: other}) => other.limit || other.queue || other.opens_at)
+          && 'A new evening gets only the rules of the whole show, and not the limit, opening or queue of another evening.');
     }
     const closesMs = Date.parse(evening.hall.closes_at ?? '');
     const opensMs = Date.parse(show.queue?.opens_at ?? '');
@@ -276,6 +318,7 @@ export class ShowPlan {
     if (shiftMs) {
       const end = Date.parse(this.show.queue?.closes_at ?? '');
       this.set(hall, {starts_at: moved(String(hall.starts_at))}, `${dayAndTime(oldMs)} moves to ${day}. Its tickets stay valid.`);
+      this.moved.push(...[hall, open ?? [], shares].flat());
       this.say(end < oldMs + shiftMs && `The sale of the whole show still closes on ${saleTime(end)}.`);
     }
     for (const item of [hall, open, ...shares, guest, ...tickets].flatMap((one) => one ?? [])) {
@@ -305,15 +348,19 @@ export class ShowPlan {
     const growth = (field, item) => (this.edited(field) ? Number(this.values[field]) - ownSize(item) : 0);
     const [more, moreGuests] = [growth(`places-${i}`, hall), growth(`guests-${i}`, guest)];
     const [places, guests] = [ownSize(hall) + more, ownSize(guest) + moreGuests];
-    if ((moreGuests || (more && evening.open)) && guests >= places) {
+    const setsGuests = this.edited(`guests-${i}`);
+    // The guests' tickets and the places that are held back can differ. A typed number sets both.
+    const moreHeld = setsGuests ? guests - heldBack(evening) : 0;
+    if ((moreGuests || moreHeld || (more && evening.open)) && guests >= places) {
       throw new Mistake(`guests-${i}`, 'The places for guests are a part of all places, and must leave at least one for the public.');
     }
     this.say(more !== 0 && `${day} has ${counted(places, 'place')} in place of ${places - more}.`,
-      moreGuests !== 0 && tickets.length > 0 && `${day} holds ${counted(guests, 'place')} back for guests.`);
+      (moreGuests !== 0 || moreHeld !== 0) && tickets.length > 0 && `${day} holds ${counted(guests, 'place')} back for guests.`,
+      evening.open && moreHeld !== moreGuests && `“${evening.open.name}” has ${counted(places - guests, 'place')} in place of ${ownSize(evening.open)}.`);
     this.adjust(hall, more, `places-${i}`);
-    this.adjust(evening.open, more - moreGuests, more < 0 ? `places-${i}` : `guests-${i}`);
+    this.adjust(evening.open, more - moreHeld, more < 0 ? `places-${i}` : `guests-${i}`);
     this.adjust(guest, moreGuests, `guests-${i}`);
-    if (moreGuests && !evening.open) {
+    if (moreHeld && !evening.open) {
       // Refunds of earlier sales would not return to a new share, so nobody could buy their places again.
       if (hall.quantity < places) {
         throw new Mistake(`guests-${i}`, 'This evening began to sell without places for guests. Please give them free tickets under Sell.');
@@ -337,7 +384,7 @@ export class ShowPlan {
     return [...evenings.flatMap(({hall, open}) => [hall, open]), this.show.queue].flatMap((pool) => (pool ? [{name: pool.name, quantity}] : []));
   }
 
-  /** @param {{ticket: Item, evening: Evening}} model is tested for rules that the form does not show, and that a copy would lack */
+  /** @param {Offer} model is tested for rules that the form does not show, and that a copy would lack */
   isSpecial({ticket, evening}) {
     return Boolean(!ticket.title || ticket.limit || ticket.opens_at || ticket.closes_at || ticket.listed === false)
       || ownSize(ticket) * takes(ticket, evening.hall) < ownSize(evening.open ?? evening.hall)
@@ -346,8 +393,15 @@ export class ShowPlan {
 
   /** @type {(evening: Evening, k: number) => void} */
   addTicket(evening, k) {
-    const [title, price, each] = [nameIn(this.values[`kind-${k}`]), priceIn(this.values[`price-${k}`]), Number(this.values[`takes-${k}`] || 1)];
+    const [title, typedPrice] = [nameIn(this.values[`kind-${k}`]), this.values[`price-${k}`].trim()];
     const model = this.models.get(this.first[`kind-${k}`]);
+    // What differs between the evenings comes from the last one. An interrupted save may have given its ticket the new title.
+    const last = model ?? this.models.get(title);
+    if (!typedPrice && !last) {
+      throw new Mistake(`price-${k}`, 'Please type the price for the new evening.');
+    }
+    const price = priceIn(typedPrice || String(last?.ticket.price));
+    const each = Number(last && this.first[`takes-${k}-differs`] ? placesOf(last) : this.values[`takes-${k}`] || 1);
     if (each > ownSize(evening.open ?? evening.hall)) {
       throw new Mistake(`takes-${k}`, 'Nobody could buy this ticket, because an evening has fewer places.');
     }
@@ -355,7 +409,7 @@ export class ShowPlan {
       this.say(`A new evening does not get “${title}”, which has rules of its own.`);
     } else if (!evening.tickets.some((ticket) => ticket.title === title)) {
       this.add(`${evening.hall.name}: ${title}`, {title, price, quantity: UNCAPPED, uses: this.usesOf([evening], each)});
-      this.say(`“${title}” goes on sale for ${money(price.toFixed(2))}.`);
+      this.say(`“${title}” goes on sale for ${money(price.toFixed(2))}${last && !typedPrice ? `, as on ${daysOf([last.evening])}` : ''}.`);
     }
   }
 
@@ -369,7 +423,7 @@ export class ShowPlan {
       }
     } else if (pass) {
       const more = this.edited('passes') ? most - ownSize(pass) : 0;
-      this.setPrice(pass, 'pass-price', 'A pass');
+      this.setPrice(pass, 'pass-price', `“${titleOf(pass)}”`);
       this.adjust(pass, more, 'passes');
       this.say(more !== 0 && `The number of passes: ${values.passes || 'unlimited'}.`);
     } else if (this.edited('pass-price')) {

@@ -6,14 +6,17 @@
 
 import {forEach, readAll} from '../common/api.js';
 import {sizeOf} from '../common/availability.js';
-import {eveningsAmong, eveningsOf} from '../common/season.js';
+import {counted, listed} from '../common/format.js';
+import {eveningsAmong, eveningsOf, periodOf} from '../common/season.js';
 import {readItem, readPools} from './items.js';
+import {differing, settingsOf, WORDS} from './settings.js';
 
 export const MAX_POOLS = 32;
 /** The own stock of a ticket that only its evening limits. */
 export const UNCAPPED = 1_000_000;
 /** The pool of a show's queue, which is so large that it never limits the places. */
 export const QUEUE = {title: 'Queue', door: false, quantity: 1_000_000_000};
+const MAX_NAMED = 5;
 
 /**
  * @typedef {import('./settings.js').Item} Item
@@ -40,6 +43,22 @@ export const titleOf = ({title, name}) => title ?? name;
 /** @param {Item | undefined} item */
 export const ownSize = (item) => (item ? sizeOf({...item, quantity: item.own_quantity ?? item.quantity}) : 0);
 
+/** @type {(evening: Evening, nowMs: number) => boolean} */
+export const isComing = ({hall}, nowMs) => !hall.called_off && periodOf(hall, nowMs) !== 'past';
+
+/** @param {Item} share */
+const isPublic = ({name, title, part_of: hall}) => title === 'Public' || name === `${hall}, public`;
+
+/** @param {Evening} evening gives the places that the public cannot buy */
+export const heldBack = ({hall, open}) => (open ? ownSize(hall) - ownSize(open) : 0);
+
+/** @param {Evening} evening may so far sell only its balcony, which then looks like the public's share */
+const expectsGuests = ({open, guest}) => Boolean(open && (guest || isPublic(open)));
+
+/** @param {Item[]} items */
+export const namesOf = (items) =>
+  listed([...items.slice(0, MAX_NAMED).map(({name}) => `“${name}”`), ...items.length > MAX_NAMED ? [`${items.length - MAX_NAMED} more`] : []]);
+
 /** @type {(halls: Item[], pools: Map<string, Item>, products: Item[]) => Show} */
 export function showOf(halls, pools, products) {
   const passes = products.filter((product) => eveningsOf(product, pools).length > 1);
@@ -48,8 +67,7 @@ export function showOf(halls, pools, products) {
     const guest = users.find(isGuest);
     const tickets = users.filter((product) => product !== guest && !passes.includes(product));
     const shares = [...pools.values()].filter((pool) => pool.part_of === hall.name);
-    const open = shares.find(({name, title}) => title === 'Public' || name === `${hall.name}, public`)
-      ?? shares.find((share) => tickets.every((ticket) => takes(ticket, share)));
+    const open = shares.find(isPublic) ?? shares.find((share) => tickets.every((ticket) => takes(ticket, share)));
     return {hall, open, shares: shares.filter((share) => share !== open), guest, tickets, passes: passes.filter((pass) => takes(pass, hall))};
   });
   const isOwn = (/** @type {Item} */ {group}) => halls.some((hall) => hall.group === group);
@@ -117,6 +135,58 @@ export function bottlenecks(tickets, pools, hall, free) {
     ...[...pools.values()].filter((pool) => takes(ticket, pool) && pool.name !== hall.name && !pool.starts_at
       && (pool.part_of ?? hall.name) === hall.name && pool.quantity < free),
   ]));
-  const named = [...short].slice(0, 5).map((item) => `“${titleOf(item)}” (${item.own_quantity ?? item.quantity} free)`).join(', ');
-  return named ? [`The new places sell only as far as these allow, so you may have to add to them too: ${named}${short.size > 5 ? ' and more' : ''}.`] : [];
+  const named = [...short].slice(0, MAX_NAMED).map((item) => `“${titleOf(item)}” (${item.own_quantity ?? item.quantity} free)`).join(', ');
+  return named ? [`The new places sell only as far as these allow, so you may have to add to them too: ${named}${short.size > MAX_NAMED ? ' and more' : ''}.`] : [];
+}
+
+/** @type {(product: Item, evening: Evening) => boolean} */
+export const takesFromGuests = (product, evening) =>
+  expectsGuests(evening) && !isGuest(product) && takes(product, evening.open) < takes(product, evening.hall);
+
+/**
+ * @param {Item | undefined} before undefined for a new product
+ * @param {Item} after
+ * @param {Evening[]} evenings
+ * @return {string[]} sentences about the pools of these evenings that it should use too, unless it lacked them before
+ */
+export function passedPools(before, after, evenings) {
+  /** @type {(passes: (product: Item, evening: Evening) => boolean) => Evening[]} */
+  const newly = (passes) => evenings.filter((evening) => passes(after, evening) && !(before && passes(before, evening)));
+  const opens = newly(takesFromGuests).flatMap(({open}) => open ?? []);
+  const halls = newly((product, {hall, open, shares}) => !takes(product, hall) && [open, ...shares].some((share) => takes(product, share))).map(({hall}) => hall);
+  return [
+    ...opens.length ? [`“${after.name}” can take the places that are held back for guests. To leave those alone, go back, and let it also take its places from ${namesOf(opens)}.`] : [],
+    ...halls.length ? [`“${after.name}” uses a share without its evening, which then neither counts nor admits it. To correct that, go back, and let it also take its places from ${namesOf(halls)}.`] : [],
+  ];
+}
+
+/** @type {(pool: string, more: number, evenings: Evening[]) => string[]} a sentence if this change of only one pool costs the guests places */
+export const fewerForGuests = (pool, more, evenings) => evenings.filter(expectsGuests).flatMap((evening) => {
+  const lost = pool === evening.hall.name ? -more : pool === evening.open?.name ? more : 0;
+  const held = heldBack(evening);
+  return lost > 0 && held > 0 ? [`“${evening.hall.name}” then holds ${counted(Math.max(0, held - lost), 'place')} back for guests in place of ${held}. `
+    + 'To keep them, go back, and choose Change on the page of the evening.'] : [];
+});
+
+/**
+ * @param {Show} show
+ * @param {number} nowMs
+ * @return {string[]} sentences about the limits, sale times and queues of the coming evenings that the form of a show has no field for
+ */
+export function otherRules({evenings, queue, pools}, nowMs) {
+  const coming = evenings.filter((evening) => isComing(evening, nowMs));
+  const halls = coming.map(({hall}) => hall);
+  const products = [...new Set(coming.flatMap(({tickets, passes}) => [...tickets, ...passes]))];
+  const used = [...pools.values()].filter((pool) => !pool.starts_at && products.some((product) => takes(product, pool)));
+  const own = [...used, ...halls, ...products].flatMap((item) => {
+    const settings = settingsOf(item);
+    const hidden = item === queue ? ['closes_at'] : ['limit', 'queue', 'opens_at', ...halls.includes(item) ? [] : ['closes_at']];
+    const words = differing(settingsOf({}), settings).filter((field) => hidden.includes(field)).map((field) => `${WORDS[field][0]} (${WORDS[field][1](settings)})`);
+    return words.length ? [`“${item.name}” has its own ${listed(words)}.`] : [];
+  });
+  const outside = queue ? products.filter((product) => !takes(product, queue)) : [];
+  return [
+    ...own.slice(0, MAX_NAMED), ...own.length > MAX_NAMED ? [`${counted(own.length - MAX_NAMED, 'more pool or ticket has', 'more pools or tickets have')} such rules.`] : [],
+    ...outside.length ? [`The rules of the whole show do not hold for ${namesOf(outside)}.`] : [],
+  ];
 }

@@ -182,6 +182,34 @@ class ShowOfficeTest {
     assertThat(data(shop.get("/products?group=Ring"))).hasSize(80);
   }
 
+  @Test
+  @DisplayName("The forms name prices that differ, admitted tickets, and the places of guests")
+  void formsSayWhatTheyDo() {
+    shop.change(
+        "add-pool Owl1 'quantity':30,'group':'Owls','starts_at':'2099-07-01T18:00:00Z'",
+        "add-pool Owl2 'quantity':30,'group':'Owls','starts_at':'2099-07-02T18:00:00Z'",
+        "add-pool Open 'quantity':25,'title':'Public','group':'Owls','part_of':'Owl2'",
+        "add Early 'title':'Adult','price':20,'quantity':99,'uses':[{'name':'Owl1','quantity':1}]",
+        "add Late 'title':'Adult','price':25,'quantity':99,'uses':[{'name':'Owl2','quantity':1}]");
+    long order = data(shop.order("Early", 1, "ada")).path("order_number").asLong();
+    String code = data(shop.get("/orders/" + order + "/tickets")).at("/0/code").asText();
+    toyctl("ticket", "admit", code, "--at", "Owl1");
+    Page page = open("");
+    shop.await("/admissions?at=Owl1", "tickets", "1");
+    ShowForms.open(page, "Owl1").getByLabel("begins").fill("2099-06-30T20:00");
+    assertThat(page.locator("#price-0")).isEmpty();
+    assertThat(page.locator(".row.kind")).containsText("25.00 on Thu 2 Jul 2099");
+    button(page, "Save changes").click();
+    assertThat(page.locator("dialog")).containsText("has already admitted 1 ticket");
+    button(page, "Change it now").click();
+    assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
+
+    Page form = open("add-product");
+    fill(form, Map.of("name", "Season", "price", "80", "quantity", "9", "pool-0", "Owl2"));
+    button(form, "Add the product").click();
+    assertThat(form.locator("dialog")).containsText("held back for guests");
+  }
+
   /** Lets something happen after the page has read the store, and before its save arrives. */
   private static void beforeNextSave(Page page, Runnable action) {
     page.route(
