@@ -22,17 +22,21 @@ import picocli.CommandLine.Parameters;
 import toystore.productfile.ItemTerms;
 import toystore.productfile.NameAppearance;
 import toystore.productfile.UsesText;
+import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.productfile.ImportedNames;
 import toystore.toyctl.cli.productfile.Unbuyable;
 import toystore.toyctl.cli.terms.PoolReader;
 import toystore.toyctl.cli.terms.TermsWords;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
@@ -87,9 +91,7 @@ public final class ProductChangeCommands {
       TermsChange terms = terms();
       Map<String, Object> fields = new HashMap<>(fields());
       fields.putAll(TermsWords.fields(terms));
-      if (subject == Subject.POOL) {
-        var _ = PoolReader.read(context, name);
-      }
+      Pool before = subject == Subject.POOL ? PoolReader.read(context, name) : null;
       for (PoolUse use : ItemTerms.uses(terms)) {
         var _ = PoolReader.read(context, use.name());
       }
@@ -101,6 +103,9 @@ public final class ProductChangeCommands {
       }
       warnings(product).forEach(context.output()::warn);
       unbuyable(store, product, fields).forEach(context.output()::warn);
+      if (before != null && moves(before, terms.described().startsAtMs())) {
+        warnOfAdmitted(store, before.name());
+      }
       FullProduct full =
           setsRules() && context.output().isVerbose()
               ? store.ifKnown(context.timeout(), sales -> sales.product(name))
@@ -109,6 +114,29 @@ public final class ProductChangeCommands {
         context.output().say(StockCommands.Rules.inWords(full));
       }
       return ExitCode.OK;
+    }
+
+    private static boolean moves(Pool pool, @Nullable Long startsAtMs) {
+      return pool.startsAt() != null
+          && startsAtMs != null
+          && startsAtMs != TermsChange.NO_TIME
+          && startsAtMs != TermsWords.ms(pool.startsAt());
+    }
+
+    /** An admission belongs to a pool, and so stays when its evening moves. */
+    private void warnOfAdmitted(ThrowingStoreClient store, String evening)
+        throws InterruptedException {
+      AdmissionCount count =
+          store.ifKnown(context.timeout(), sales -> sales.tickets().admitted(evening));
+      if (count != null && count.tickets() > 0) {
+        context
+            .output()
+            .warn(
+                "the door has already admitted %s, and refuses an admitted ticket at the new time too; undo each admission at the door, or with: toyctl ticket admit CODE --undo --at %s"
+                    .formatted(
+                        Plural.of(count.tickets(), "ticket", "tickets"),
+                        ShellWord.quoted(evening)));
+      }
     }
 
     /** The change is made, so a store that does not answer only costs the warnings. */

@@ -15,7 +15,10 @@ import toystore.protocol.api.PoolUse;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.terms.TermsWords;
 
-/** Finds the products that nobody can buy, however long they wait. */
+/**
+ * Finds the products that nobody can buy, however long they wait, and {@link GuestPlaces} that
+ * others can.
+ */
 public final class Unbuyable {
   /** The most by which the reserved and sold units of the API lag behind the free ones. */
   private static final Duration LAG = Duration.ofSeconds(2);
@@ -49,6 +52,13 @@ public final class Unbuyable {
     if (isPool || store.values().stream().anyMatch(product -> !product.uses().isEmpty())) {
       sales.pools().forEach(pool -> store.put(pool.name(), StoredProduct.shown(pool)));
     }
+    if (!isPool
+        && store.values().stream().anyMatch(item -> item.terms().described().partOf() != null)) {
+      // The tickets for guests tell which share is the public's.
+      sales
+          .products()
+          .forEach(other -> store.putIfAbsent(other.name(), StoredProduct.shown(other)));
+    }
     return warnings(store, Set.of(name), other -> isNew && other.equals(name));
   }
 
@@ -71,6 +81,7 @@ public final class Unbuyable {
             warnings.add("nobody can buy with these settings", name, why);
           }
         });
+    GuestPlaces.check(store, names, warnings);
     return warnings.lines();
   }
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
@@ -50,6 +51,27 @@ class PoolCommandsTest {
   private static final Price PRICE = new Price(3950);
   private static final Pool HALL =
       new Pool("Hall", 3, 0, 4, 6, NINE, null, SaleState.UPCOMING, true, 0, 2, 9);
+  private static final Pool GALA =
+      new Pool(
+          "Gala",
+          3,
+          0,
+          4,
+          0,
+          null,
+          null,
+          SaleState.OPEN,
+          false,
+          0,
+          0,
+          9,
+          null,
+          null,
+          NINE,
+          null,
+          true,
+          null,
+          null);
   private static final FullProduct ADULT =
       new FullProduct(
           "Adult",
@@ -73,6 +95,7 @@ class PoolCommandsTest {
   private String now = "2020-01-31T09:00:00Z";
   private final Queue<Pool> lagging = new ConcurrentLinkedQueue<>();
   private volatile FullProduct adult = ADULT;
+  private volatile long admitted;
   private volatile int statusOfFirstOrder = 404;
 
   private Reply answer(FakeServer.Request request) throws IOException {
@@ -82,6 +105,8 @@ class PoolCommandsTest {
     return switch (request.path()) {
       case "/pools" -> Reply.data(List.of(Objects.requireNonNullElse(lagging.poll(), HALL)));
       case "/pools/Hall" -> Reply.data(HALL);
+      case "/pools/Gala" -> Reply.data(GALA);
+      case "/admissions" -> Reply.data(new AdmissionCount("Gala", admitted, admitted));
       case "/products" ->
           Reply.data(
               request.query().contains("view=full")
@@ -213,6 +238,16 @@ class PoolCommandsTest {
     assertThat(run(command).err())
         .contains(
             "nobody can buy", "'Adult' needs 7 places of 'Hall', whose limit for a customer is 6");
+  }
+
+  @Test
+  @DisplayName("A new beginning warns of the tickets that are admitted, and says what helps")
+  void postponementNamesAdmittedTickets() throws IOException {
+    String postpone = "pool set Gala --starts-at 2030-02-07T09:00Z";
+    assertThat(run(postpone).err()).isEmpty();
+    admitted = 2;
+    assertThat(run(postpone).err()).contains("already admitted 2 tickets", "--undo --at Gala");
+    assertThat(run("pool set Gala --starts-at " + NINE).err()).isEmpty();
   }
 
   @Test
