@@ -114,6 +114,7 @@ final class PageContent {
           "office/refund-plan.js",
           "office/refund.js",
           "office/report.js",
+          "office/reservations.js",
           "office/review.js",
           "office/save.js",
           "office/sell.js",

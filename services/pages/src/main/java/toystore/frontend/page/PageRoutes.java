@@ -3,29 +3,46 @@ package toystore.frontend.page;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
+import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import toystore.node.http.ApiResponses;
 import toystore.protocol.api.ApiException;
 
 /** Serves the store's page, the console, the box office and the door. */
 public final class PageRoutes {
   private final PageFiles files;
+  private final BooleanSupplier isStaff;
 
-  public PageRoutes(String currency, String zone) {
+  /**
+   * Creates the routes.
+   *
+   * @param isStaff whether the client of the current request has signed in, and may sell
+   */
+  public PageRoutes(String currency, String zone, BooleanSupplier isStaff) {
     files = new PageFiles(currency, zone);
+    this.isStaff = isStaff;
   }
 
   /**
    * Only clients that ask for HTML by name get the store's page. For clients of the API, the path
-   * {@code /} does not exist, even if they accept any type.
+   * {@code /} does not exist, even if they accept any type. Staff are sent to the box office,
+   * because the store's page takes no money, and its sales count as paid to the shop.
    */
   public void store(ServerRequest request, ServerResponse response) {
     response.header(HeaderNames.VARY, "Accept");
     if (!request.headers().value(HeaderNames.ACCEPT).orElse("").contains("text/html")) {
       throw notFound(PageFiles.STORE);
+    }
+    if (isStaff.getAsBoolean()) {
+      // The address is relative, because a proxy can offer the store below any path.
+      response.header(HeaderNames.LOCATION, "." + PageFiles.OFFICE);
+      response.header(HeaderNames.CACHE_CONTROL, "no-store");
+      response.status(Status.SEE_OTHER_303).send();
+      return;
     }
     file(request, response);
   }

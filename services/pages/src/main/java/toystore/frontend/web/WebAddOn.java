@@ -19,6 +19,7 @@ import toystore.frontend.page.QrRoute;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.ReopenedStreams;
 import toystore.node.Node;
+import toystore.node.access.IdentifiedClient;
 import toystore.node.admission.ConnectionLimit;
 import toystore.node.http.NodeRoutes;
 import toystore.node.metrics.Meters;
@@ -50,7 +51,14 @@ public final class WebAddOn implements PagesAddOn {
         "Live streams with a reader.",
         streams::openStreams);
     streams.start();
-    return new WebRoutes(streams, new PageRoutes(config.currency(), config.zone()));
+    return new WebRoutes(
+        streams, new PageRoutes(config.currency(), config.zone(), WebAddOn::isStaff));
+  }
+
+  /** A store without certificates identifies nobody, so it has no staff. */
+  private static boolean isStaff() {
+    IdentifiedClient client = IdentifiedClient.current();
+    return client != null && client.access().contains(SELL);
   }
 
   private record WebRoutes(EventStreams streams, PageRoutes pages) implements Pages {

@@ -7,13 +7,13 @@ import {addressOf} from './address.js';
 export {Component, Fragment, h, options, render};
 
 /** The head of a page: the name of the store, the links, and whether the page is up to date. */
-export function PageHead({current, connected, polled, office, cashier, signedOut}) {
+export function PageHead({current, connected, polled, office, staff, cashier, signedOut}) {
   const link = (path, text) => h('a', {href: addressOf(path), 'aria-current': path === current ? 'page' : null}, text);
   return h('header', {class: 'head'},
     h('nav', {'aria-label': 'Pages'},
       h('span', {class: 'brand'}, 'toy store'),
       // The store's page buys without payment.
-      current !== '/office' && link('/', 'Store'), !cashier && link('/console', 'Console'),
+      current !== '/office' && !staff && link('/', 'Store'), !cashier && link('/console', 'Console'),
       office && link('/office', 'Box office')),
     h('p', {class: 'connection', role: 'status', 'data-connected': polled ? null : connected},
       signedOut ? 'Signed out' : connected === null ? 'Connecting…' : connected ? 'Live' : polled ? 'Not live' : 'No connection to the store. Trying again…'));

@@ -19,6 +19,7 @@ const MAX_CHANGES = 200;
 const state = {
   connected: null,
   maySell: false,
+  isStaff: false,
   cluster: null,
   /** How far the clock of the front end is ahead of performance.now(), in ms. The browser's own clock can jump. */
   clockAheadMs: 0,
@@ -39,7 +40,7 @@ function Page() {
   const {cluster, history, actions, connected} = state;
   const nowMs = performance.now() + state.clockAheadMs;
   return [
-    h(PageHead, {current: '/console', connected, office: state.maySell}),
+    h(PageHead, {current: '/console', connected, office: state.maySell, staff: state.isStaff}),
     h('main', {class: 'console', 'data-stale': connected === false},
       h(DemoActions, {actions}),
       cluster ? [
@@ -109,6 +110,7 @@ listen(['cluster'], {history: ({samples}) => state.history.addPast(samples), clu
 });
 dataAt('/access').then((access) => {
   state.maySell = ['sell', 'operate'].includes(access?.role);
+  state.isStaff = state.maySell && Boolean(access.name);
   show();
 });
 // Times such as "24 s" grow while nothing else changes.

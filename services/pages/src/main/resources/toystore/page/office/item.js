@@ -100,6 +100,7 @@ export function Item({kind, query: {name = ''}, mayChange}) {
       isEvening(item) && item.state !== 'closed' && periodOf(item, storeNow()) !== 'past' && actionLink(linkTo('sell', {evening: name}), 'Sell'),
       actionLink(linkTo('door', {[kind]: name}), 'Door list'),
       doorLinks(name),
+      item.reserved > 0 && actionLink(linkTo('reservations', {[kind]: name}), 'Reservations'),
       mayChange && actionLink(isEvening(item) ? linkTo('show', {evening: name}) : linkTo(`change-${kind}`, {name}), 'Change'),
       mayChange && lists && actionLink(linkTo('call-off', {pool: name}), 'Call off'),
     ]),

@@ -17,6 +17,7 @@ import {Overview, PastEvenings, Stock} from './overview.js';
 import {Reprint} from './paper.js';
 import {empty, loaded, Title, userText} from './parts.js';
 import {Report} from './report.js';
+import {Reservations} from './reservations.js';
 import {Sale, Sell} from './sell.js';
 import {ShowForm} from './show-form.js';
 import {Takings} from './till.js';
@@ -44,6 +45,7 @@ const VIEWS = new Map([
   ['sell', {View: Sell, tab: 'sell'}],
   ['sale', {View: Sale, tab: 'sell'}],
   ['orders', {View: Find, tab: 'orders'}],
+  ['reservations', {View: Reservations, tab: 'orders'}],
   ['order', {View: OrderView, tab: 'orders'}],
   ['tickets', {View: Reprint, tab: 'orders'}],
   ['new-exchange', {View: NewExchange, tab: 'orders'}],

@@ -15,7 +15,7 @@ import toystore.node.http.NodeRoutes;
 
 class PageRoutesTest {
   private static final String BROWSER = "text/html,application/xhtml+xml,*/*;q=0.8";
-  private static final FrontendFixtures.Server SERVER = new FrontendFixtures.Server(routes());
+  private static final FrontendFixtures.Server SERVER = new FrontendFixtures.Server(routes(false));
 
   @AfterAll
   static void stop() {
@@ -38,6 +38,20 @@ class PageRoutesTest {
     assertThat(script.find()).as(page.body()).isTrue();
     assertThat(get(script.group(1), "Accept", "*/*").headers().allValues("Content-Type"))
         .containsExactly("text/javascript; charset=utf-8");
+  }
+
+  @Test
+  @DisplayName("Staff are sent to the box office, even if their browser has the store's page")
+  void staffGetTheBoxOffice() throws Exception {
+    String tag = get("/", "Accept", BROWSER).headers().firstValue("ETag").orElseThrow();
+    try (FrontendFixtures.Server server = new FrontendFixtures.Server(routes(true))) {
+      HttpResponse<String> page = server.get("/", "Accept", BROWSER, "If-None-Match", tag);
+
+      assertThat(page.statusCode()).isEqualTo(303);
+      assertThat(page.headers().allValues("Location")).containsExactly("./office");
+      assertThat(page.headers().allValues("Cache-Control")).containsExactly("no-store");
+      assertThat(server.get("/", "Accept", "*/*").statusCode()).isEqualTo(404);
+    }
   }
 
   @ParameterizedTest
@@ -89,8 +103,8 @@ class PageRoutesTest {
     }
   }
 
-  private static NodeRoutes routes() {
-    PageRoutes pages = new PageRoutes("", "");
+  private static NodeRoutes routes(boolean isStaff) {
+    PageRoutes pages = new PageRoutes("", "", () -> isStaff);
     return new NodeRoutes()
         .get("/", pages::store)
         .get("/console", pages::file)

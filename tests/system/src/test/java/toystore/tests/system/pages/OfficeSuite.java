@@ -311,8 +311,31 @@ public abstract class OfficeSuite {
 
     page.navigate(store + "/console");
     assertThat(link(page, "Box office")).isVisible();
-    link(page, "Store").click();
-    assertThat(page.locator("[data-product=Adult] .price")).hasText("\u20ac39.50");
+    assertThat(link(page, "Store")).hasCount(0);
+    Page shop = browser.signIn(store + "/", api.token("onlooker", "read"), ZONE);
+    assertThat(shop.locator("[data-product=Adult] .price")).hasText("\u20ac39.50");
+  }
+
+  @Test
+  @LongSuite.Browsers
+  @DisplayName("The bare address leads a cashier to the office, where a reservation is released")
+  void cashierReleasesAReservation() throws IOException {
+    change(
+        "'action':'add-pool','name':'Meadow','quantity':300,'queue':true",
+        "'action':'add','name':'Hammock','price':1,'quantity':300,'uses':[{'name':'Meadow','quantity':1}]");
+    checkout("slow-buyer", "wait", 2, "Hammock");
+    String id = checkout("gone-buyer", "wait", 294, "Hammock").get("id").asText();
+    Page page = browser.signIn(store + "/", clerk, ZONE);
+    assertThat(page).hasURL(store + "/office");
+
+    go(page, "pool?name=Meadow");
+    link(page, "Reservations").click();
+    assertThat(page.locator("tbody th")).hasText(new String[] {"294 tickets", "2 tickets"});
+    button(page, "Release").first().click();
+    assertThat(page.locator("dialog")).containsText("may be paying right now");
+    button(page, "Release it").click();
+    assertThat(page.locator("tbody th")).hasText(new String[] {"2 tickets"});
+    assertThat(get("/checkouts/" + id).get("state").asText()).isEqualTo("released");
   }
 
   @Test
