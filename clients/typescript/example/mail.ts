@@ -195,7 +195,7 @@ export class Mailer {
     const season = await this.catalog.recent();
     const [words, ...texts] = isRepaired ? AFTER_RESTORE.repaired : ['Your tickets'];
     const headline = item
-      ? headlineOf(item, tickets, stored, season)
+      ? headlineOf(item, tickets, stored, history.cancellations, season)
       : ([subjectOf(words, tickets), ...texts] as const);
     if (!headline) return undefined;
     const shown = await this.codes.forMail(basket, tickets);

@@ -18,6 +18,7 @@
 //   SHOP_MAIL_FROM         the sender's address, which a mail server needs
 //   SHOP_TURN_SECONDS      the time from the turn to the beginning of the payment (300)
 //   SHOP_HOLD_SECONDS      the time from there to the end of the reservation (1980)
+//   SHOP_MOST_PLACES       the places of an evening that a visitor can hold without paying (10)
 
 import { Resolver } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
@@ -128,6 +129,7 @@ const shop = routes({
   catalog,
   webhookSecret: setting('STRIPE_WEBHOOK_SECRET'),
   turnSeconds: count('SHOP_TURN_SECONDS', 300, 86_400),
+  mostPlaces: count('SHOP_MOST_PLACES', 10, 1_000_000),
 });
 createServer(shop).listen(port, '127.0.0.1', () => console.log(`The shop is at ${url.href}`));
 

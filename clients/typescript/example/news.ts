@@ -1,11 +1,11 @@
-// Finds the buyers who must hear of a new code, an exchange, a postponement or a call-off. The same
-// news always has the same key in the outbox, so each step can be repeated after a crash.
+// Finds the buyers who must hear of a new code, a refund, an exchange, a postponement or a call-off.
+// The same news always has the same key in the outbox, so each step can be repeated after a crash.
 
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Order, Pool, Refund } from 'toystore-client';
 import { report, type Records } from './records.js';
-import type { Sales } from './sales.js';
+import { exchangedFor, isSame, type Sales } from './sales.js';
 import { msOf, type Catalog, type Described } from './season.js';
 
 /** The feed has no changes of pools, so the shop asks for them. */
@@ -13,6 +13,7 @@ const WATCH_MS = 2_000;
 
 export type Item =
   | { kind: 'replaced'; order: number; unit: number; event: string }
+  | { kind: 'refunded'; within: string | undefined; name: string; time: string }
   | { kind: 'exchanged'; checkout: string }
   | { kind: 'called off'; pool: string; reopenings: number | undefined }
   | { kind: 'moved'; pool: string; from: number; to: number; moves: number };
@@ -46,12 +47,25 @@ export class News {
     private readonly sales: Sales,
   ) {}
 
-  async noteRefund({ checkout, exchanged_for, called_off }: Refund): Promise<void> {
+  /** The basket's history must already have the refund. */
+  async noteRefund(refund: Refund): Promise<void> {
+    const { checkout, exchanged_for, called_off, name, once } = refund;
     if (!checkout) return;
-    if (exchanged_for) await this.tell(checkout, { kind: 'exchanged', checkout: exchanged_for });
-    if (!called_off) return;
-    const { reopenings } = knownFrom(await this.records.announced.get(digest(called_off)));
-    await this.tell(checkout, { kind: 'called off', pool: called_off, reopenings });
+    if (exchanged_for) return this.tell(checkout, { kind: 'exchanged', checkout: exchanged_for });
+    if (called_off) {
+      const { reopenings } = knownFrom(await this.records.announced.get(digest(called_off)));
+      return this.tell(checkout, { kind: 'called off', pool: called_off, reopenings });
+    }
+    // These are the steps of an exchange of release 1.2.0, for which the buyer is at the counter.
+    if (exchangedFor(refund) ?? once?.startsWith('exchange-amount:')) return;
+    const { basket, within } = await this.sales.trace(checkout);
+    const { cancellations } = await this.sales.history(basket);
+    const noted = cancellations.find((one) => isSame(one, { ...refund, within }));
+    // The noted time stays when the shop repeats a cancellation after a restore. The shop's part and
+    // the staff's part of one refund have the same time, and so share a mail.
+    if (noted?.isNews) {
+      await this.tell(checkout, { kind: 'refunded', within, name, time: noted.time });
+    }
   }
 
   async noteReplacement({ checkout, name, number }: Order, unit: number, event: string) {

@@ -94,7 +94,7 @@ export function recordsIn(directory: string) {
     pools: new Table(join(directory, 'pools')),
     /** Each pool as its buyers know it. */
     announced: new Table(join(directory, 'announced')),
-    /** The replacements, exchanges, postponements and call-offs of which mails tell. */
+    /** The changes of tickets and evenings of which mails tell. */
     news: new Table(join(directory, 'news')),
     /** The buyer's mail address for each checkout. Only this table and `mails` have addresses. */
     addresses: new Table(join(directory, 'addresses')),

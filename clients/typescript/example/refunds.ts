@@ -51,20 +51,19 @@ export class Refunds {
     if (!made.checkout) return this.leaveToPerson(made);
     const { basket, ...branch } = await this.sales.trace(made.checkout);
     if (!(await this.records.sessions.get(basket))) return this.leaveToPerson(made);
-    if (branch.byStaff) await this.leaveToPerson(made);
     const refund = { ...made, ...branch };
     if (await this.coversWhole(basket)) return;
     const { cancellations, unclear } = await this.sales.history(basket);
     const known = cancellations.find((one) => hasSameNumber(one, refund));
-    if (known && isSame(known, refund) && !unclear) return;
+    if (known && isSame(known, refund) && (!unclear || known.byStaff)) return;
     const [purpose, cents] = [purposeOf(refund, basket, cancellations), owedFor(refund)];
     if (cents > 0) await this.owe({ basket, purpose, cents });
     if (known) return; // The repair needs the one that the store has lost.
-    await this.sales.amend(basket, { cancellations: [...cancellations, { ...refund, purpose }] });
+    cancellations.push({ ...refund, purpose, isNews: true });
+    await this.sales.amend(basket, { cancellations });
   }
 
-  private async leaveToPerson(made: Refund): Promise<void> {
-    const refund = { ...made, byStaff: false };
+  private async leaveToPerson(refund: Refund): Promise<void> {
     const { problems, reported } = this.records;
     const { order_number, name, amount, time } = refund;
     const key = `${nameOf(refund)}-no-payment`;

@@ -19,6 +19,7 @@ import {
   hasSameLine,
   hasSameNumber,
   isLost,
+  isStaffs,
   referenceOf,
   remainder,
   sum,
@@ -115,7 +116,8 @@ export class Repairs {
     if (lost.some((one) => one.exchanged_for ?? /^exchange(-amount)?:/.test(one.once ?? ''))) {
       throw new Unclear('the store has lost an exchange of its tickets');
     }
-    if (lost.some(({ byStaff }) => byStaff)) {
+    // A repetition would lose what staff owe.
+    if (lost.some(({ within }) => checkouts.some((one) => one.id === within && isStaffs(one)))) {
       throw new Unclear('the store has lost a refund of tickets for which staff pay');
     }
     if (lost.some((one) => stored.some((other) => hasSameNumber(one, other)))) {

@@ -5,6 +5,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import Stripe from 'stripe';
 import { PlaceLostError, RefusedError, StoreError } from 'toystore-client';
 import type { Checkout, ToyStore } from 'toystore-client';
+import { fits, tooMany, unpaidUpTo } from './baskets.js';
 import { erase, isAddress, replacedIn, withAsciiDomain } from './buyers.js';
 import type { Codes } from './codes.js';
 import type { Follower } from './follower.js';
@@ -40,6 +41,8 @@ export interface Shop {
   url: URL;
   /** How long a buyer has, from the turn, to begin the payment. */
   turnSeconds: number;
+  /** How many places of a pool a visitor can have in unpaid baskets. */
+  mostPlaces: number;
 }
 
 const UUID = /^[0-9a-f-]{36}$/;
@@ -49,7 +52,7 @@ const RECOVERING = 'The shop is recovering from a fault. Reload this page in a m
 
 export function routes(shop: Shop): RequestListener {
   const { store, records, sales, follower, payments, refunds, tickets, mailer } = shop;
-  const { codes, catalog, programme } = shop;
+  const { codes, catalog, programme, mostPlaces } = shop;
   const base = shop.url.pathname;
   const send = (response: ServerResponse, page: Page, status?: number) =>
     sendPage(response, { ...page, site: programme.venue }, base, status);
@@ -142,9 +145,15 @@ export function routes(shop: Shop): RequestListener {
     if (!lines.every(({ name }) => season.offer(name))) {
       throw new HttpError(404, 'These tickets are not on sale here.');
     }
+    if (!fits(lines, season, mostPlaces)) throw tooMany(mostPlaces);
     const basket = { customer, lines, wait: season.hasQueue(lines), expires_in: shop.turnSeconds };
     const checkout = await store.createCheckout(basket, { key: `${customer}:${keyOf(form)}` });
     await requirePayable(checkout);
+    // Before the basket exists, a count would miss simultaneous forms, and count a repeated one twice.
+    if (!fits(unpaidUpTo(checkout.id, await store.checkouts({ customer })), season, mostPlaces)) {
+      await payments.abandon(checkout.id);
+      throw tooMany(mostPlaces);
+    }
     return checkout.id;
   }
 

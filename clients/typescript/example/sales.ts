@@ -17,14 +17,21 @@ export type Copy = Checkout & { time: number };
 interface Branch {
   /** The checkout, if an exchange has made it. */
   within?: string;
-  /** Whether staff have moved money for it in an exchange. They then also pay its refunds. */
+  /**
+   * Whether the shop pays none of its refunds. The store does not link an exchange of release 1.2.0
+   * to its payment. In the records of 1.3.0, this also marks each exchange with a difference.
+   */
   byStaff?: boolean;
 }
 
 export type BasketRefund = Refund & Branch;
 
 /** The purpose names its refund at Stripe, and stays when the shop repeats the cancellation. */
-export type Cancellation = BasketRefund & { purpose: string };
+export type Cancellation = BasketRefund & {
+  purpose: string;
+  /** The records of 1.3.0 lack it, so a second reading of the feed mails no old cancellations. */
+  isNews?: boolean;
+};
 
 /** A ticket that has got a new code, and the id of that event in the feed. */
 export type Replacement = Branch & { name: string; unit: number; event: string };
@@ -199,7 +206,9 @@ export function isStaffs({ paid_by, reference = '' }: Checkout): boolean {
   return paid_by !== undefined || reference.startsWith('exchange:');
 }
 
-const branchOf = (checkout: Checkout) => ({ within: checkout.id, byStaff: isStaffs(checkout) });
+function branchOf({ id, exchange_of }: Checkout): Branch {
+  return { within: id, byStaff: exchange_of === undefined };
+}
 
 /** Whether a restore has lost the checkout. A proxy's 404 has no details. */
 export function isLost(error: unknown): boolean {

@@ -1,10 +1,11 @@
 // How tickets look: on their page, on paper and in a mail.
 
 import qrcode from 'qrcode-generator';
-import { fromCents, toCents } from 'toystore-client';
+import { fromCents } from 'toystore-client';
 import type { Item } from './news.js';
 import { addressField, AFTER_RESTORE, home, key } from './pages.js';
-import type { BasketRefund } from './sales.js';
+import { owedFor } from './refunds.js';
+import { isSame, isStaffs, sum, type BasketRefund } from './sales.js';
 import { labelOf, type Evening, type Season } from './season.js';
 import { EVENINGS_ON_SMALL_PAPER } from './style.js';
 import { numberOf, whyKept, type SoldTicket } from './tickets.js';
@@ -125,13 +126,57 @@ export function subjectOf(words: string, tickets: SoldTicket[]): string {
   return `${words}: ${[...new Set(tickets.map(({ show }) => show))].join(', ')}`;
 }
 
-/** Nothing if the news does not touch these tickets, for example because they were returned. */
+const ticketsOf = (refunds: BasketRefund[], all: SoldTicket[]) =>
+  all.filter((one) => refunds.some(({ order_number }) => order_number === one.order_number));
+
+/** Names only the amount that the shop pays. It cannot know what staff have already handed over. */
+function moneyOf(refunds: BasketRefund[], all: SoldTicket[], season: Season): string[] {
+  const cents = sum(refunds.map(owedFor));
+  const mayHaveRest =
+    refunds.some((one) => Number(one.amount) > 0 && owedFor(one) === 0) ||
+    ticketsOf(refunds, all).some(({ checkout }) => isStaffs(checkout));
+  const own = `You get ${season.price(fromCents(BigInt(cents)))} back in the way that you paid.`;
+  const rest = `If ${cents > 0 ? 'more ' : ''}money is still due to you, you get it at the box office.`;
+  return [...(cents > 0 ? [own] : []), ...(mayHaveRest ? [rest] : [])];
+}
+
+/** @param parts those of one refund. It has none if a restore has undone it */
+function refundHeadline(parts: BasketRefund[], all: SoldTicket[], season: Season) {
+  // An exchange and a call-off have mails of their own.
+  if (!parts[0] || parts.some((one) => one.exchanged_for ?? one.called_off)) return undefined;
+  const count = sum(parts.map(({ quantity }) => quantity));
+  const units = parts.flatMap((one) => one.units ?? []).map((unit) => `, ticket ${unit}`);
+  const order = `order ${parts[0].order_number}`;
+  return [
+    subjectOf(count > 0 ? 'Cancelled' : 'A refund', ticketsOf(parts, all)),
+    count > 0
+      ? `We have cancelled ${count} of your tickets (${order}${units.join('')}).`
+      : `We have made a refund for ${order}, which cancels no ticket.`,
+    ...moneyOf(parts, all, season),
+    'If you did not expect this, please tell the seller.',
+  ] as const;
+}
+
+/**
+ * Nothing if the news does not touch these tickets, for example because they were returned.
+ *
+ * @param refunds those in the store
+ * @param noted those in the basket's history
+ */
 export function headlineOf(
   item: Item,
   all: SoldTicket[],
   refunds: BasketRefund[],
+  noted: BasketRefund[],
   season: Season,
 ): Headline | undefined {
+  if (item.kind === 'refunded') {
+    // The follower may not have noted the second part yet, so the time also comes from the store.
+    const timeOf = (one: BasketRefund) => (noted.find((its) => isSame(its, one)) ?? one).time;
+    const own = refunds.filter(({ within, name }) => within === item.within && name === item.name);
+    const parts = own.filter((one) => timeOf(one) === item.time);
+    return refundHeadline(parts, all, season);
+  }
   if (item.kind === 'replaced') {
     const ticket = all.find((one) => one.order_number === item.order && one.unit === item.unit);
     if (ticket?.state !== 'valid') return undefined;
@@ -153,14 +198,8 @@ export function headlineOf(
     return [subjectOf(words, held), `${text} Your tickets stay valid, with the same codes.`];
   }
   const made = refunds.filter(({ called_off }) => called_off === item.pool);
-  const refunded = all.filter((one) => made.some((its) => its.order_number === one.order_number));
-  const touched = [...refunded, ...valid];
+  const touched = [...ticketsOf(made, all), ...valid];
   if (!touched[0]) return undefined;
-  const money = (byStaff: boolean, where: string) => {
-    const own = made.filter((one) => Boolean(one.byStaff) === byStaff);
-    const cents = own.reduce((sum, { amount }) => sum + toCents(amount), 0n);
-    return cents > 0n ? [`You get ${season.price(fromCents(cents))} back ${where}.`] : [];
-  };
   const { part_of: hall, title } = season.pools.get(item.pool) ?? {};
   const evening = touched[0].evenings.find(({ pool }) => pool === (hall ?? item.pool));
   const what = hall
@@ -169,8 +208,7 @@ export function headlineOf(
   return [
     subjectOf(hall ? 'A part of the hall is closed' : 'Called off', touched),
     `We are sorry: ${what}.`,
-    ...money(false, 'in the way that you paid'),
-    ...money(true, 'at the box office'),
+    ...moneyOf(made, all, season),
   ];
 }
 

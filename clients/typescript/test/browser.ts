@@ -133,7 +133,7 @@ export function browserTests(example: ExampleStore): void {
     await shows('Your tickets', 'is cancelled');
     await until('the refund is made', () => example.output.includes('refunded 3950 cents'));
     assert.equal((await store.pool('Friday')).quantity, 4);
-    await until('the copy is mailed', async () => (await mails.keys()).length === 2);
+    await until('copy and return are mailed', async () => (await mails.keys()).length === 3);
 
     const quantity = -(await store.pool('Run')).quantity;
     await store.changeProducts('test', [{ action: 'adjust', name: 'Run', quantity }]);
@@ -203,7 +203,7 @@ export function browserTests(example: ExampleStore): void {
     assert.match(await mailed('Postponed'), /moved to Friday, 6 March 2099 at 19:30 GMT-5/);
 
     await store.callOff('Hamlet 2', { fair_share: true });
-    assert.match(await mailed('Called off'), /€39\.50 back in the way[^]*€25\.00 back at the box/);
+    assert.match(await mailed('Called off'), /€39\.50 back in the way[^]*you get it at the box/);
     await until('the refund is made', () => output.includes('refunded 3950 cents'));
     await page.reload();
     await shows('Your tickets', 'the evening is called off');

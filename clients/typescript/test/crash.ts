@@ -221,7 +221,11 @@ async function audit(standIn: StandIn, events: AnyFeedEvent[], { mails }: Record
       !baskets.includes(basketOf(checkout)),
   );
   assert.deepEqual(unpaid, [], 'no order lacks its payment');
-  assert.equal((await mails.keys()).length, outcomes.tickets + 4, 'each exchange has one mail');
+  const changes = refunds
+    .filter(({ checkout }) => baskets.includes(basketOf(checkout)))
+    .map(({ order_number, time }) => `${order_number} ${time}`);
+  const expected = outcomes.tickets + new Set(changes).size;
+  assert.equal((await mails.keys()).length, expected, 'each exchange and refund has one mail');
   return outcomes;
 }
 

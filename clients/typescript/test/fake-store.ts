@@ -127,7 +127,7 @@ export class FakeStore {
         units: taken.map(({ unit }) => unit),
         amount: request.amount ?? fromCents(BigInt(quantity) * toCents(price)),
         remaining: valid.length - quantity,
-        time: new Date(++this.clock).toISOString(),
+        time: request.time ?? new Date(++this.clock).toISOString(),
       };
       refunds.push(refund);
       this.publish(quantity > 0 ? 'order.cancelled' : 'order.refunded', { ...refund, checkout });

@@ -30,6 +30,8 @@ export class World {
   readonly paidBack: { payment_intent: string; amount: number }[] = [];
   /** Runs before each write of a record, and before each call of the store or Stripe. */
   beforeStep: (name: string) => void = () => {};
+  /** Above the stock, so that the store is the one that refuses. */
+  mostPlaces = 100;
   shop;
   private readonly sessions = new Map<string, object>();
 
@@ -136,7 +138,7 @@ export class World {
         valid().find((one) => one.name === name)?.order_number ?? assert.fail('no ticket'),
       /** The number of valid tickets, and the refunded cents. */
       has: () => [valid().length, sum(refunds().map(({ amount }) => amount))] as const,
-      /** The plain texts of the mails about exchanges, postponements and call-offs, oldest first. */
+      /** The plain texts of the mails about changes of its tickets, oldest first. */
       async mails(kind = '-news') {
         const keys = (await records.mails.keys()).filter((key) => key.startsWith(id + kind));
         const mails = await Promise.all(keys.reverse().map((key) => records.mails.get(key)));
@@ -168,7 +170,8 @@ export async function visit(
   path: string,
   form?: string,
 ) {
-  const url = await serve(t, routes({ ...world.shop, webhookSecret: '', turnSeconds: 9 }));
+  const settings = { webhookSecret: '', turnSeconds: 9, mostPlaces: world.mostPlaces };
+  const url = await serve(t, routes({ ...world.shop, ...settings }));
   const page = await fetch(url + path.replace('ID', buyer.id), {
     headers: { Cookie: `customer=${buyer.customer}` },
     redirect: 'manual',

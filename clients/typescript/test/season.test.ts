@@ -180,15 +180,15 @@ test('after a chain of exchanges, a ticket is refunded from the first payment', 
   assert.deepEqual([ada.has(), await records.problems.keys()], [[0, 4000], []]);
 });
 
-test('once staff have settled a difference, the shop refunds only the other tickets', async (t) => {
+test('once staff have settled a difference, only they take the ticket back, and the shop pays its part', async (t) => {
   const { world, store, records, ada, page } = await start(t);
   const last = store.exchange(store.exchange(0, 1, 'Box', 'cash'), 1, 'Seat');
   assert.match(await page(`/baskets/ID/return?ticket=${last}-1`, ''), /^409[^]*box office/);
-  for (const order of [last, 0]) store.refund(order, {});
+  store.refund(last, { amount: '15.00' });
+  store.refund(0, {});
   await world.work();
 
-  assert.deepEqual(ada.has(), [0, 2000]);
-  assert.deepEqual(await records.problems.keys(), ['order-2-refund-1-of-2000-no-payment']);
+  assert.deepEqual([ada.has(), await records.problems.keys()], [[0, 3500], []]);
 });
 
 test('each move of an evening is mailed to those who hold its tickets now', async (t) => {
@@ -228,7 +228,8 @@ test('a call-off is mailed when it is done, and a pass no longer invites to that
   await world.work();
 
   const mails = await Promise.all([ada, pass, unpaid, gone, other].map((buyer) => buyer.mails()));
-  assert.equal(mails.map(({ length }) => length).join(), '1,1,1,0,0');
+  assert.equal(mails.map(({ length }) => length).join(), '1,1,1,1,0');
+  assert.doesNotMatch(String(mails[3]), /called off/i, 'it is about the earlier cancellation');
   assert.match(String(mails[0]), /Called off: Hamlet[^]*6 March.* is called off[^]*€40\.00 back/);
   assert.match(String(mails[1]), /€10\.00 back/);
   assert.match(

@@ -159,6 +159,7 @@ export function shopTests(example: ExampleStore): void {
         SHOP_ZONE: 'Europe/Berlin',
         SHOP_DATA: data,
         SHOP_POOL: POOL,
+        SHOP_MOST_PLACES: String(PINS.length),
         SHOP_PROGRAMME: `${data}.json`,
       };
       shop = new ShopProcess(env);
@@ -319,6 +320,12 @@ export function shopTests(example: ExampleStore): void {
           assert.match(text, /from €0\.50/);
           assert.equal((await example.client.checkouts({ customer }))[0]?.state, 'released');
         }
+      });
+
+      test('counts the unpaid baskets of a visitor together', async () => {
+        const { visit } = await reserve(Object.fromEntries(PINS.map((pin) => [pin, 1])));
+        const { status, text } = await visit('/baskets', formOf({ Stall: 1 }));
+        assert.deepEqual([status, text.includes('at most 101 places')], [409, true]);
       });
 
       test('gives free tickets without Stripe', async () => {
