@@ -183,19 +183,21 @@ final class ProductRows {
           }
         });
     // The second pass finds the malformed rows again.
-    table.forEachRow(new BadRows(table.fileName()), (row, _) -> learn(row));
+    table.forEachRow(new BadRows(table.fileName()), this::learn);
     table.forEachRow(bad, this::add);
     bad.requireNone();
     return new ProductCsv.Content(
         items,
         lines,
         columns.keySet(),
-        Stream.concat(warnings().stream(), terms.warnings.lines().stream()).toList(),
+        Stream.of(unreadExport(), warnings(), terms.warnings.lines())
+            .flatMap(List::stream)
+            .toList(),
         unreadTerms,
         shop == null ? Map.of() : shop.rows);
   }
 
-  private void learn(List<String> row) {
+  private void learn(List<String> row, int line) {
     List.of(PRICE, QUANTITY, LIMIT, TermsColumns.PACE)
         .forEach(column -> numbers.learn(column, cell(row, column)));
     for (int i = 0; i < row.size(); i++) {
@@ -204,8 +206,21 @@ final class ProductRows {
       }
     }
     if (shop != null) {
-      shop.learn(row);
+      shop.learn(row, line);
     }
+  }
+
+  /** An export that is a valid file with the user's titles is read without the shop's rules. */
+  private List<String> unreadExport() throws IOException {
+    ShopExport unread =
+        shop != null || chosen.isEmpty() ? null : ShopExport.find(table.fileName(), table.text());
+    return unread == null
+        ? List.of()
+        : List.of(
+            "with these --columns, each row of this export is a product, and drafts go on sale too;"
+                + " to read it as "
+                + unread.system()
+                + " means it, leave name and price out of the option");
   }
 
   private List<String> warnings() {
@@ -247,7 +262,7 @@ final class ProductRows {
   }
 
   private void add(List<String> row, int line) {
-    requireWidth(row);
+    requireWidth(row, line);
     Map<String, String> cells = new HashMap<>();
     columns.keySet().forEach(column -> cells.put(column, cell(row, column)));
     if (shop != null && !shop.rewrite(row, line, cells, chosen)) {
@@ -332,7 +347,10 @@ final class ProductRows {
    * A separator in a value without quotation marks, as in 1,499.00, moves all later cells. Empty
    * cells at the end may differ from the header only where they cannot hide this.
    */
-  private void requireWidth(List<String> row) {
+  private void requireWidth(List<String> row, int line) {
+    if (shop != null && row.size() < table.header().size() && shop.explainsShortRow(line)) {
+      return;
+    }
     int named = CsvTable.filled(table.header());
     int filled = CsvTable.filled(row);
     boolean isAsWide = row.size() == table.header().size();
@@ -350,7 +368,10 @@ final class ProductRows {
             + row.size()
             + (row.size() > expected
                 ? "; put a value that contains a separator in quotation marks"
-                : ""));
+                : shop == null
+                    ? ""
+                    : "; the export is cut off or damaged, so export it again,"
+                        + " and edit it only in a spreadsheet"));
   }
 
   private static void requireNoTotals(boolean isTotals, String name) {

@@ -69,14 +69,25 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   abstract Map<String, String> titles();
 
   /** Sees every row before the first {@link #offer}, because a variant may precede its product. */
-  abstract void learn(List<String> row);
+  abstract void learn(List<String> row, int line);
+
+  /** Whether the shop itself has written the row of this line with fewer cells than the header. */
+  boolean explainsShortRow(int line) {
+    return false;
+  }
+
+  /** The product of a row, or null for a row that only belongs to other rows. */
+  abstract @Nullable Offer offer(List<String> row);
 
   /**
-   * The product of a row, or null for a row that only belongs to other rows.
+   * Warns of what the store reads differently in a product that is not left out.
    *
    * @param ownPrice whether the user has chosen the column of the price
    */
-  abstract @Nullable Offer offer(List<String> row, boolean ownPrice);
+  void warnOfDifferences(List<String> row, String name, boolean ownPrice) {}
+
+  /** The cell with the shop's answer to "keep selling when sold out?". */
+  abstract String backOrders(List<String> row);
 
   /** What decides in the shop whether a product can be bought. */
   enum Supply {
@@ -102,7 +113,7 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
    */
   final boolean rewrite(
       List<String> row, int line, Map<String, String> cells, Map<String, String> chosen) {
-    Offer offer = offer(row, chosen.containsKey("price"));
+    Offer offer = offer(row);
     if (offer == null) {
       return false;
     }
@@ -113,6 +124,7 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     if (!rewriteStock(row, offer, cells, chosen, invented)) {
       return false;
     }
+    warnOfDifferences(row, offer.name(), chosen.containsKey("price"));
     String nameTitle = chosen.get("name");
     if (nameTitle == null || nameTitle.equalsIgnoreCase(titles().get("name"))) {
       String name = shortened(offer.name());
@@ -154,9 +166,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
       Map<String, String> chosen,
       Set<String> invented) {
     boolean hasOwnFigure = isFromSeller("quantity", cells, chosen);
-    Supply supply = hasOwnFigure ? Supply.COUNTED : supply(row);
-    cells.computeIfPresent("restock", (_, cell) -> restock(cell));
+    Supply inShop = supply(row);
+    Supply supply = hasOwnFigure && inShop != Supply.EXTERNAL ? Supply.COUNTED : inShop;
     boolean hasOwnRule = isFromSeller("restock", cells, chosen);
+    cells.computeIfPresent("restock", (_, cell) -> restock(hasOwnRule ? cell : backOrders(row)));
     boolean refills = "auto".equalsIgnoreCase(cells.get("restock"));
     String stock = cells.getOrDefault("quantity", "");
     boolean isNegative = NEGATIVE.matcher(stock).matches();
@@ -223,7 +236,7 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     };
   }
 
-  /** The rule that is closest to the shop's answer to "keep selling when sold out?". */
+  /** The rule that is closest to a cell of {@link #backOrders}. */
   private static String restock(String cell) {
     return NO.matcher(cell).matches() ? "never" : YES.matcher(cell).matches() ? "auto" : cell;
   }

@@ -37,6 +37,8 @@ final class ShopifyExport extends ShopExport {
   private final String price = title("Variant Price", "Price");
   private final String stock = title("Variant Inventory Qty", "Inventory quantity", "quantity");
   private final String tracker = title("Variant Inventory Tracker", "Inventory tracker");
+  private final String policy =
+      title("Variant Inventory Policy", "Continue selling when out of stock");
 
   private final Map<String, Listing> listings = new HashMap<>();
 
@@ -58,8 +60,7 @@ final class ShopifyExport extends ShopExport {
 
   @Override
   Map<String, String> titles() {
-    String restock =
-        title("restock", "Variant Inventory Policy", "Continue selling when out of stock");
+    String restock = title("restock", policy);
     return Map.of("name", TITLE, "price", price, "quantity", stock, "restock", restock);
   }
 
@@ -87,7 +88,7 @@ final class ShopifyExport extends ShopExport {
   }
 
   @Override
-  void learn(List<String> row) {
+  void learn(List<String> row, int line) {
     String key = cell(row, handle);
     if (!key.isEmpty() && !cell(row, TITLE).isEmpty()) {
       Listing listing = listings.computeIfAbsent(key, _ -> listing(row));
@@ -115,6 +116,11 @@ final class ShopifyExport extends ShopExport {
     return has(tracker) && cell(row, tracker).isEmpty() ? Supply.UNTRACKED : Supply.COUNTED;
   }
 
+  @Override
+  String backOrders(List<String> row) {
+    return cell(row, policy);
+  }
+
   private boolean isVariant(List<String> row) {
     return !(cell(row, price) + cell(row, stock) + options(row)).isEmpty();
   }
@@ -127,7 +133,7 @@ final class ShopifyExport extends ShopExport {
   }
 
   @Override
-  @Nullable Offer offer(List<String> row, boolean ownPrice) {
+  @Nullable Offer offer(List<String> row) {
     String title = cell(row, TITLE);
     if (!isVariant(row) && (title.isEmpty() || variants.containsKey(cell(row, handle)))) {
       return null;

@@ -2,9 +2,13 @@ package toystore.productfile;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,20 +20,41 @@ final class WooCommerceExport extends ShopExport {
   private static final String TYPE = "Type";
   private static final String NAME = "Name";
   private static final String PRICE = "Regular price";
+  private static final String SALE_PRICE = "Sale price";
   private static final String BACK_ORDERS = "Backorders allowed?";
   private static final String SINGLY = "Sold individually?";
+  private static final String PARENT = "Parent";
+  private static final String VARIABLE = "variable";
+  private static final String VARIATION = "variation";
 
   static final List<String> HEADER = List.of(TYPE, NAME, PRICE);
 
-  private static final Pattern PARENT_TYPE = Pattern.compile("(?i)variable|grouped");
+  /** The columns that exist only if a product needs them. A spreadsheet may add nameless ones. */
+  private static final Pattern ADDED_COLUMN =
+      Pattern.compile("(?is)((attribute|download)\\h+[0-9]|meta:).*|");
 
+  /** The variable products, by each of their {@link #references}. */
   private final Map<String, Parent> parents = new HashMap<>();
+
+  /** The references that some variation uses. */
+  private final Set<String> usedReferences = new HashSet<>();
+
+  /** The number of cells of each row, by its line. */
+  private final NavigableMap<Integer, Integer> widths = new TreeMap<>();
+
+  /** The number of cells that every row has. */
+  private final int leastWidth;
 
   /** If a parent limits the stock, its variations without a figure take their units from it. */
   private record Parent(String name, boolean isPublished, boolean limitsStock, boolean isSingle) {}
 
   WooCommerceExport(CsvTable table) {
     super(table);
+    int width = table.header().size();
+    while (ADDED_COLUMN.matcher(CsvTable.cell(table.header(), width - 1)).matches()) {
+      width--;
+    }
+    leastWidth = width;
   }
 
   @Override
@@ -52,30 +77,58 @@ final class WooCommerceExport extends ShopExport {
   }
 
   @Override
-  void learn(List<String> row) {
-    if (isParent(row)) {
-      boolean limitsStock = !stock(row).isEmpty() && !isYes(cell(row, BACK_ORDERS));
+  void learn(List<String> row, int line) {
+    widths.put(line, row.size());
+    if (hasType(row, VARIATION)) {
+      usedReferences.add(cell(row, PARENT));
+    } else if (hasType(row, VARIABLE)) {
+      boolean limitsStock = !stock(row).isEmpty() && !isYes(backOrders(row));
       Parent parent =
           new Parent(text(row, NAME), isPublished(row), limitsStock, isYes(cell(row, SINGLY)));
-      parents.put("id:" + cell(row, "ID"), parent);
-      if (!cell(row, "SKU").isEmpty()) {
-        parents.put(cell(row, "SKU"), parent);
-      }
+      references(row).forEach(reference -> parents.put(reference, parent));
     }
+  }
+
+  private List<String> references(List<String> row) {
+    // A spreadsheet may give the ID decimal places, but not the text that refers to it.
+    String id = "id:" + cell(row, "ID").replaceFirst("[.,]0{1,2}$", "");
+    return cell(row, "SKU").isEmpty() ? List.of(id) : List.of(id, cell(row, "SKU"));
+  }
+
+  /**
+   * WooCommerce writes batches of 50 rows, appends the columns that a batch needs, and takes the
+   * header from the last batch. So rows never get shorter, a short row has a neighbour of its
+   * width, and the last row is complete. A file that is cut off, or a row that has lost or gained a
+   * separator, does not look like this.
+   */
+  @Override
+  boolean explainsShortRow(int line) {
+    int width = widths.getOrDefault(line, 0);
+    Map.Entry<Integer, Integer> above = widths.lowerEntry(line);
+    Map.Entry<Integer, Integer> below = widths.higherEntry(line);
+    int before = above == null ? 0 : above.getValue();
+    return width >= leastWidth
+        && below != null
+        && (before == width || (before < width && below.getValue() == width));
+  }
+
+  @Override
+  String backOrders(List<String> row) {
+    return cell(row, BACK_ORDERS);
   }
 
   @Override
   Supply supply(List<String> row) {
+    if (hasType(row, "external")) {
+      return Supply.EXTERNAL;
+    }
     // A variation without a stock of its own has "parent" or nothing.
     boolean namesParent = stock(row).equalsIgnoreCase("parent");
     if (!stock(row).isEmpty() && !namesParent) {
       return Supply.COUNTED;
     }
-    if (hasType(row, "external")) {
-      return Supply.EXTERNAL;
-    }
-    Parent parent = parents.get(cell(row, "Parent"));
-    if (hasType(row, "variation") && (parent == null || parent.limitsStock())) {
+    Parent parent = parent(row);
+    if (hasType(row, VARIATION) && (parent == null || parent.limitsStock())) {
       return Supply.SHARED;
     }
     String status = cell(row, "In stock?");
@@ -93,8 +146,9 @@ final class WooCommerceExport extends ShopExport {
     return cell(row, TYPE).toLowerCase(Locale.ROOT).contains(type);
   }
 
-  private boolean isParent(List<String> row) {
-    return PARENT_TYPE.matcher(cell(row, TYPE)).find();
+  /** Only a variation depends on its parent. The parts of a grouped product are sold without it. */
+  private @Nullable Parent parent(List<String> row) {
+    return hasType(row, VARIATION) ? parents.get(cell(row, PARENT)) : null;
   }
 
   /** A private product or a disabled variation has 0, and a draft has -1. */
@@ -108,25 +162,42 @@ final class WooCommerceExport extends ShopExport {
   }
 
   @Override
-  @Nullable Offer offer(List<String> row, boolean ownPrice) {
-    if (isParent(row)) {
+  @Nullable Offer offer(List<String> row) {
+    if (hasType(row, VARIABLE) || hasType(row, "grouped")) {
+      if (hasType(row, VARIABLE)
+          && has(PARENT)
+          && references(row).stream().noneMatch(usedReferences::contains)) {
+        warnings.add("left out, because the file has none of their variations", text(row, NAME));
+      }
       return null;
     }
-    Parent parent = parents.get(cell(row, "Parent"));
+    Parent parent = parent(row);
     String name =
-        hasType(row, "variation")
+        hasType(row, VARIATION)
             ? variationName(row, parent == null ? "" : parent.name())
             : text(row, NAME);
     boolean isPublished = isPublished(row) && (parent == null || parent.isPublished());
+    return new Offer(name, cell(row, hasLastingSale(row) ? SALE_PRICE : PRICE), isPublished);
+  }
+
+  @Override
+  void warnOfDifferences(List<String> row, String name, boolean ownPrice) {
+    Parent parent = parent(row);
     boolean isSingle = isYes(cell(row, SINGLY)) || (parent != null && parent.isSingle());
     // The store limits a customer and not an order, so it has no rule with the same meaning.
-    if (isPublished && isSingle && cell(row, "limit").isEmpty()) {
+    if (isSingle && cell(row, "limit").isEmpty()) {
       warnings.add(
           "WooCommerce's limit of one for each order is not read;"
               + " for one for each customer, use 'toyctl product set NAME --limit 1'",
           name);
     }
-    return new Offer(name, ownPrice ? "" : price(row, name), isPublished);
+    if (!ownPrice && !cell(row, SALE_PRICE).isEmpty()) {
+      warnings.add(
+          hasLastingSale(row)
+              ? "the sale price is read instead of the regular price"
+              : "a sale price with dates is not read",
+          name);
+    }
   }
 
   /** WooCommerce puts the options into the name of some variations, but not of all. */
@@ -147,17 +218,8 @@ final class WooCommerceExport extends ShopExport {
   }
 
   /** The store has one price for a product, which never changes by itself. */
-  private String price(List<String> row, String name) {
-    String sale = cell(row, "Sale price");
-    boolean hasDates =
-        !(cell(row, "Date sale price starts") + cell(row, "Date sale price ends")).isEmpty();
-    if (!sale.isEmpty() && (!stock(row).isEmpty() || supply(row) == Supply.UNTRACKED)) {
-      warnings.add(
-          hasDates
-              ? "a sale price with dates is not read"
-              : "the sale price is read instead of the regular price",
-          name);
-    }
-    return sale.isEmpty() || hasDates ? cell(row, PRICE) : sale;
+  private boolean hasLastingSale(List<String> row) {
+    return !cell(row, SALE_PRICE).isEmpty()
+        && (cell(row, "Date sale price starts") + cell(row, "Date sale price ends")).isEmpty();
   }
 }

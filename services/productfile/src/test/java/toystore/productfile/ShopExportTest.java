@@ -14,10 +14,30 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Made-up files in the formats of Shopify and WooCommerce. */
 class ShopExportTest {
+  /** The header and three batches of two rows. The later batches have added columns. */
+  private static final String BATCHES =
+      """
+      ID,Type,Name,Stock,Regular price,Parent,Meta: _note,Attribute 1 name,Attribute 1 value(s),Download 1 URL
+      1,simple,Mug,5,12.50,
+      2,simple,Cup,4,9,
+      3,variable,Scarf,,,,soft,Colour,"Red, Tan"
+      4,variation,Scarf,3,20,id:3,,Colour,Red
+      5,variation,Scarf,2,21,id:3,,Colour,Tan,
+      6,"simple, downloadable, virtual",Pattern,7,3,,,,,a.pdf
+      """;
+
+  @TempDir private Path directory = Path.of("");
+
+  private List<String> warnings(String text, Map<String, String> titles) throws IOException {
+    Path file = Files.writeString(directory.resolve("f"), text);
+    return ProductCsv.read(file, titles, ProductCsv.MAX_QUANTITY).warnings();
+  }
+
   private static List<String> read(String text) throws IOException {
     return ProductCsv.read(new ByteArrayInputStream(text.getBytes(UTF_8)), "f").stream()
         .map(i -> i.name() + ": " + i.quantity() + " at " + i.price() + ", " + i.restock())
@@ -61,7 +81,7 @@ class ShopExportTest {
         "Handle,Title,Variant Inventory Tracker,Variant Inventory Qty,Variant Inventory Policy,Variant Price",
         "URL handle,Title,Inventory tracker,Inventory quantity,Continue selling when out of stock,Price"
       })
-  void untrackedStock(String header, @TempDir Path directory) throws IOException {
+  void untrackedStock(String header) throws IOException {
     String rows =
         """
 
@@ -85,8 +105,7 @@ class ShopExportTest {
             "Blank: 1000000 at 1.00, auto",
             "Ordered: 1000000 at 1.00, auto",
             "Few: 3 at 1.00, auto");
-    Path file = Files.writeString(directory.resolve("f"), header + rows);
-    assertThat(ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY).warnings())
+    assertThat(warnings(header + rows, Map.of()))
         .anyMatch(line -> line.endsWith("track their stock: 'Zero'; 'Below'; 'Stale'; 'Blank'"))
         .anyMatch(line -> line.contains("1000000 units") && line.endsWith(": 'Ordered'"))
         .anyMatch(line -> line.contains("catalog.restock-to") && line.endsWith(": 'Few'"));
@@ -159,6 +178,117 @@ class ShopExportTest {
             "Salt & pepper: 5 at 8.00, never",
             "Apron - Red, S: 3 at 12.00, never",
             "Apron - Blue, L, long: 1000000 at 15.00, auto");
+  }
+
+  @Test
+  @DisplayName("The earlier batches of WooCommerce may lack the columns that later ones have added")
+  void earlierBatchesAreShorter() throws IOException {
+    assertThat(read(BATCHES))
+        .containsExactly(
+            "Mug: 5 at 12.50, null",
+            "Cup: 4 at 9.00, null",
+            "Scarf - Red: 3 at 20.00, null",
+            "Scarf - Tan: 2 at 21.00, null",
+            "Pattern: 7 at 3.00, null");
+  }
+
+  @Test
+  @DisplayName("An export is refused wherever it is cut off, unless its last row has all cells")
+  void cutOffExportIsRefused() {
+    int firstRow = BATCHES.indexOf('\n') + 1;
+    int lastBatch = BATCHES.indexOf("Tan,\n") + "Tan,".length();
+    for (int end = firstRow + 1; end <= BATCHES.lastIndexOf(','); end++) {
+      String text = BATCHES.substring(0, end);
+      if (text.strip().length() != lastBatch) {
+        assertThatThrownBy(() -> read(text), text)
+            .hasMessageFindingMatch("is cut off|a quotation mark is not closed");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @DisplayName("A short row is refused unless a batch of WooCommerce explains it")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Mug,5,12.50,        | Mug,5,12,50,         | 2 | 7
+          Cup,4,9,            | Cup,4,1,900,         | 3 | 7
+          Cup,4,9,            | Cup,49,              | 3 | 5
+          3,20,id:3           | 320,id:3             | 5 | 8
+          ,Tan,               | ,Tan,/7,simple,A,1,1,/8,simple,B,1,1, | 7 | 6
+          Meta: _note         | Sale price           | 2 | 6
+          Download 1 URL      | restock              | 4 | 9
+          """)
+  void damagedRowIsRefused(String intact, String damaged, int line, int cells) {
+    String text = BATCHES.replace(intact, damaged.replace('/', '\n'));
+
+    assertThatThrownBy(() -> read(text))
+        .hasMessageContaining("f:" + line + ": a row must have 10 columns, not " + cells + "; ");
+  }
+
+  @ParameterizedTest
+  @DisplayName("Only WooCommerce has short rows, whatever the columns of another file are called")
+  @ValueSource(strings = {"name,price,quantity,x", "Title,Variant Price,quantity,Handle"})
+  void otherFilesNeedAllCells(String header) {
+    assertThatThrownBy(() -> read(header + ",Meta: a\nA,1,2,a\nB,1,5,b\nC,1,2,c,d"))
+        .hasMessageContaining("f:2: a row must have 5 columns, not 4");
+  }
+
+  @ParameterizedTest
+  @DisplayName("Where an added column restock is empty, the shop's rule holds")
+  @ValueSource(
+      strings = {
+        "Handle,Title,Variant Price,Variant Inventory Qty,Variant Inventory Policy,restock",
+        "Type,Name,Regular price,Stock,Backorders allowed?,restock"
+      })
+  void emptyOwnRule(String header) throws IOException {
+    String rows = "\na,Stops,1,2,no,\nb,Goes on,1,0,yes,\nc,Few,1,3,yes,\nd,Own,1,0,yes,never";
+
+    assertThat(read(header + rows))
+        .containsExactly(
+            "Stops: 2 at 1.00, never",
+            "Goes on: 1000000 at 1.00, auto",
+            "Few: 3 at 1.00, auto",
+            "Own: 0 at 1.00, never");
+  }
+
+  @ParameterizedTest
+  @DisplayName("Each kind of WooCommerce's products is read or named, whoever gave the figures")
+  @ValueSource(strings = {"Stock", "quantity"})
+  void kindsOfWooCommerce(String stock) throws IOException {
+    String text =
+        """
+        ID,Type,Name,Published,In stock?,%s,Sale price,Regular price,Parent,Sold individually?
+        1,external,Link,1,1,4,1,2,,1
+        2,grouped,Set,-1,1,,,,,0
+        3,simple,Part,1,1,4,,2,id:2,0
+        4,variable,Coat,1,1,9,,,,0
+        5.0,variable,Hat,0,1,,,,,0
+        6,variation,Hat - S,1,1,4,1,2,id:5,0
+        7,simple,Pending,2,1,4,,2,,0
+        8,simple,Draft,'-1,1,4,,2,,0
+        9,"simple, virtual",Gone,1,0,,1,2,,0
+        """
+            .formatted(stock);
+
+    assertThat(read(text)).containsExactly("Part: 4 at 2.00, null", "Gone: 0 at 1.00, never");
+    assertThat(warnings(text, Map.of()).stream().skip(1))
+        .containsExactlyInAnyOrder(
+            "left out, because they are sold by another shop: 'Link'",
+            "left out, because the file has none of their variations: 'Coat'",
+            "left out, because they are not published: 'Hat - S'; 'Pending'; 'Draft'",
+            "read as sold out, because they are marked so: 'Gone'",
+            "the sale price is read instead of the regular price: 'Gone'");
+  }
+
+  @Test
+  @DisplayName("If --columns makes a plain file of an export, a warning says that drafts are read")
+  void exportAsPlainFile() throws IOException {
+    String text = "Type,Name,Published,Stock,Regular price\nsimple,Draft,-1,4,2";
+
+    assertThat(warnings(text, Map.of("price", "Regular price", "quantity", "Stock")))
+        .anyMatch(line -> line.contains("WooCommerce") && line.contains("drafts"));
   }
 
   @Test
