@@ -2,9 +2,9 @@
 
 import type { Money } from './money.js';
 
-export const moneyFields: ReadonlySet<string> = new Set(["amount","by_hand","difference","each","expected_difference","expected_total","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","total","unit_price","value"]);
+export const moneyFields: ReadonlySet<string> = new Set(["amount","by_hand","difference","each","expected_difference","expected_total","free","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","shop_took","staff_took","total","unit_price","value"]);
 
-export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","since_ms","sold","starts_at","starts_before","starts_from","state","status","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
+export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","counts_under","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","free","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","shop_took","since_ms","sold","staff_took","starts_at","starts_before","starts_from","state","status","still_owed","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
 
 export const eventNames: ReadonlySet<string> = new Set(["alive","changes","checkout.confirmed","checkout.expired","checkout.extended","checkout.released","checkout.reserved","checkout.waiting","cluster","end","history","order","order.cancelled","order.placed","order.refunded","orders","pool.drawn","products","restored","start","ticket.admitted","ticket.replaced","ticket.undone","verdict"]);
 
@@ -221,7 +221,8 @@ export interface paths {
         /**
          * Takes back some units of an order, or gives money back.
          * @description The order itself does not change. A request with `units`, `if_unused`, `amount`, `pay_back`,
-         *     `once` or `paid_by` is answered in the view `all`. The reason of a refusal is the first of
+         *     `once` or `paid_by` is answered in the view `all`. Without `pay_back` and `paid_by`, the shop pays
+         *     back what it took, and what staff took is `owed`. The reason of a refusal is the first of
          *     `already_refunded`, `too_many`, `cancelled`, `already_admitted` and `too_much` that applies.
          *     Needs the role `sell`.
          */
@@ -249,7 +250,7 @@ export interface paths {
         get: operations["getPayouts"];
         put?: never;
         /**
-         * Records that staff have paid all that an order is owed after a call-off.
+         * Records that staff have paid all that an order is owed.
          * @description If nothing is owed, the reason of the refusal is `already_refunded`. It also works for an
          *     archived order. Needs the role `sell`.
          */
@@ -715,7 +716,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns the full orders of a product or a pool, sorted by number.
+         * Returns the full orders of a product or a pool, or those that are owed money, sorted by number.
          * @description Each request looks through the orders for a short time only. So follow `Link` until there is
          *     none, also after an empty page. An unknown name has no orders. Needs the role `sell`.
          */
@@ -1103,7 +1104,9 @@ export interface components {
             amount: components["schemas"]["Amount"];
             /** @description The part of `amount` that staff pay back with payouts. A payout does not lower it. */
             owed: components["schemas"]["Amount"];
-            /** @description The part of `amount` for which the shop has no payment. It includes `owed`. */
+            /** @description The part of `amount` that nobody has paid, and nobody pays back. Absent if it is 0. */
+            free?: components["schemas"]["Amount"];
+            /** @description The part of `amount` that staff took. It includes `owed`. */
             by_hand: components["schemas"]["Amount"];
             /**
              * Format: int64
@@ -1404,6 +1407,12 @@ export interface components {
             pay_back?: components["schemas"]["PayBack"];
             once?: components["schemas"]["Once"];
             paid_by?: components["schemas"]["PaidBy"];
+            /** @description The `number` of the cancellation of which this is a further part, with another payer. */
+            part_of?: number;
+            /** @description Only in a list and in the feed. The label of its row in the takings, or an empty text for the shop. */
+            counts_under?: string;
+            /** @description Only in the answer to a refund that the store has divided. What staff owe for all its parts. */
+            owed?: components["schemas"]["Amount"];
             /** @description The checkout for which the tickets were exchanged. */
             exchanged_for?: components["schemas"]["CheckoutId"];
             time?: components["schemas"]["LeaderTime"];
@@ -1453,6 +1462,10 @@ export interface components {
             name: components["schemas"]["Name"];
             /** @description Only in a list. Its price less its part of the order's refunds, or 0 once it is cancelled. */
             value?: components["schemas"]["Amount"];
+            /** @description Only in a list. The part of `value` that the shop has taken, also through exchanges. */
+            shop_took?: components["schemas"]["Amount"];
+            /** @description Only in a list. The part of `value` that staff have taken. Nobody has paid the rest. */
+            staff_took?: components["schemas"]["Amount"];
             /** @description Only in a list. The label of its checkout. */
             paid_by?: components["schemas"]["PaidBy"];
             /**
@@ -3043,7 +3056,7 @@ export interface operations {
                     amount?: components["schemas"]["Amount"];
                     /**
                      * @description False if the money is settled in another way, so that the shop pays nothing.
-                     *     Without it, it is true unless the request has `paid_by`.
+                     *     With true, the shop pays back all of it, whoever took the money.
                      */
                     pay_back?: components["schemas"]["PayBack"];
                     once?: components["schemas"]["Once"];
@@ -3975,6 +3988,8 @@ export interface operations {
                 product?: components["schemas"]["Name"];
                 /** @description Selects the orders that took units of this pool, whatever their products use now. */
                 pool?: components["schemas"]["Name"];
+                /** @description Selects the orders for which staff have yet to pay money back. */
+                still_owed?: true;
                 /** @description The number of the last order before the page. If the next one is archived, the status is 410. */
                 after?: number;
                 /** @description The largest number of orders in the page. */

@@ -198,7 +198,7 @@ export class ToyStore extends Api {
   }
 
   /**
-   * Like {@link cancel}, but always returns all fields. The buyer gets the `amount` of the answer,
+   * Like {@link cancel}, but always returns all fields. The shop pays the `amount` of the answer,
    * unless `pay_back` is false. With the quantity 0, it only gives money back.
    */
   async refund(
@@ -207,8 +207,8 @@ export class ToyStore extends Api {
     options?: T.OrderWriteOptions,
   ): Promise<T.Refund> {
     // Only a request with one of the newer fields is answered with all of them.
-    const { paid_by, pay_back = !paid_by } = fields('body', body);
-    const request = { ...body, pay_back } as T.RequestBody<'/orders/{number}/cancellations'>;
+    const { if_unused = false } = fields('body', body);
+    const request = { ...body, if_unused } as T.RequestBody<'/orders/{number}/cancellations'>;
     return (await this.cancel(number, request, options)) as T.Refund;
   }
 
@@ -253,7 +253,7 @@ export class ToyStore extends Api {
     }
   }
 
-  /** Records that staff pay all that an order is owed after a call-off. Hand over its `amount`. */
+  /** Records that staff pay all that an order is owed. Hand over its `amount`. */
   async payOut(
     number: number,
     body: T.RequestBody<'/orders/{number}/payouts'>,

@@ -203,15 +203,16 @@ export function browserTests(example: ExampleStore): void {
     assert.match(await mailed('Postponed'), /moved to Friday, 6 March 2099 at 19:30 GMT-5/);
 
     await store.callOff('Hamlet 2', { fair_share: true });
-    assert.match(await mailed('Called off'), /€39\.50 back in the way[^]*you get it at the box/);
-    await until('the refund is made', () => output.includes('refunded 3950 cents'));
+    assert.match(await mailed('Called off'), /€64\.50 back in the way[^]*you get it at the box/);
+    const refunded = () => output.match(/refunded \d+/g)?.sort();
+    await until('the refunds are made', () => refunded()?.length === 2);
     await page.reload();
     await shows('Your tickets', 'the evening is called off');
     await page.goto(`http://127.0.0.1:${SHOP_PORT}/show?name=Hamlet`);
     await shows('Hamlet', 'Called off');
     // The store also has the cancellations of other tests.
     const others = (await problems.keys()).filter((key) => !key.endsWith('no-payment'));
-    assert.deepEqual([others, output.match(/refunded \d+/g)], [[], ['refunded 3950']]);
+    assert.deepEqual([others, refunded()], [[], ['refunded 2500', 'refunded 3950']]);
   });
 
   test('the shop refuses forged callbacks and wrong forms', async () => {

@@ -3,7 +3,8 @@ import {test} from 'node:test';
 import {account, load} from './page.js';
 
 const {paymentOf} = await load('office/account');
-const {saleOf, writeOffs} = await load('office/counter');
+const {isUnsettled, saleOf, writeOffs} = await load('office/counter');
+const {refundInstruction} = await load('office/instructions');
 const {wishIn} = await load('office/refund-plan');
 
 const FREE = {
@@ -33,7 +34,7 @@ test('A refund names the amount that the seller has seen, and the refunds that t
   assert.deepEqual(sent({restock: 'yes', payment: 'cash', reason: 'returned'}, [1, 3], LOWERED, true),
     {quantity: 2, units: [1, 3], restock: true, reason: 'returned', if_unused: true, once: 'office:1', amount: '26.67', pay_back: false, paid_by: 'cash'});
   assert.deepEqual(sent({units: '0', amount: '7,5', restock: 'yes'}, [], account(), true),
-    {quantity: 0, restock: false, if_unused: false, once: 'office:0', amount: '7.50', pay_back: true});
+    {quantity: 0, restock: false, if_unused: false, once: 'office:0', amount: '7.50'});
   assert.throws(() => sent({units: '1', amount: '90.01'}, [], account(), true), /only 90.00 left/);
   assert.throws(() => sent({units: '0', amount: ''}, [], account(), true), {field: 'amount'});
 });
@@ -43,6 +44,25 @@ test('A refund takes the values from the store, and guesses none', () => {
   assert.deepEqual(sent({units: '1'}, [], LOWERED, true).units, [3]);
   assert.equal(sent({units: '2'}, [], account(), true).amount, '60.00');
   assert.throws(() => sent({units: '1'}, [], account({}, {amount: '50.00'}), true), /enter the amount/);
+});
+
+test('A refund returns what was paid, and says who pays which part', () => {
+  const upgraded = (label, staff) => ({
+    ...account({paid_by: label}), exchanged: true,
+    tickets: [1, 2, 3].map((unit) => ({unit, state: 'valid', value: '30.00', shop_took: '20.00', staff_took: staff, admissions: []})),
+  });
+  const told = (values, order) => refundInstruction(wishIn({units: '1', payment: '', ...values}, [], order, true));
+
+  assert.match(told({}, upgraded('cash', '10.00')), /^The shop pays back 20.00, and the counter 10.00\./);
+  assert.match(told({amount: '9'}, upgraded('cash', '10.00')), /^The shop pays back its share of 9.00/);
+  assert.equal(told({payment: 'cash'}, upgraded('cash', '10.00')), 'Return 30.00 in cash.');
+  assert.equal(told({}, upgraded('free', '0.00')), 'The shop pays back 20.00. Hand out nothing.');
+  assert.equal(told({payment: 'cash'}, upgraded('free', '0.00')), 'Return 20.00 in cash.');
+});
+
+test('Tickets whose difference was waived are no free sale to write off', () => {
+  assert.deepEqual([false, true].map((exchanged) => isUnsettled({...account({paid_by: 'free'}), exchanged})), [true, false]);
+  assert.deepEqual(writeOffs({...FREE, exchange_of: 7}), []);
 });
 
 test('An amount above the value of its tickets is pointed out', () => {

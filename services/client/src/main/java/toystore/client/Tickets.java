@@ -1,6 +1,7 @@
 package toystore.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import toystore.protocol.api.Payout;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.RefundRequest;
 import toystore.protocol.api.Ticket;
+import toystore.protocol.codec.Json;
 
 /**
  * Tickets, the door and refunds; see {@link Sales#tickets}. The methods repeat and fail like those
@@ -111,8 +113,17 @@ public final class Tickets {
   /** Like {@link #refund(long, RefundRequest, String)}, but only if the order has this proof. */
   public Refund refund(long order, @Nullable String proof, RefundRequest request, String key)
       throws InterruptedException {
+    ObjectNode body = Json.mapper().valueToTree(request);
+    if (request.amount() != null) {
+      // The tree would drop the zeros at the end.
+      body.put("amount", request.amount());
+    }
+    if (request.payBack() && request.paidBy() == null) {
+      // With the field, the shop would also pay back what staff took.
+      body.remove("pay_back");
+    }
     return requests.write(
-        order(order) + ApiPaths.CANCELLATIONS, request, key, proof, Sales.one(Refund.class));
+        order(order) + ApiPaths.CANCELLATIONS, body, key, proof, Sales.one(Refund.class));
   }
 
   /**
@@ -147,7 +158,7 @@ public final class Tickets {
         .asBoolean();
   }
 
-  /** What staff owe for an order after a call-off, and what they have paid. */
+  /** What staff owe for an order, and what they have paid. */
   public Payout.Account payouts(long order) throws InterruptedException {
     return requests.get(order(order) + ApiPaths.PAYOUTS, Sales.one(Payout.Account.class));
   }

@@ -668,7 +668,8 @@ paths:
       summary: Takes back some units of an order, or gives money back.
       description: |
         The order itself does not change. A request with `units`, `if_unused`, `amount`, `pay_back`,
-        `once` or `paid_by` is answered in the view `all`. The reason of a refusal is the first of
+        `once` or `paid_by` is answered in the view `all`. Without `pay_back` and `paid_by`, the shop pays
+        back what it took, and what staff took is `owed`. The reason of a refusal is the first of
         `already_refunded`, `too_many`, `cancelled`, `already_admitted` and `too_much` that applies.
         Needs the role `sell`.
       parameters:
@@ -709,7 +710,7 @@ paths:
                 pay_back:
                   description: |
                     False if the money is settled in another way, so that the shop pays nothing.
-                    Without it, it is true unless the request has `paid_by`.
+                    With true, the shop pays back all of it, whoever took the money.
                   $ref: "#/components/schemas/PayBack"
                 once: {$ref: "#/components/schemas/Once"}
                 paid_by:
@@ -786,7 +787,7 @@ paths:
     post:
       operationId: payOutOrder
       tags: [orders]
-      summary: Records that staff have paid all that an order is owed after a call-off.
+      summary: Records that staff have paid all that an order is owed.
       description: |
         If nothing is owed, the reason of the refusal is `already_refunded`. It also works for an
         archived order. Needs the role `sell`.
@@ -1625,7 +1626,7 @@ paths:
     get:
       operationId: findOrders
       tags: [reports]
-      summary: Returns the full orders of a product or a pool, sorted by number.
+      summary: Returns the full orders of a product or a pool, or those that are owed money, sorted by number.
       description: |
         Each request looks through the orders for a short time only. So follow `Link` until there is
         none, also after an empty page. An unknown name has no orders. Needs the role `sell`.
@@ -1638,6 +1639,10 @@ paths:
           in: query
           description: Selects the orders that took units of this pool, whatever their products use now.
           schema: {$ref: "#/components/schemas/Name"}
+        - name: still_owed
+          in: query
+          description: Selects the orders for which staff have yet to pay money back.
+          schema: {type: boolean, enum: [true]}
         - name: after
           in: query
           description: The number of the last order before the page. If the next one is archived, the status is 410.
@@ -2512,8 +2517,11 @@ components:
         owed:
           description: The part of `amount` that staff pay back with payouts. A payout does not lower it.
           $ref: "#/components/schemas/Amount"
+        free:
+          description: The part of `amount` that nobody has paid, and nobody pays back. Absent if it is 0.
+          $ref: "#/components/schemas/Amount"
         by_hand:
-          description: The part of `amount` for which the shop has no payment. It includes `owed`.
+          description: The part of `amount` that staff took. It includes `owed`.
           $ref: "#/components/schemas/Amount"
         released: {description: "The released reservations. In a dry run, only those that would be released.", type: integer, format: int64, minimum: 0}
         waiting: {description: The checkouts that waited in the pool's queue., type: integer, format: int64, minimum: 0}
@@ -2805,6 +2813,16 @@ components:
         pay_back: {$ref: "#/components/schemas/PayBack"}
         once: {$ref: "#/components/schemas/Once"}
         paid_by: {$ref: "#/components/schemas/PaidBy"}
+        part_of:
+          description: The `number` of the cancellation of which this is a further part, with another payer.
+          type: integer
+          minimum: 1
+        counts_under:
+          description: Only in a list and in the feed. The label of its row in the takings, or an empty text for the shop.
+          type: string
+        owed:
+          description: Only in the answer to a refund that the store has divided. What staff owe for all its parts.
+          $ref: "#/components/schemas/Amount"
         exchanged_for:
           description: The checkout for which the tickets were exchanged.
           $ref: "#/components/schemas/CheckoutId"
@@ -2859,6 +2877,12 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         value:
           description: Only in a list. Its price less its part of the order's refunds, or 0 once it is cancelled.
+          $ref: "#/components/schemas/Amount"
+        shop_took:
+          description: Only in a list. The part of `value` that the shop has taken, also through exchanges.
+          $ref: "#/components/schemas/Amount"
+        staff_took:
+          description: Only in a list. The part of `value` that staff have taken. Nobody has paid the rest.
           $ref: "#/components/schemas/Amount"
         paid_by:
           description: Only in a list. The label of its checkout.

@@ -86,10 +86,15 @@ public record BodyFields(JsonNode object) {
 
   /** The label in the optional field {@code paid_by}. */
   public @Nullable String paidBy() {
-    String label = optionalText("paid_by", PaidBy.MAX_LENGTH);
+    String typed = optionalText("paid_by", PaidBy.MAX_LENGTH);
+    String label = typed == null ? null : PaidBy.canonical(typed);
+    if (label != null && label.isEmpty()) {
+      throw ApiException.badRequest(
+          "paid_by has only spaces; say how the money moved, such as cash or card");
+    }
     if (PaidBy.OWED.equals(label)) {
       throw ApiException.badRequest(
-          "paid_by cannot be owed, which the takings keep for call-offs; say how the money moved, such as cash or card");
+          "paid_by cannot be owed, which the takings keep for unpaid refunds; say how the money moved, such as cash or card");
     }
     return label;
   }

@@ -56,7 +56,7 @@ public final class NodeErrors {
    * Whether a node has executed nothing of a message, because it cannot read it. The release before
    * answers so to a value in a field that it does not know.
    */
-  static boolean isUnreadable(NodeReply reply) throws IOException {
+  public static boolean isUnreadable(NodeReply reply) throws IOException {
     return reply.status() == 400
         && Json.tree(reply.body()).at("/error/message").asText().matches("not a valid .* message");
   }

@@ -15,7 +15,7 @@ import toystore.protocol.message.OrderProof;
 public record ProvenWrite<R>(R request, @Nullable OrderProof proof) {
   /** Sends requests with the proofs that some of them have, or with null. */
   public interface Call<R> {
-    NodeReply send(List<R> requests, @Nullable List<OrderProof> proofs);
+    NodeReply send(List<R> requests, @Nullable List<OrderProof> proofs) throws IOException;
   }
 
   /** Finds an attempt for each request in a reply, which is a success if there were proofs. */

@@ -1,6 +1,7 @@
 package toystore.order.log;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.time.Instant;
 import java.util.List;
@@ -83,7 +84,19 @@ public final class FullOrders {
             made.from(),
             record.stamp().wallMs(),
             checkout,
-            calledOff(made, record.number()));
+            calledOff(first(made), record.number()),
+            requireNonNullElse(PaidBy.of(made.refund(), () -> paidBy(made.from().order())), ""),
+            null);
+  }
+
+  /** The first part of a refund. */
+  private OrderCancelled first(OrderCancelled made) {
+    RefundRow row = made.refund();
+    if (row == null || row.partOf() == null) {
+      return made;
+    }
+    UUID all = OrderCancelled.of(made.cancellation().orderNumber());
+    return (OrderCancelled) journal.entry(journal.list(all, -1, row.partOf()).getLast());
   }
 
   /** The pool whose call-off has this refund's label. A later call-off changes no event. */

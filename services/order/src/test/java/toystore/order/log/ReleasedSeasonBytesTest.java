@@ -50,7 +50,8 @@ class ReleasedSeasonBytesTest {
           new OrdersSince.Sale(41, A, NAME, 5, 3, 4),
           "ann",
           List.of(new PoolUse("Hall", 4)),
-          "cash");
+          "cash",
+          null);
 
   private static final CheckoutRequest.Swap SWAP =
       new CheckoutRequest.Swap(
@@ -142,7 +143,7 @@ class ReleasedSeasonBytesTest {
                       1,
                       true,
                       null,
-                      new RefundTerms(null, false, 250L, false, null, "card"),
+                      new RefundTerms(null, false, 250L, false, null, "card", null),
                       "bo"))));
 
   @Test

@@ -8,7 +8,8 @@ import {MAX_NAMED} from './units.js';
  * @typedef {import('../common/api.js').Order} Order
  * @typedef {import('../common/api.js').Refund} Refund
  * @typedef {import('../common/api.js').Ticket} Ticket
- * @typedef {{order: Order, refunds: Refund[], tickets: Ticket[]}} Account with the first 1,000 tickets
+ * @typedef {{order: Order, refunds: Refund[], tickets: Ticket[], exchanged?: boolean}} Account with the first 1,000 tickets.
+ *     `exchanged` marks an order with a label that has come from an exchange, so that the label says only how the difference was paid
  */
 
 /** @type {(sold: {paid_by?: string, reference?: string}) => string | undefined} lists of orders have only the reference */
@@ -28,7 +29,9 @@ export async function readAccount(number) {
   const [order] = await readOrders(`/orders/${number}`);
   // If a refund comes between these reads, the next one has an outdated label, and not an outdated value.
   const [refunds, tickets] = [await readRefunds(number), await read(`/orders/${number}/tickets`, {limit: MAX_NAMED})];
-  return {order: {...order, paid_by: tickets[0]?.paid_by ?? paymentOf(order)}, refunds, tickets};
+  const label = tickets[0]?.paid_by ?? paymentOf(order);
+  const exchanged = Boolean(label && order.checkout) && (await read(`/checkouts/${order.checkout}`)).exchange_of !== undefined;
+  return {order: {...order, paid_by: label}, refunds, tickets, exchanged};
 }
 
 /** @type {(number: number, units: number[]) => Promise<Ticket[]>} those of these ascending units that the order has */
@@ -56,6 +59,12 @@ export const usualAmount = (account, tickets) => least(priceOf(account.order, ti
 
 /** @param {Ticket[]} tickets gives undefined if an older node has answered */
 export const valueOf = (tickets) => (tickets.every(({value}) => value) ? sum(tickets.map(({value = ''}) => cents(value))) : undefined);
+
+/** @type {(tickets: Ticket[], field: 'shop_took' | 'staff_took') => bigint} */
+export const takenFor = (tickets, field) => sum(tickets.map((ticket) => cents(ticket[field] ?? '0')));
+
+/** @param {Ticket[]} tickets gives their value without what was free, or all of it if the store is not upgraded */
+export const paidFor = (tickets) => (tickets.every((ticket) => ticket.shop_took) ? takenFor(tickets, 'shop_took') + takenFor(tickets, 'staff_took') : valueOf(tickets));
 
 /** @type {(account: Account, label: string) => Refund | undefined} */
 export const refundWith = ({refunds}, label) => refunds.find(({once}) => once === label);

@@ -7,7 +7,7 @@ import {newKey} from '../common/purchase.js';
 import {restMs} from '../common/requests.js';
 import {readRefunds} from './account.js';
 import {liveOptions, whyNot} from './amounts.js';
-import {Failure, forEach, ignoring, post, readAll} from '../common/api.js';
+import {Failure, forEach, ignoring, post, read, readAll} from '../common/api.js';
 import {dayOf, dayZone} from './dates.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {drafted} from './draft.js';
@@ -30,7 +30,7 @@ const CHOICES = {fair_share: 'Refund this evening', cancel: 'Cancel the tickets'
 /**
  * @typedef {{choice?: keyof CHOICES, each?: string}} Chosen `each` is the amount for a ticket
  * @typedef {Chosen & {name: string, title?: string, other_pools: string[], tickets: number, amount: string, refunded_orders: number, refunded_amount: string}} Row
- * @typedef {{done: boolean, orders: number, amount: string, owed: string, by_hand: string, released: number, waiting: number, held: number,
+ * @typedef {{done: boolean, orders: number, amount: string, owed: string, by_hand: string, free?: string, released: number, waiting: number, held: number,
  *     number?: number, products: Row[], warnings: string[]}} Answer
  * @typedef {{of?: number, answer?: Answer, failure?: Error}} Run it goes on while `of`, the expected number of orders, is set
  */
@@ -54,15 +54,25 @@ async function callOff(name, body, run) {
   show();
 }
 
+/** @typedef {import('../common/api.js').Refund} Refund */
+
+/** @param {Refund} refund */
+const isOwed = (refund) => refund.paid_by === 'owed';
+
 /** @type {(pool: string, form: import('./csv.js').Form) => Promise<void>} */
 async function saveRefunds(pool, form) {
   const {after, gap} = await beginList({pool});
   const orders = await readAll('/reports/orders', {pool, after});
-  await forEach(orders, async (order) => Object.assign(order, {made: (await readRefunds(order.number)).find((refund) => refund.called_off === pool)}));
+  await forEach(orders, async (order) => {
+    order.made = (await readRefunds(order.number)).filter((refund) => refund.called_off === pool);
+    order.payouts = order.made.some(isOwed) ? (await read(`/orders/${order.number}/payouts`)).payouts : [];
+  });
   saveCsv(`refunds of the call-off ${pool} ${dayZone()}${gap ? ' without archived orders' : ''}`, [
-    ['order', 'product', 'customer', 'reference', 'cancelled', 'refunded', 'paid_by', 'day'],
-    ...orders.filter(({made}) => made).map(({number, name, customer, reference, made}) =>
-      [number, name, customer, reference, made.quantity, cents(made.amount), made.paid_by, dayOf(Date.parse(made.time))]),
+    ['order', 'product', 'customer', 'reference', 'cancelled', 'refunded', 'paid_by', 'day', 'paid_out'],
+    ...orders.flatMap(({number, name, customer, reference, made, payouts}) => made.map((/** @type {Refund} */ part) => {
+      const paid = isOwed(part) ? payouts.find((/** @type {{time: string}} */ {time}) => Date.parse(time) >= Date.parse(part.time ?? '')) : undefined;
+      return [number, name, customer, reference, part.quantity, cents(part.amount), paid?.paid_by ?? (part.counts_under || part.paid_by), dayOf(Date.parse(part.time ?? '')), paid && dayOf(Date.parse(paid.time))];
+    })),
   ], form);
 }
 
@@ -136,9 +146,11 @@ function Plan({name, pool, amounts, run}) {
     pool.door === false && h('p', {class: 'caution'}, 'This is not an evening. To call off one evening with all its tickets, choose it in the overview.'),
     plan.warnings.map((warning) => h('p', {class: 'caution'}, warningOf(warning))),
     tiles([
-      ['All refunds', money(plan.amount), counted(plan.orders, 'order')], ['Through the shop', money(cents(plan.amount) - cents(plan.by_hand)), 'paid back online'],
+      ['All refunds', money(plan.amount), `${counted(plan.orders, 'order')}${plan.free ? `; ${money(plan.free)} of it was free` : ''}`],
+      ['Through the shop', money(cents(plan.amount) - cents(plan.by_hand) - cents(plan.free ?? '0')), 'paid back online'],
       ['At the counter', money(plan.by_hand), unrecorded ? `${money(plan.owed)} of it is noted as owed` : 'paid back when the buyers come'],
     ]),
+    stage && cents(plan.owed) > 0n && h('p', {}, h('a', {href: linkTo('owed')}, 'See who is still owed money')),
     unrecorded > 0n && h('p', {class: 'caution'}, `The store does not note ${money(unrecorded)} for buyers from the counter as owed. ${UNRECORDED}`),
     h('form', {class: 'card call-off', 'aria-labelledby': 'choices'},
       h('h2', {id: 'choices'}, 'What the buyers get'),

@@ -1,7 +1,7 @@
 // The requests of a sale at the counter. An order always has the price of its product, so a free
 // ticket is sold at that price, and then its whole amount is refunded without paying back.
 
-import {amountLeft, paymentOf, priceOf} from './account.js';
+import {amountLeft, paymentOf, priceOf, takenFor} from './account.js';
 import {decimal} from './money.js';
 
 /** @typedef {import('./writes.js').Step} Step */
@@ -15,14 +15,17 @@ export const buyerOf = ({customer, reference}) => (/^(counter-[0-9a-f-]{12}|box-
 /** @type {(text?: string) => string | undefined} nothing for a shop's random id, which no cashier can use, and which may be a buyer's secret */
 export const readable = (text) => (/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text ?? '') ? undefined : text);
 
+/** @param {import('./account.js').Account} account gives the label of its order, unless the shop has taken a part of the money */
+export const sellerOf = ({order, tickets}) => (takenFor(tickets, 'shop_took') > 0n ? undefined : order.paid_by);
+
 /** @type {(paidBy: string | undefined, amounts: boolean) => string[]} the shop has no payment for what staff have sold, so not even an older one pays it back */
 export const payersOf = (paidBy, amounts) => (paidBy && (amounts || paidBy !== 'free') ? ['cash', 'card'] : amounts ? ['', 'cash', 'card'] : []);
 
-/** @param {string} payer of a refund: a label, or the empty text for the shop */
-export const payerFields = (payer) => ({pay_back: !payer, paid_by: payer || undefined});
+/** @param {string} payer of a refund: a label, or the empty text, with which the store lets the shop pay back what it took */
+export const payerFields = (payer) => (payer ? {pay_back: false, paid_by: payer} : {});
 
 /** @param {import('./account.js').Account} account is tested for an interrupted free sale, whose refund would pay back what nobody has paid */
-export const isUnsettled = (account) => account.order.paid_by === 'free' && amountLeft(account) > 0n;
+export const isUnsettled = (account) => account.order.paid_by === 'free' && !account.exchanged && amountLeft(account) > 0n;
 
 /**
  * @param {import('./basket.js').Contents} basket
@@ -39,7 +42,7 @@ export const saleOf = ({lines, total}, payment, customer) =>
  * @return {Step[]} the refunds that a free sale still needs, so that it nets to zero
  */
 export function writeOffs(checkout, accounts) {
-  const amounts = paymentOf(checkout) !== 'free' || checkout.state !== 'confirmed' ? []
+  const amounts = paymentOf(checkout) !== 'free' || checkout.state !== 'confirmed' || checkout.exchange_of !== undefined ? []
     : accounts?.map((account) => ({number: account.order.number, amount: amountLeft(account)}))
       ?? checkout.lines.map((line) => ({number: line.order_number, amount: priceOf(line, line.quantity)}));
   return amounts.filter(({amount}) => amount > 0n).map(({number, amount}) => ({

@@ -2,15 +2,16 @@
 
 import {h} from '../common/elements.js';
 import {listed, quantity} from '../common/format.js';
-import {readAccount, readTickets, valueOf} from './account.js';
+import {paidFor, readAccount, readTickets, valueOf} from './account.js';
 import {liveOptions, whyNot} from './amounts.js';
 import {basket, sumLine} from './basket.js';
 import {isUnsettled} from './counter.js';
+import {instruction} from './instructions.js';
 import {productLabel, productText, ticketsIn} from './labels.js';
 import {live} from './live.js';
-import {decimal} from './money.js';
+import {decimal, least, money} from './money.js';
 import {actionLink, empty, loaded, Submit, Title} from './parts.js';
-import {choosePayment, instruction} from './payment.js';
+import {choosePayment} from './payment.js';
 import {asking} from './question.js';
 import {usedChoice} from './refund.js';
 import {ticketsNamed, unpacked} from './units.js';
@@ -18,11 +19,11 @@ import {linkTo} from './view.js';
 import {isWriting, write} from './writes.js';
 
 /**
- * @param {{order: import('../common/api.js').Order, units: number[], value: bigint, contents: import('./basket.js').Contents,
+ * @param {{order: import('../common/api.js').Order, units: number[], value: bigint, paid: bigint, contents: import('./basket.js').Contents,
  *     user: import('../common/api.js').Access}} props
  */
-function Terms({order, units, value, contents: {lines, total}, user}) {
-  const difference = total - value;
+function Terms({order, units, value, paid, contents: {lines, total}, user}) {
+  const difference = total < value ? least(0n, total - paid) : total - value;
   const [payment, payments] = choosePayment('Payment', ['cash', 'card'], order.paid_by);
   const old = `${ticketsNamed(units)} of order ${order.number}`;
   const told = instruction(difference, payment);
@@ -35,7 +36,6 @@ function Terms({order, units, value, contents: {lines, total}, user}) {
       h('strong', {}, told), 'This cannot be undone.',
     ],
     onYes: () => write({
-      // Without a difference, whoever took the first payment also pays later refunds.
       path: `/orders/${order.number}/exchanges`, body: {units, lines, expected_difference: decimal(difference), paid_by: difference === 0n ? undefined : payment, if_unused: !used},
       proof: order.proof, opens: 'sale', tickets: ticketsIn(lines), order: {number: order.number, placedAt: order.placed_at}, what: `the exchange of ${old}`, done: `The exchange is recorded. ${told}`,
     }, user),
@@ -43,7 +43,8 @@ function Terms({order, units, value, contents: {lines, total}, user}) {
   return [
     sumLine('New tickets', total), sumLine('Value of the old ones', value),
     lines.length > 0 && [difference < 0n ? sumLine('To return', -difference) : sumLine('To collect', difference), difference !== 0n && payments],
-    order.paid_by === 'free' && h('p', {class: 'note'}, 'The old tickets were free. To swap them for free tickets, refund them, and then choose Free under Sell.'),
+    paid < value && h('p', {class: 'note'}, `${money(value - paid)} of that value was free. It counts towards new tickets, but is never returned.`),
+    order.paid_by === 'free' && paid === 0n && h('p', {class: 'note'}, 'The old tickets were free. To swap them for free tickets, refund them, and then choose Free under Sell.'),
     usedChoice(),
     h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: lines.length === 0 || isWriting()}, 'Review the exchange')),
   ];
@@ -67,7 +68,7 @@ export function NewExchange({query: {number = '', units: ranges = ''}, user}) {
         : !isWriting() && account.tickets.some(({state}) => state !== 'valid') ? 'One of these tickets is cancelled. Please go back to the order.'
           : isUnsettled(account) && 'This free sale was interrupted. Please go back to the order, and finish it.';
       return obstacle || value === undefined ? h('p', {class: 'caution'}, obstacle || 'Exchanges are off until all nodes of the store are upgraded.')
-        : [basket((contents) => h(Terms, {order: account.order, units, value, contents, user})), asking('exchange').question];
+        : [basket((contents) => h(Terms, {order: account.order, units, value, paid: paidFor(account.tickets) ?? value, contents, user})), asking('exchange').question];
     }, {404: missing, 410: 'This order is archived, so its tickets can no longer be exchanged.'})),
   ];
 }

@@ -14,6 +14,7 @@ import {Item} from './item.js';
 import {beginDrawing, isLagging, isOffline, liveAt} from './live.js';
 import {OrderView} from './order.js';
 import {Overview, PastEvenings, Stock} from './overview.js';
+import {StillOwed} from './owed.js';
 import {Reprint} from './paper.js';
 import {empty, loaded, Title, userText} from './parts.js';
 import {Report} from './report.js';
@@ -52,6 +53,7 @@ const VIEWS = new Map([
   ['exchange', {View: Sale, tab: 'orders'}],
   ['door', {View: Door, tab: 'door'}],
   ['takings', {View: Takings, tab: 'takings'}],
+  ['owed', {View: StillOwed, tab: 'takings'}],
   ['report', {View: Report, tab: 'report'}],
 ]);
 for (const kind of ['product', 'pool']) {

@@ -34,7 +34,7 @@ export function restOf({id, state}, terms, old) {
   /** @type {(body: object) => Step[]} */
   const refund = (body) => [{path: `/orders/${order}/cancellations`, body, proof: old.order.proof, doneIf: 'already_refunded'}];
   /** @type {(amount: bigint, payer: string, reason: string) => Step[]} */
-  const settle = (amount, payer, reason) => (amount > 0n ? refund({quantity: 0, amount: decimal(amount), ...payerFields(payer), reason, once: `exchange-amount:${id}`}) : []);
+  const settle = (amount, payer, reason) => (amount > 0n ? refund({quantity: 0, amount: decimal(amount), pay_back: !payer, ...payerFields(payer), reason, once: `exchange-amount:${id}`}) : []);
   const finish = state === 'released' || !(cancelled || valid) ? [] : [
     ...cancelled ? [] : refund({quantity: units.length, units, restock: true, if_unused: !used, amount: '0.00', pay_back: false, reason: 'exchange', once: `exchange:${id}`}),
     {path: `/checkouts/${id}/confirm`, body: {if_expired: 'retry'}},

@@ -7,12 +7,13 @@ import {allowsAmounts} from './amounts.js';
 import {isNotUpgraded, read} from '../common/api.js';
 import {buyerOf, FREE_LABEL, isUnsettled, readable} from './counter.js';
 import {moment} from './dates.js';
+import {instruction} from './instructions.js';
 import {eveningLabel, productLabel} from './labels.js';
 import {live} from './live.js';
 import {cents, money, sum, worth} from './money.js';
 import {unsettledExchange} from './old-exchange.js';
 import {empty, facts, loaded, paged, Submit, table, tiles, Title, userText} from './parts.js';
-import {choosePayment, instruction, paymentName, UNRECORDED} from './payment.js';
+import {choosePayment, paymentName, UNRECORDED} from './payment.js';
 import {asking} from './question.js';
 import {Refund} from './refund.js';
 import {Tickets} from './tickets.js';
@@ -45,7 +46,7 @@ function Owed({number, order, user}) {
     }, user),
   });
   return loaded(debt, ({owed, proof, payouts}) => [
-    cents(owed) > 0n && h('form', {class: 'caution task owed'}, h('h2', {}, `The counter owes this buyer ${money(owed)} after a call-off`),
+    cents(owed) > 0n && h('form', {class: 'caution task owed'}, h('h2', {}, `The counter owes this buyer ${money(owed)}`),
       payments, h(Submit, {onValues: () => pay(owed, order?.proof ?? proof), terms: owed, disabled: isWriting()}, `Pay back ${money(owed)}`)),
     payouts.map((paid) => h('p', {class: 'payout'}, `${money(paid.amount)} was paid back (`, userText(paid.paid_by), ') on ', whenOf(paid), '.')),
     question,
@@ -67,23 +68,26 @@ function owedBeside({number, checkout}) {
     `The counter also owes this buyer ${money(owed)} for `, h('a', {href: linkTo('order', {number: other})}, `order ${other}`), ' of the same sale.')));
 }
 
-/** @type {(refund: import('../common/api.js').Refund, order: Order) => unknown} */
-function payerOf({amount, once, reason, exchanged_for: exchangedFor, pay_back: payBack, paid_by: paidBy}, order) {
+/** @type {(refund: import('../common/api.js').Refund, unrecorded: boolean) => unknown} */
+function payerOf({amount, once, reason, exchanged_for: exchangedFor, pay_back: payBack, paid_by: paidBy, counts_under: label}, unrecorded) {
   if (cents(amount) === 0n || once === FREE_LABEL) {
     return '–';
   }
   if (payBack) {
-    // The shop has no payment for an order that staff have sold.
-    return order.paid_by ? 'Not recorded' : 'By the shop';
+    return unrecorded ? 'Not recorded' : 'By the shop';
   }
   if (exchangedFor) {
     return h('a', {href: linkTo('sale', {id: exchangedFor})}, 'With new tickets');
   }
-  return reason === 'exchange' ? 'As credit' : !paidBy || paidBy === 'owed' ? 'At the counter' : userText(paymentName(paidBy));
+  return label === 'free' ? 'None: it was free' : reason === 'exchange' ? 'As credit' : !paidBy || paidBy === 'owed' ? 'At the counter' : userText(paymentName(paidBy));
 }
 
-/** @param {import('./account.js').Account} props */
-function Refunds({order, refunds}) {
+/** @param {import('./account.js').Account} account the shop has no payment for an order that staff have sold */
+const isFromCounter = ({order, exchanged}) => Boolean(order.paid_by) && !exchanged;
+
+/** @param {import('./account.js').Account} account */
+function Refunds(account) {
+  const {refunds} = account;
   const [rows, pager] = paged('refunds', refunds, PAGE);
   return h('section', {class: 'card', 'aria-labelledby': 'refunds'},
     h('h2', {id: 'refunds'}, 'Refunds so far'),
@@ -91,7 +95,7 @@ function Refunds({order, refunds}) {
       {title: 'Refund', cell: (refund) => (refund.quantity > 0 ? `${quantity(refund.quantity)} for ${money(refund.amount)}` : money(refund.amount))},
       {title: 'Tickets', cell: ({units = []}) => inWords(packed(units)) || '–'},
       {title: 'Stock', cell: (refund) => (refund.quantity === 0 || refund.called_off ? '–' : refund.restock ? 'Back on sale' : 'Not back on sale')},
-      {title: 'Payment', cell: (refund) => payerOf(refund, order)},
+      {title: 'Payment', cell: (refund) => payerOf(refund, isFromCounter(account))},
       {title: 'Reason', cell: ({reason, called_off: evening}) => (evening ? ['Called off: ', eveningLabel(evening)] : userText(reason) ?? '–')},
       {title: 'Time', cell: whenOf},
     ], rows),
@@ -114,7 +118,7 @@ export function OrderView({query: {number = ''}, user}) {
       const {order, refunds} = account;
       const left = ticketsLeft(account);
       const exchange = unsettledExchange(account);
-      const unrecorded = order.paid_by && order.paid_by !== 'free' ? sum(refunds.filter((refund) => refund.pay_back).map(({amount}) => cents(amount))) : 0n;
+      const unrecorded = isFromCounter(account) && order.paid_by !== 'free' ? sum(refunds.filter((refund) => refund.pay_back).map(({amount}) => cents(amount))) : 0n;
       return [
         unrecorded > 0n && h('p', {class: 'caution'}, `The store has no record of whether this buyer got ${money(unrecorded)} back. ${UNRECORDED}`),
         exchange && h('p', {class: 'caution'}, 'What is left includes the credit of an unfinished exchange. ',
@@ -127,7 +131,7 @@ export function OrderView({query: {number = ''}, user}) {
         h(Tickets, {account, user}),
         h('div', {class: 'halves'},
           h('section', {class: 'card', 'aria-labelledby': 'details'}, h('h2', {id: 'details'}, 'Details'), facts([
-            ['Price', `${money(order.unit_price)} each`], ['Time', moment(order.placed_at)], ['Payment', userText(paymentName(order.paid_by))],
+            ['Price', `${money(order.unit_price)} each`], ['Time', moment(order.placed_at)], [account.exchanged ? 'Last difference' : 'Payment', userText(paymentName(order.paid_by))],
             ['Customer', searchLink(buyerOf(order).customer)], ['Reference', searchLink(buyerOf(order).reference)],
             ['Sale', order.checkout && h('a', {href: linkTo('sale', {id: order.checkout})}, 'All its orders and tickets')],
           ])),

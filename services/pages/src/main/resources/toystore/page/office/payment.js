@@ -1,8 +1,7 @@
-// Asks how money changes hands, and tells the cashier what to do with it.
+// Asks how money changes hands.
 
 import {h} from '../common/elements.js';
 import {drafted} from './draft.js';
-import {money} from './money.js';
 import {Choice} from './parts.js';
 import {show} from './view.js';
 
@@ -28,10 +27,4 @@ export function choosePayment(legend, labels, usual, basis) {
     type: 'radio', name: 'payment', value: label, label: paymentName(label), checked: label === chosen, defaultChecked: label === chosen,
     onChange: () => Object.assign(state, {label}) && show(),
   })))];
-}
-
-/** @type {(amount: bigint, label: string) => string} the buyer pays a positive amount */
-export function instruction(amount, label) {
-  const how = {cash: ' in cash', card: ' by card', '': ' with your payment provider, unless your shop does that itself'}[label] ?? '';
-  return amount === 0n ? 'There is nothing to collect or to return.' : amount > 0n ? `Collect ${money(amount)}${how}.` : `Return ${money(-amount)}${how}.`;
 }

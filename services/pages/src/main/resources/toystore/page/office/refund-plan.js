@@ -1,7 +1,7 @@
 // Turns the form of a refund into its request.
 
-import {amountLeft, priceOf, ticketsLeft, usualAmount, valueOf} from './account.js';
-import {payerFields, payersOf} from './counter.js';
+import {amountLeft, paidFor, priceOf, takenFor, ticketsLeft, usualAmount} from './account.js';
+import {payerFields, payersOf, sellerOf} from './counter.js';
 import {cents, decimal, money} from './money.js';
 import {Mistake} from './settings.js';
 
@@ -11,21 +11,22 @@ import {Mistake} from './settings.js';
  * @property {number[]} units the ticked tickets
  * @property {number[]} named those, or the ones that the page has chosen
  * @property {bigint} amount
- * @property {bigint} [value] of the cancelled tickets, if the amount is more
+ * @property {bigint} [value] what was paid for the cancelled tickets, if the amount is more
+ * @property {bigint} [owed] the part of the amount that staff took, if it is known
  * @property {boolean} restock
  * @property {string} payer a label, or the empty text for the shop
  * @property {number} seen the number of refunds that the order had
  * @property {object} body
  */
 
-/** @type {(account: import('./account.js').Account, units: number[], quantity: number) => {value?: bigint, named: number[]}} */
+/** @type {(account: import('./account.js').Account, units: number[], quantity: number) => {value?: bigint, owed?: bigint, named: number[]}} */
 function ticketsIn(account, units, quantity) {
   // Unless tickets are ticked, unused ones go first. The request names them, so that the amount is theirs.
   const tickets = account.tickets.filter(({unit, state}) => (units.length > 0 ? units.includes(unit) : state === 'valid'))
     .sort((a, b) => Math.sign(a.admissions.length) - Math.sign(b.admissions.length) || b.unit - a.unit).slice(0, quantity);
-  const value = tickets.length === quantity ? valueOf(tickets) : undefined;
+  const value = tickets.length === quantity ? paidFor(tickets) : undefined;
   if (value !== undefined) {
-    return {value, named: tickets.map(({unit}) => unit).sort((a, b) => a - b)};
+    return {value, owed: takenFor(tickets, 'staff_took'), named: tickets.map(({unit}) => unit).sort((a, b) => a - b)};
   }
   return {value: amountLeft(account) === priceOf(account.order, ticketsLeft(account)) ? usualAmount(account, quantity) : undefined, named: units};
 }
@@ -51,7 +52,7 @@ export function wishIn(values, units, account, amounts) {
   if (quantity === 0 && amount === 0n) {
     throw new Mistake('amount', 'Without a ticket, a refund needs an amount above 0.');
   }
-  const [restock, payer, seen] = [quantity > 0 && values.restock === 'yes', payersOf(account.order.paid_by, amounts).includes(values.payment) ? values.payment : '', account.refunds.length];
+  const [restock, payer, seen] = [quantity > 0 && values.restock === 'yes', payersOf(sellerOf(account), amounts).includes(values.payment) ? values.payment : '', account.refunds.length];
   const body = {
     quantity, restock, reason: values.reason || undefined,
     // Two colleagues who refund what they both see send the same label, and the store accepts only one.
@@ -59,5 +60,6 @@ export function wishIn(values, units, account, amounts) {
     ...amounts && {amount: decimal(amount)}, ...(amounts || payer) && payerFields(payer),
   };
   const value = quantity > 0 && amount > (tickets.value ?? amount) ? tickets.value : undefined;
-  return {quantity, units, named, amount, value, restock, payer, seen, body};
+  const owed = takenFor(account.tickets, 'staff_took') === 0n ? 0n : amount === tickets.value ? tickets.owed : undefined;
+  return {quantity, units, named, amount, value, owed, restock, payer, seen, body};
 }

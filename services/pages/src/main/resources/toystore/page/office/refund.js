@@ -5,12 +5,13 @@ import {counted, quantity} from '../common/format.js';
 import {wholeNumber} from '../common/numbers.js';
 import {amountLeft, cancelledUnits, ticketsLeft} from './account.js';
 import {allowsAmounts, liveOptions, whyNot} from './amounts.js';
-import {buyerOf, payersOf, readable} from './counter.js';
+import {buyerOf, payersOf, readable, sellerOf} from './counter.js';
 import {drafting} from './draft.js';
+import {refundInstruction} from './instructions.js';
 import {productLabel} from './labels.js';
 import {AMOUNT, money} from './money.js';
 import {Choice, empty, Field, loaded, pointAt, Submit, userText} from './parts.js';
-import {choosePayment, instruction} from './payment.js';
+import {choosePayment} from './payment.js';
 import {Question} from './question.js';
 import {wishIn} from './refund-plan.js';
 import {basisOf, tickedOf} from './tickets.js';
@@ -34,7 +35,7 @@ function Confirmation({account, user, wish, close}) {
   const amount = money(wish.amount);
   const part = wish.units.length > 0 ? ticketsNamed(wish.units) : wish.quantity > 0 ? counted(wish.quantity, 'ticket') : amount;
   const overtaken = account.refunds.length !== wish.seen;
-  const payment = instruction(-wish.amount, wish.payer);
+  const payment = refundInstruction(wish);
   const confirm = () => write({
     path: `/orders/${order.number}/cancellations`, body: wish.body, proof: order.proof, order: {number: order.number, placedAt: order.placed_at},
     what: `the refund of ${part} of order ${order.number}`, done: `The refund of ${part} of order ${order.number} is recorded. ${payment}`,
@@ -68,7 +69,7 @@ export function Refund({account, user}) {
   const {opened, onInput} = drafting(() => ({typed: {}}), basisOf(account));
   cancelledUnits(account).forEach((unit) => tickedOf(account).delete(unit));
   const [left, units, amounts] = [ticketsLeft(account), [...tickedOf(account)], allowsAmounts()];
-  const [payer, payers] = choosePayment('Pay back by', payersOf(account.order.paid_by, amounts), account.order.paid_by, basisOf(account));
+  const [payer, payers] = choosePayment('Pay back by', payersOf(sellerOf(account), amounts), sellerOf(account), basisOf(account));
   /** @param {typeof state.asked} asked */
   const ask = (asked) => {
     state.asked = asked;

@@ -5,7 +5,7 @@ import {h} from '../common/elements.js';
 import {dayName, dayZonePhrase, today} from './dates.js';
 import {live} from './live.js';
 import {cents, money, sum} from './money.js';
-import {Field, loaded, Submit, table, tiles, Title, userText} from './parts.js';
+import {actionLink, Field, loaded, Submit, table, tiles, Title, userText} from './parts.js';
 import {paymentName} from './payment.js';
 import {readInZone} from './takings.js';
 import {linkTo} from './view.js';
@@ -18,7 +18,7 @@ function figures(rows) {
     tiles([
       ['Cash', money(rowOf('cash').net), `added to the drawer${unsure ? `, plus the cash in ${money(unsure)} under “${paymentName('counter')}”` : ''}`],
       ['Card', money(rowOf('card').net), 'at the card reader'], ['Shop', money(rowOf('').net), 'paid online'],
-      owed < 0n ? ['No longer owed', money(-owed), 'paid back for earlier call-offs'] : ['Newly owed', money(owed), 'call-offs, less what was paid back'],
+      owed < 0n ? ['No longer owed', money(-owed), 'paid back for earlier refunds'] : ['Newly owed', money(owed), 'refunds, less what was paid back'],
     ]),
     h('section', {class: 'card', 'aria-label': 'Payments'},
       table('Takings', [
@@ -38,7 +38,7 @@ export function Takings({query: {day = today()}}) {
   const takings = live(`takings of ${day}`, () => readInZone('/reports/takings', {day}));
   return [
     h(Title, {title: takings.data && day ? `Takings of ${dayName(day)}` : 'Takings', note: `All counters together, from midnight to midnight in ${dayZonePhrase()}.`},
-      h(Button, {class: 'quiet', onPress: () => print()}, 'Print')),
+      actionLink(linkTo('owed'), 'Still owed'), h(Button, {class: 'quiet', onPress: () => print()}, 'Print')),
     h('form', {class: 'inline day'},
       h(Field, {label: 'Day', name: 'day', type: 'date', max: '9999-12-31', required: true, defaultValue: day}),
       h(Submit, {onValues: (/** @type {import('./parts.js').Values} */ values) => location.assign(linkTo('takings', values))}, 'Show')),

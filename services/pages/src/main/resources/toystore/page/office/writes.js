@@ -12,9 +12,9 @@ import {recall, remember} from '../common/storage.js';
 import {Failure, ignoring, isNotUpgraded, isSignedOut, post, read} from '../common/api.js';
 import {writeOffs} from './counter.js';
 import {endDraft, sendDraft} from './draft.js';
+import {instruction} from './instructions.js';
 import {refresh} from './live.js';
 import {cents, money} from './money.js';
-import {instruction} from './payment.js';
 import {recounted} from './show.js';
 import {linkTo, show, showAndFocus} from './view.js';
 

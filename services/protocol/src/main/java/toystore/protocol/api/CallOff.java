@@ -15,6 +15,7 @@ import toystore.protocol.codec.Added;
  * @param released the reservations that were released, or in a dry run would be
  * @param waiting the checkouts that waited in the pool's queue
  * @param held the units that may still become orders
+ * @param free the part of the amount that nobody has paid, and nobody pays back; null for 0
  */
 public record CallOff(
     String pool,
@@ -29,7 +30,28 @@ public record CallOff(
     long waiting,
     long held,
     List<Row> products,
-    List<String> warnings) {
+    List<String> warnings,
+    @Added @Nullable BigDecimal free) {
+  /** A call-off without free tickets. */
+  public CallOff(
+      String pool,
+      @Nullable Long number,
+      boolean dryRun,
+      boolean done,
+      long orders,
+      BigDecimal amount,
+      BigDecimal owed,
+      BigDecimal byHand,
+      int released,
+      long waiting,
+      long held,
+      List<Row> products,
+      List<String> warnings) {
+    this(
+        pool, number, dryRun, done, orders, amount, owed, byHand, released, waiting, held, products,
+        warnings, null);
+  }
+
   /**
    * The sums of one product.
    *

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Added;
 
 /**
- * Staff have paid all that an order was owed after a call-off.
+ * Staff have paid all that an order was owed.
  *
  * @param time by the leader's wall clock, as an RFC 3339 time in UTC
  * @param by the name of the token or certificate, if it is known

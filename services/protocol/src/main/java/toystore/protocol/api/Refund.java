@@ -21,6 +21,11 @@ import toystore.protocol.codec.Added;
  * @param paidBy how staff have given the money back
  * @param exchangedFor the id of the checkout for which the tickets were exchanged
  * @param calledOff the pool whose call-off has made this refund
+ * @param partOf the number of the cancellation whose further part this is. A refund has a part for
+ *     each of the shop, the staff, and what nobody has paid
+ * @param countsUnder only in lists and in the feed: the label of its row in the takings, or an
+ *     empty text for the shop
+ * @param owed only in the answer to a request: what staff owe for all parts of this refund
  */
 public record Refund(
     long orderNumber,
@@ -42,12 +47,63 @@ public record Refund(
     @Added @Nullable String customer,
     @Added @Nullable String paidBy,
     @Added @Nullable String exchangedFor,
-    @Added @Nullable String calledOff) {
+    @Added @Nullable String calledOff,
+    @Added @Nullable Integer partOf,
+    @Added @Nullable String countsUnder,
+    @Added @Nullable BigDecimal owed) {
   /** The most tickets that a cancellation can name. */
   public static final int MAX_UNITS = 1_000;
 
   /** The longest value of {@code once}, in characters. */
   public static final int MAX_ONCE = 64;
+
+  /** A refund in one part. */
+  public Refund(
+      long orderNumber,
+      int number,
+      int quantity,
+      boolean restock,
+      @Nullable String reason,
+      int remaining,
+      @Nullable List<Integer> units,
+      boolean ifUnused,
+      BigDecimal amount,
+      boolean payBack,
+      @Nullable String once,
+      String time,
+      @Nullable String by,
+      String name,
+      Price unitPrice,
+      @Nullable String checkout,
+      @Nullable String customer,
+      @Nullable String paidBy,
+      @Nullable String exchangedFor,
+      @Nullable String calledOff) {
+    this(
+        orderNumber,
+        number,
+        quantity,
+        restock,
+        reason,
+        remaining,
+        units,
+        ifUnused,
+        amount,
+        payBack,
+        once,
+        time,
+        by,
+        name,
+        unitPrice,
+        checkout,
+        customer,
+        paidBy,
+        exchangedFor,
+        calledOff,
+        null,
+        null,
+        null);
+  }
 
   public Refund(
       long orderNumber,

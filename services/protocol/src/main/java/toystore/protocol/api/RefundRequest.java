@@ -13,7 +13,8 @@ import toystore.protocol.codec.Added;
  * @param units which tickets; without it, the store takes unused ones first
  * @param ifUnused whether the store refuses if one of these tickets was ever admitted
  * @param amount what the buyer gets back; without it, the price, or what is left of the total
- * @param payBack false if the money is settled in another way, so that the shop pays nothing
+ * @param payBack false if the money is settled in another way, so that the shop pays nothing. With
+ *     true, the shop pays back what it took, and what staff took is owed
  * @param once a label that the store accepts only once for each order, from whichever client
  * @param paidBy how the seller's own staff returned the money, such as {@code cash}
  */

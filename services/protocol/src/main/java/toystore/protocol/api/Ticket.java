@@ -18,6 +18,8 @@ import toystore.protocol.codec.Coded;
  *     that pool, or 1
  * @param value only in a list: its price, less its part of the order's refunds
  * @param paidBy only in a list: the label of its checkout
+ * @param shopTook only in a list: the part of the value that the shop has taken
+ * @param staffTook only in a list: the part that staff have taken. Nobody has paid the rest
  */
 public record Ticket(
     String code,
@@ -28,7 +30,9 @@ public record Ticket(
     List<Admission> admissions,
     @Added @Nullable Integer places,
     @Added @Nullable Price value,
-    @Added @Nullable String paidBy) {
+    @Added @Nullable String paidBy,
+    @Added @Nullable Price shopTook,
+    @Added @Nullable Price staffTook) {
   public static final int MAX_PAGE = 1_000;
 
   /** After this many admissions, undos and replacements, a ticket only allows an undo. */
@@ -47,6 +51,25 @@ public record Ticket(
       List<Admission> admissions,
       @Nullable Integer places) {
     this(code, orderNumber, unit, name, state, admissions, places, null, null);
+  }
+
+  public Ticket(
+      String code,
+      long orderNumber,
+      int unit,
+      String name,
+      State state,
+      List<Admission> admissions,
+      @Nullable Integer places,
+      @Nullable Price value,
+      @Nullable String paidBy) {
+    this(code, orderNumber, unit, name, state, admissions, places, value, paidBy, null, null);
+  }
+
+  /** This ticket of a list, with who has taken its value. */
+  public Ticket takenBy(Price shop, Price staff) {
+    return new Ticket(
+        code, orderNumber, unit, name, state, admissions, places, value, paidBy, shop, staff);
   }
 
   /** This ticket as a list shows it. */

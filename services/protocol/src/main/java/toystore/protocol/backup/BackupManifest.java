@@ -29,10 +29,10 @@ public record BackupManifest(
     @Added @Nullable Settings settings,
     @Added @Nullable Taken taken) {
   /**
-   * The version of the format that this program writes. Format 5 can have pieces and a journal of
-   * several files, so an older release refuses it instead of restoring a part.
+   * The version of the format that this program writes. An older release refuses it instead of
+   * restoring a part.
    */
-  public static final int FORMAT = 5;
+  public static final int FORMAT = 6;
 
   /** The manifest of a backup that no piece can continue. */
   public BackupManifest(

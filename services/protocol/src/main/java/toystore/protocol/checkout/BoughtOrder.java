@@ -12,17 +12,19 @@ import toystore.protocol.message.OrdersSince;
  * An order with its customer, if it has one.
  *
  * @param uses the pools from which the order has taken units
- * @param paidBy only for an exchange: the label of the order
+ * @param paidBy only for an exchange, and beside {@code paid}: the label of the order
+ * @param paid who took the total when the order was placed; null if the refund ignores this
  */
 public record BoughtOrder(
     OrdersSince.Sale order,
     @Nullable String customer,
     @Added @Nullable List<PoolUse> uses,
-    @Added @Nullable String paidBy) {
+    @Added @Nullable String paidBy,
+    @Added @Nullable Paid paid) {
 
   public BoughtOrder(
       OrdersSince.Sale order, @Nullable String customer, @Nullable List<PoolUse> uses) {
-    this(order, customer, uses, null);
+    this(order, customer, uses, null, null);
   }
 
   public BoughtOrder(OrdersSince.Sale order, @Nullable String customer) {
@@ -30,7 +32,11 @@ public record BoughtOrder(
   }
 
   public BoughtOrder withLabel(@Nullable String label) {
-    return new BoughtOrder(order, customer, uses, label);
+    return paidWith(label, null);
+  }
+
+  public BoughtOrder paidWith(@Nullable String label, @Nullable Paid payment) {
+    return new BoughtOrder(order, customer, uses, label, payment);
   }
 
   /** What this many tickets have taken of the product and of each pool. */

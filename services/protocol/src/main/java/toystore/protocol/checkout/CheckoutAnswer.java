@@ -2,6 +2,7 @@ package toystore.protocol.checkout;
 
 import static java.util.Objects.requireNonNull;
 
+import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiProblem;
@@ -61,7 +62,18 @@ public sealed interface CheckoutAnswer extends CborRecord {
       implements CheckoutAnswer {
     /** What the client sees. */
     public Refund view() {
-      return row.view(cancellation, from, wallMs, null, null);
+      Paid parts = row.parts();
+      BigDecimal owed = parts == null ? null : BigDecimal.valueOf(parts.staff(), 2);
+      return row.view(cancellation, from, wallMs, null, null, null, owed);
+    }
+
+    /**
+     * This answer as every front end can read it. Only one that lets the store divide a refund
+     * knows its parts.
+     */
+    public Refunded shown(boolean divided) {
+      RefundRow known = divided ? row : row.with(row.cents(), row.payBack(), row.paidBy(), null);
+      return new Refunded(cancellation, from.withLabel(from.paidBy()), known, wallMs, replayed);
     }
   }
 

@@ -32,6 +32,9 @@ public final class CheckoutPaths {
   /** Like {@link #SALES}, with a label of {@link PaidBy} or an empty text as each line's name. */
   public static final String TAKINGS = "/takings-pages";
 
+  /** Every order replica lists the orders for which staff owe money. */
+  public static final String OWED_ORDERS = "/owed-orders";
+
   /** Every replica answers with the highest feature level that it knows. */
   public static final String KNOWN = "/knows-checkouts";
 

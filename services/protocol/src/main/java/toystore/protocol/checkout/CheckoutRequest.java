@@ -45,6 +45,11 @@ public sealed interface CheckoutRequest extends CborRecord {
     return this;
   }
 
+  /** This request without {@link RefundTerms#divides}, which a log below level 6 cannot have. */
+  default CheckoutRequest undivided() {
+    return this;
+  }
+
   /** A request that only its id tells from an equal one. */
   interface Keyed extends CborValue {
     UUID keyId();
@@ -174,10 +179,17 @@ public sealed interface CheckoutRequest extends CborRecord {
       return new Cancel(keyId, order, quantity, restock, reason, terms, null);
     }
 
-    /** The log may have the first attempt without the name of its client. */
+    @Override
+    public Cancel undivided() {
+      return terms == null
+          ? this
+          : new Cancel(keyId, order, quantity, restock, reason, terms.undivided(), by);
+    }
+
+    /** The log may have the first attempt without what came with a later level. */
     @Override
     public RequestKey key() {
-      return new RequestKey(keyId, CheckoutIds.digest(anonymous()));
+      return new RequestKey(keyId, CheckoutIds.digest(anonymous().undivided()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package toystore.protocol.checkout;
 
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +24,20 @@ public final class PaidBy {
 
   private static final Pattern AT_COUNTER = Pattern.compile("counter:(cash|card|free)(:|\\z)");
 
+  private static final List<String> KNOWN = List.of("cash", "card", FREE, OWED, COUNTER);
+
   private PaidBy() {}
+
+  /** A label as the store keeps it: without spaces around it, and a known one in lower case. */
+  public static String canonical(String typed) {
+    String label = typed.strip();
+    return KNOWN.stream().filter(label::equalsIgnoreCase).findFirst().orElse(label);
+  }
+
+  /** Whether no money moves under a label. Release 1.3.0 has stored labels as they were typed. */
+  public static boolean isFree(@Nullable String label) {
+    return label != null && canonical(label).equals(FREE);
+  }
 
   /** The label of a checkout. The box office of release 1.2.0 put it into the reference. */
   public static @Nullable String of(CheckoutRow checkout) {

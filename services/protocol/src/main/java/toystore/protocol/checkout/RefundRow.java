@@ -1,5 +1,7 @@
 package toystore.protocol.checkout;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +24,9 @@ import toystore.protocol.codec.Added;
  * @param remainingCents what is left of the order's total
  * @param unusedFrom each ticket from this one on is cancelled, unless it was ever admitted
  * @param allFrom each ticket from this one on is cancelled
+ * @param parts the whole refund, of which further records can have a part; null if the payment of
+ *     the order was not looked at
+ * @param partOf only in such a further record: the number of the refund's first one
  */
 public record RefundRow(
     int number,
@@ -36,9 +41,44 @@ public record RefundRow(
     int unusedFrom,
     int allFrom,
     @Added @Nullable String paidBy,
-    @Added @Nullable ExchangeLink exchange) {
+    @Added @Nullable ExchangeLink exchange,
+    @Added @Nullable Paid parts,
+    @Added @Nullable Integer partOf) {
 
   static final int UNIT_BYTES = 5;
+
+  /** A refund that ignores how its order was paid. */
+  public RefundRow(
+      int number,
+      @Nullable List<Integer> units,
+      boolean named,
+      boolean ifUnused,
+      long cents,
+      long remainingCents,
+      boolean payBack,
+      @Nullable String once,
+      @Nullable String by,
+      int unusedFrom,
+      int allFrom,
+      @Nullable String paidBy,
+      @Nullable ExchangeLink exchange) {
+    this(
+        number,
+        units,
+        named,
+        ifUnused,
+        cents,
+        remainingCents,
+        payBack,
+        once,
+        by,
+        unusedFrom,
+        allFrom,
+        paidBy,
+        exchange,
+        null,
+        null);
+  }
 
   /** This refund as a part of an exchange. */
   public RefundRow in(ExchangeLink link, @Nullable String label) {
@@ -55,7 +95,49 @@ public record RefundRow(
         unusedFrom,
         allFrom,
         label,
-        link);
+        link,
+        parts,
+        partOf);
+  }
+
+  /** This refund with another amount and payer, as the first record of these parts. */
+  public RefundRow with(long amount, boolean byShop, @Nullable String label, @Nullable Paid whole) {
+    return new RefundRow(
+        number,
+        units,
+        named,
+        ifUnused,
+        amount,
+        remainingCents + cents - amount,
+        byShop,
+        once,
+        by,
+        unusedFrom,
+        allFrom,
+        label,
+        exchange,
+        whole,
+        partOf);
+  }
+
+  /** The next part of this refund. It cancels nothing, and the shop does not pay it. */
+  public RefundRow rest(String label, long amount) {
+    return new RefundRow(
+        number + 1,
+        List.of(),
+        false,
+        false,
+        amount,
+        remainingCents - amount,
+        false,
+        null,
+        by,
+        unusedFrom,
+        allFrom,
+        label,
+        null,
+        null,
+        requireNonNullElse(partOf, number));
   }
 
   /** What a cancellation from before tickets means: the highest numbers, at their price. */
@@ -79,13 +161,15 @@ public record RefundRow(
         null);
   }
 
-  /** What clients see. */
+  /** What clients see; see {@link Refund}. */
   public Refund view(
       Cancellation made,
       BoughtOrder from,
       long wallMs,
       @Nullable String checkout,
-      @Nullable String calledOff) {
+      @Nullable String calledOff,
+      @Nullable String countsUnder,
+      @Nullable BigDecimal owed) {
     return new Refund(
         made.orderNumber(),
         number,
@@ -106,7 +190,10 @@ public record RefundRow(
         from.customer(),
         paidBy,
         exchange == null ? null : exchange.checkout().toString(),
-        calledOff);
+        calledOff,
+        partOf,
+        countsUnder,
+        owed);
   }
 
   /** See {@link ByteBudget}. */

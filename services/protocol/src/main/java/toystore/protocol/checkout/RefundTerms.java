@@ -9,6 +9,7 @@ import toystore.protocol.codec.Added;
  *
  * @param units different tickets in ascending order, or null if the store chooses them
  * @param cents null for the price of the tickets, or what is left of the order's total
+ * @param divides true if the request names no payer, so that the store chooses; otherwise null
  */
 public record RefundTerms(
     @Nullable List<Integer> units,
@@ -16,9 +17,11 @@ public record RefundTerms(
     @Nullable Long cents,
     boolean payBack,
     @Nullable String once,
-    @Added @Nullable String paidBy) {
+    @Added @Nullable String paidBy,
+    @Added @Nullable Boolean divides) {
   /** What a request without these fields means. */
-  public static final RefundTerms DEFAULT = new RefundTerms(null, false, null, true, null);
+  public static final RefundTerms DEFAULT =
+      new RefundTerms(null, false, null, true, null, null, true);
 
   public RefundTerms(
       @Nullable List<Integer> units,
@@ -26,6 +29,11 @@ public record RefundTerms(
       @Nullable Long cents,
       boolean payBack,
       @Nullable String once) {
-    this(units, ifUnused, cents, payBack, once, null);
+    this(units, ifUnused, cents, payBack, once, null, null);
+  }
+
+  /** These terms as a store below feature level 6 takes them. */
+  RefundTerms undivided() {
+    return new RefundTerms(units, ifUnused, cents, payBack, once, paidBy, null);
   }
 }

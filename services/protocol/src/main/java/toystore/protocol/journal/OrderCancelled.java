@@ -1,5 +1,6 @@
 package toystore.protocol.journal;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
@@ -15,6 +16,7 @@ import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.Paid;
 import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.checkout.RequestKey;
@@ -43,6 +45,22 @@ public record OrderCancelled(
     return refund == null
         ? from.order().unitPriceCents() * cancellation.quantity()
         : refund.cents();
+  }
+
+  /** The cents of all parts of the refund that this record begins. */
+  public long wholeCents() {
+    Paid parts = refund == null ? null : refund.parts();
+    return parts == null ? cents() : parts.total();
+  }
+
+  /** The record with the next part of this refund. */
+  public OrderCancelled rest(String label, long cents) {
+    return new OrderCancelled(
+        new RequestKey(CheckoutIds.of("part", key.id().toString()), key.digest()),
+        from,
+        new Cancellation(
+            cancellation.orderNumber(), 0, false, cancellation.reason(), cancellation.remaining()),
+        requireNonNull(refund).rest(label, cents));
   }
 
   /**

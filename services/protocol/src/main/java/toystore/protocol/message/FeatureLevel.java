@@ -40,8 +40,11 @@ public final class FeatureLevel {
 
   public static final int POOLS_BEFORE_SEASONS = 8;
 
+  /** Refunds follow the way in which an order was paid, and can have several parts. */
+  public static final int PAYMENTS = 6;
+
   /** The highest level that this version knows. */
-  public static final int NEWEST = SEASONS;
+  public static final int NEWEST = PAYMENTS;
 
   private FeatureLevel() {}
 

@@ -205,11 +205,11 @@ class BackupFilesTest {
   @DisplayName("A backup in a format of a later version is refused with the reason")
   void refusesAnotherFormat() throws IOException {
     Path manifest = directory.resolve("manifest.json");
-    Files.writeString(manifest, "{\"format\": 6, \"chapters\": []}");
+    Files.writeString(manifest, "{\"format\": 7, \"chapters\": []}");
 
     assertThatThrownBy(() -> BackupFiles.open(directory))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("format 6")
-        .hasMessageContaining("reads only format 1 to 5");
+        .hasMessageContaining("format 7")
+        .hasMessageContaining("reads only format 1 to 6");
   }
 }

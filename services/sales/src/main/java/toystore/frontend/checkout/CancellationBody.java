@@ -54,7 +54,8 @@ final class CancellationBody {
                 cents,
                 payBack,
                 body.optionalText("once", Refund.MAX_ONCE),
-                body.paidBy())
+                body.paidBy(),
+                body.has("pay_back") || body.has("paid_by") ? null : true)
             : null,
         IdentifiedClient.currentName());
   }

@@ -225,13 +225,20 @@ public final class CheckoutSender implements AutoCloseable {
     return requests.stream().filter(request -> request.level() <= level).toList();
   }
 
+  /** A leader of release 1.3.0 cannot read that it may divide a refund, and never does. */
   private NodeReply send(
       String path,
       List<CheckoutRequest> requests,
       @Nullable List<OrderProof> proofs,
-      Deadline deadline) {
+      Deadline deadline)
+      throws IOException {
     var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests, proofs);
-    return orders.call(path, MessageCodec.toCbor(batch), deadline);
+    NodeReply reply = orders.call(path, MessageCodec.toCbor(batch), deadline);
+    if (!NodeErrors.isUnreadable(reply)) {
+      return reply;
+    }
+    List<CheckoutRequest> known = requests.stream().map(CheckoutRequest::undivided).toList();
+    return known.equals(requests) ? reply : send(path, known, proofs, deadline);
   }
 
   private List<Attempt<CheckoutAnswer>> attempts(NodeReply reply, int count) throws IOException {

@@ -14,6 +14,7 @@ import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
+import toystore.protocol.checkout.CheckoutPaths;
 
 /**
  * Answers the queries that read through many orders. Each request is one short step at a replica.
@@ -22,7 +23,7 @@ public record ScanQueries(OrderReader replicas) {
   private static final int MAX_LISTED = 1_000;
 
   public void orders(ServerRequest request, ServerResponse response) throws Exception {
-    RequestParameters.allowOnly(request, "product", "pool", "after", "limit");
+    RequestParameters.allowOnly(request, "product", "pool", "still_owed", "after", "limit");
     Map<String, Object> query = new LinkedHashMap<>();
     for (String filter : List.of("product", "pool")) {
       String name = RequestParameters.text(request, filter);
@@ -30,9 +31,18 @@ public record ScanQueries(OrderReader replicas) {
         query.put(filter, InputLimits.checkName(name));
       }
     }
+    String owed = RequestParameters.text(request, "still_owed");
+    if (owed != null) {
+      if (!owed.equals("true")) {
+        throw ApiException.badRequest(
+            "still_owed can only be true; leave it out to get all orders");
+      }
+      query.put("still_owed", owed);
+    }
     query.put("after", RequestParameters.after(request));
     query.put("limit", RequestParameters.limit(request, MAX_LISTED, MAX_LISTED));
-    JournalQueries.Page page = read(ApiPaths.ORDER_REPORT, query);
+    JournalQueries.Page page =
+        read(owed == null ? ApiPaths.ORDER_REPORT : CheckoutPaths.OWED_ORDERS, query);
     String next = page.next();
     if (next != null) {
       query.put("after", next);

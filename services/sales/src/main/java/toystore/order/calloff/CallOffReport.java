@@ -1,5 +1,6 @@
 package toystore.order.calloff;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.math.BigDecimal;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,12 +59,13 @@ record CallOffReport(
         total.orders(),
         money(total.cents()),
         money(total.owedCents()),
-        money(total.byHandCents()),
+        money(total.parts().staff()),
         request.dryRun() ? survey.reserved.cardinality() : survey.released,
         callOff.start().waiting(),
         rows.held(),
         products,
-        warnings);
+        warnings,
+        total.parts().free() == 0 ? null : money(total.parts().free()));
   }
 
   private CallOff.Row row(String name, RefundSums whole, RefundSums refunded) {
@@ -115,6 +118,11 @@ record CallOffReport(
                             && !chosen(name).fairShare()
                             && !chosen(name).equals(Choice.each(0)))),
             warning(
+                "tickets of %s also get in at "
+                    + some(survey.products.keySet().stream().flatMap(this::undatedDoors).distinct())
+                    + ", which the fair share does not count without starts_at, so it cancels or refunds too much; set starts_at for each evening, or door to false for a pool that is none",
+                products((name, _) -> undatedDoors(name).findAny().isPresent())),
+            warning(
                 "the amount is more than some buyers paid for %s; they get all their money back, and their tickets stay valid",
                 products(
                     (name, found) ->
@@ -124,6 +132,14 @@ record CallOffReport(
                 some(survey.releasedExchanges.stream())))
         .flatMap(Optional::stream)
         .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private Stream<String> undatedDoors(String product) {
+    return chosen(product).fairShare()
+        ? requireNonNull(survey.products.get(product)).pools.stream()
+            .filter(rows::isUndatedDoor)
+            .sorted()
+        : Stream.empty();
   }
 
   private Choice chosen(String product) {
@@ -152,7 +168,9 @@ record CallOffReport(
   }
 
   private static Optional<String> warning(String sentence, String subjects) {
-    return subjects.isEmpty() ? Optional.empty() : Optional.of(sentence.replace("%s", subjects));
+    return subjects.isEmpty()
+        ? Optional.empty()
+        : Optional.of(sentence.replaceFirst("%s", Matcher.quoteReplacement(subjects)));
   }
 
   /** Names the products that have a property. The text is empty if none has it. */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalWriter;
+import toystore.order.payment.Payments;
 import toystore.order.ticket.OrderTickets;
 import toystore.order.ticket.RefundRules;
 import toystore.order.ticket.TicketIndex;
@@ -16,6 +17,7 @@ import toystore.protocol.calloff.CallOffChoices.Choice;
 import toystore.protocol.calloff.PoolOrder;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.Paid;
 import toystore.protocol.checkout.PaidBy;
 import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.checkout.RefundTerms;
@@ -29,7 +31,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
   private static final String REASON = "called off";
 
   /** The valid tickets of an order, and the money for them. */
-  private record Due(int tickets, long cents, boolean cancels, boolean owed) {}
+  private record Due(int tickets, Paid parts, boolean cancels) {}
 
   static boolean isOwed(OrderCancelled made) {
     RefundRow row = made.refund();
@@ -38,7 +40,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
 
   /** Whether the buyer has paid, but the shop has no payment that it could return. */
   static boolean isByHand(@Nullable String paidBy) {
-    return paidBy != null && !paidBy.equals(PaidBy.FREE);
+    return paidBy != null && !PaidBy.isFree(paidBy);
   }
 
   /** What an order has got, or would get now. Without a choice, only its tickets count. */
@@ -50,9 +52,11 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     }
     Choice choice = callOff.choices().of(order.product());
     Due due = due(order, requireNonNullElse(choice, Choice.CANCEL));
-    return due == null
-        ? RefundSums.NONE
-        : RefundSums.ofOrder(due.tickets, choice == null ? 0 : due.cents, due.owed, byHand);
+    if (due == null) {
+      return RefundSums.NONE;
+    }
+    Paid parts = choice == null ? Paid.NOTHING : due.parts;
+    return new RefundSums(1, due.tickets, parts, callOff.start().amounts() ? parts.staff() : 0);
   }
 
   /** Refunds an order whose product has a choice. Its label keeps it from a second refund. */
@@ -62,10 +66,6 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
       return;
     }
     String label = PoolCalledOff.label(callOff.pool());
-    boolean payBack =
-        callOff.start().amounts()
-            ? order.paidBy() == null
-            : due.cents == 0 || !PaidBy.FREE.equals(order.paidBy());
     // The pool is closed, but a pass also has places on other evenings, so the units return.
     var cancel =
         new CheckoutRequest.Cancel(
@@ -74,9 +74,20 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
             due.cancels ? due.tickets : 0,
             due.cancels,
             REASON,
-            new RefundTerms(null, false, due.cents, payBack, label, due.owed ? PaidBy.OWED : null),
+            terms(order, due.parts.total(), label),
             by);
-    var _ = RefundRules.decide(journal, writer, cancel, order.bought());
+    var _ = RefundRules.decide(journal, writer, cancel, order.bought(), due.parts);
+  }
+
+  private RefundTerms terms(PoolOrder order, long cents, String once) {
+    if (order.bought().paid() != null) {
+      return new RefundTerms(null, false, cents, true, once, null, true);
+    }
+    // Without its payment, all of an order goes by its label. Stored entries depend on this.
+    boolean free = PaidBy.FREE.equals(order.paidBy());
+    boolean payBack = callOff.start().amounts() ? order.paidBy() == null : cents == 0 || !free;
+    boolean owed = callOff.start().amounts() && cents > 0 && !payBack && !free;
+    return new RefundTerms(null, false, cents, payBack, once, owed ? PaidBy.OWED : null, null);
   }
 
   /** Null if the order gets nothing. */
@@ -85,14 +96,20 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     OrdersSince.Sale sale = order.bought().order();
     OrderTickets tickets = new OrderTickets(journal, sale.number(), sale.quantity());
     int valid = tickets.remaining();
+    TicketValues values = new TicketValues(journal, sale);
     long cents =
         each == null && !callOff.start().amounts()
             ? Math.min(sale.unitPriceCents() * valid, tickets.remainingCents(sale.unitPriceCents()))
-            : new TicketValues(journal, sale).sumUpTo(requireNonNullElse(each, Long.MAX_VALUE));
-    boolean owed = callOff.start().amounts() && cents > 0 && isByHand(order.paidBy());
-    return valid == 0 || (each != null && cents == 0)
-        ? null
-        : new Due(valid, cents, each == null, owed);
+            : values.sumUpTo(requireNonNullElse(each, Long.MAX_VALUE));
+    if (valid == 0 || (each != null && cents == 0)) {
+      return null;
+    }
+    if (order.bought().paid() == null) {
+      return new Due(valid, Paid.under(order.paidBy(), cents), each == null);
+    }
+    Paid all = Payments.left(order.bought(), journal, Long.MAX_VALUE).moneyFirst(values.sum());
+    return new Due(
+        valid, choice.fairShare() ? all.share(cents) : all.moneyFirst(cents), each == null);
   }
 
   /** The cents for each ticket, or null if it has no evening left. */
@@ -117,7 +134,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
 
   /** What a refund has given for each ticket that was valid then. */
   static long centsForEach(OrderCancelled made) {
-    return made.cents()
+    return made.wholeCents()
         / Math.max(1, made.cancellation().quantity() + made.cancellation().remaining());
   }
 

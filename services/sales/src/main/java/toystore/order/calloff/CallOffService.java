@@ -19,11 +19,9 @@ import toystore.order.log.FullOrders;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.leader.OrderProposer;
-import toystore.protocol.api.ApiException;
-import toystore.protocol.api.ApiProblem;
+import toystore.order.payment.Payments;
 import toystore.protocol.api.CallOff;
 import toystore.protocol.api.CallOffState;
-import toystore.protocol.api.Spelling;
 import toystore.protocol.calloff.CallOffChoices;
 import toystore.protocol.calloff.CallOffMessage;
 import toystore.protocol.calloff.PoolOrder;
@@ -40,8 +38,9 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolCalledOff;
 
 /**
- * Works on call-offs while this replica leads (docs/internals/design/tickets.md). Memory only saves
- * time: a new leader finds in the journal all that it needs to continue.
+ * Makes the steps that a {@link CallOffPlan} chooses, while this replica leads
+ * (docs/internals/design/tickets.md). Memory only saves time: a new leader finds in the journal all
+ * that it needs to continue.
  */
 public final class CallOffService {
   /** A request begins no further step after this time. */
@@ -127,10 +126,9 @@ public final class CallOffService {
     }
     try {
       while (true) {
-        Step step = new Step(request, rows, progress, deadline);
-        boolean done = step.make(enough);
-        if (done || enough.passed()) {
-          return step.report.answer(step.number, done, step.forecasts);
+        CallOff answer = step(look(request, rows, deadline), progress, enough, deadline);
+        if (answer.done() || enough.passed()) {
+          return answer;
         }
       }
     } finally {
@@ -145,203 +143,130 @@ public final class CallOffService {
     return progress;
   }
 
-  /** One look at the catalog and the journal, and at most one entry of the log. */
-  private final class Step {
-    private final CallOffMessage request;
-    private final PoolRows rows;
-    private final Progress progress;
-    private final Deadline deadline;
-    private final @Nullable PoolCalledOff before;
-    private final @Nullable CallOffState mark;
-    private final PoolCalledOff next;
-    private final PoolSurvey survey;
-    private final CallOffReport report;
-    private Map<String, RefundSums> forecasts = Map.of();
-    private @Nullable Long number;
+  /** Reads the journal and the catalog, in an order that misses no sale between them. */
+  private CallOffPlan look(CallOffMessage request, PoolRows rows, Deadline deadline)
+      throws Exception {
+    long term = proposer.term();
+    PoolCalledOff before = log.journal().callOffOf(request.pool());
+    follower.update(deadline);
+    rows.refresh(catalog, !request.dryRun() && rows.held() > 0, deadline);
+    // From here on, the journal has each order and reservation that the rows no longer call held.
+    proposer.confirmReads(term, deadline.timeLimit());
+    var start =
+        new PoolCalledOff.Start(
+            System.currentTimeMillis(),
+            request.amounts(),
+            log.archived(),
+            queueLength.applyAsInt(request.pool()));
+    return CallOffPlan.of(request, rows, before, start);
+  }
 
-    Step(CallOffMessage request, PoolRows rows, Progress progress, Deadline deadline)
-        throws Exception {
-      this.request = request;
-      this.rows = rows;
-      this.progress = progress;
-      this.deadline = deadline;
-      String pool = request.pool();
-      long term = proposer.term();
-      before = log.journal().callOffOf(pool);
-      follower.update(deadline);
-      rows.refresh(catalog, !request.dryRun() && rows.held() > 0, deadline);
-      // From here on, the journal has each order and reservation that the rows no longer call held.
-      proposer.confirmReads(term, deadline.timeLimit());
-      mark = rows.terms(pool).calledOff();
-      number = request.number();
-      if (number != null && (before == null || before.first() != number)) {
-        throw ApiException.badRequest(
-            "number is not that of this pool's newest call-off; look at the pool, and leave it out to call the pool off");
-      }
-      // Only the catalog knows that a pool was opened again after its call-off.
-      if (before != null && (before.runs() || mark != null || number != null)) {
-        number = before.first();
-        next = before.with(before.state(), before.choices().and(request.choices()));
-      } else {
-        var start =
-            new PoolCalledOff.Start(
-                System.currentTimeMillis(),
-                request.amounts(),
-                log.archived(),
-                queueLength.applyAsInt(pool));
-        next = new PoolCalledOff(pool, 0, CallOffState.RUNNING, start, request.choices(), false);
-      }
-      if (progress.survey == null
-          || !progress.survey.beganWith(next.start().archived(), rows.products())) {
-        progress.survey = new PoolSurvey(log, pool, next.start().archived(), rows.products());
-      }
-      survey = progress.survey;
-      report = new CallOffReport(request, next, rows, survey);
+  /** Adds at most one entry to the log. */
+  private CallOff step(CallOffPlan plan, Progress progress, Deadline enough, Deadline deadline)
+      throws Exception {
+    PoolCalledOff next = plan.next();
+    if (progress.survey == null
+        || !progress.survey.beganWith(next.start().archived(), plan.rows().products())) {
+      progress.survey =
+          new PoolSurvey(log, next.pool(), next.start().archived(), plan.rows().products());
     }
-
-    /** Returns whether nothing is left to do. */
-    boolean make(Deadline enough) throws Exception {
-      checkChoices();
-      boolean begins = next.first() == 0;
-      // The sale does not wait for a long search if the choices fit the products known so far.
-      boolean hurries =
-          begins
-              && !request.dryRun()
-              && unknownProduct() == null
-              && survey.products.keySet().stream()
-                  .allMatch(name -> next.choices().of(name) != null);
-      if (!survey.advance(hurries ? Deadline.in(enough.atMost(GLANCE)) : enough) && !hurries) {
-        return false;
-      }
-      String unknown = unknownProduct();
-      if (unknown != null) {
-        String similar = Spelling.nearest(unknown, List.copyOf(survey.products.keySet()));
-        throw new ApiException(
-            new ApiProblem(
-                400,
-                "no product of this pool has the name '"
-                    + unknown
-                    + "'"
-                    + (similar == null ? "" : "; did you mean " + similar + "?"),
-                unknown,
-                similar));
-      }
-      if (!next.runs() && mark != CallOffState.RUNNING) {
-        return true;
-      }
-      if (request.dryRun()) {
-        return forecast();
-      }
-      String open =
-          report.products(
-              (name, found) -> (begins || found.hasOrders) && next.choices().of(name) == null);
-      if (!open.isEmpty()) {
-        throw ApiException.badRequest(
-            begins
-                ? "each product needs a choice, and nothing was changed; choose for " + open
-                : "orders of " + open + " have no choice yet; add one, and repeat the call-off");
-      }
-      return change(enough);
+    PoolSurvey survey = progress.survey;
+    Long number = plan.begins() ? null : next.first();
+    boolean hurries = plan.hurries(survey);
+    if (!survey.advance(hurries ? Deadline.in(enough.atMost(GLANCE)) : enough) && !hurries) {
+      return plan.report(survey).answer(number, false, Map.of());
     }
-
-    private void checkChoices() {
-      if (request.choices().hasFairShare() && !rows.isEvening(request.pool())) {
-        throw ApiException.badRequest(
-            "the fair share is only for an evening, and this pool has no starts_at; set it, or choose for each product");
+    boolean done = false;
+    switch (plan.step(survey)) {
+      case NONE -> {
+        return plan.report(survey).answer(number, true, Map.of());
       }
-      if (next.choices().named().size() > CallOffChoices.MAX_NAMED) {
-        throw ApiException.badRequest(
-            "a call-off can name at most "
-                + CallOffChoices.MAX_NAMED
-                + " products; choose for the others at once");
+      case FORECAST -> {
+        return forecast(plan, progress.forecasts, survey, number);
       }
-    }
-
-    /** A mistyped pass must not be cancelled as one of the others. */
-    private @Nullable String unknownProduct() {
-      return request.choices().named().stream()
-          .filter(named -> before == null || !before.choices().named().contains(named))
-          .map(CallOffChoices.Named::product)
-          .filter(name -> !survey.products.containsKey(name))
-          .findFirst()
-          .orElse(null);
-    }
-
-    private boolean forecast() {
-      progress.forecasts.values().removeIf(other -> other.kept.passed());
-      Forecast forecast =
-          progress.forecasts.computeIfAbsent(next.choices(), _ -> new Forecast(survey));
-      forecast.kept = Deadline.in(KEEP_FORECAST);
-      CallOffRules rules = new CallOffRules(log.journal(), next);
-      for (PoolOrder order : batch(forecast.left, 0)) {
-        forecast.sums.merge(order.product(), rules.forecast(order), RefundSums::plus);
-        forecast.left.clear((int) order.number());
+      case LOG_CHOICES -> {
+        var _ = propose(plan, next, List.of(), deadline);
+        number = requireNonNull(log.journal().callOffOf(next.pool())).first();
       }
-      forecasts = forecast.sums;
-      return forecast.left.isEmpty() && progress.forecasts.remove(next.choices(), forecast);
-    }
-
-    private boolean change(Deadline enough) throws Exception {
-      boolean done = false;
-      if (!next.equals(before) || mark != next.state()) {
-        var _ = propose(next, List.of());
-        number = requireNonNull(log.journal().callOffOf(request.pool())).first();
-      } else if (!survey.reserved.isEmpty()) {
-        release();
-      } else if (survey.open.nextSetBit(survey.decidedBelow) >= 0) {
-        List<PoolOrder> orders = batch(survey.open, survey.decidedBelow);
-        if (propose(next, orders)) {
+      case RELEASE -> release(survey.reserved, deadline);
+      case REFUND -> {
+        List<PoolOrder> orders = batch(plan, survey.open, survey.decidedBelow);
+        if (propose(plan, next, orders, deadline)) {
           survey.decidedBelow = (int) orders.getLast().number() + 1;
         }
-      } else if (rows.held() > 0) {
-        enough.pause(PAUSE);
-      } else {
-        done = propose(next.with(CallOffState.DONE, next.choices()), List.of());
       }
-      follower.update(deadline);
-      return done;
+      case AWAIT_HOLDS -> enough.pause(PAUSE);
+      case FINISH ->
+          done = propose(plan, next.with(CallOffState.DONE, next.choices()), List.of(), deadline);
     }
+    follower.update(deadline);
+    return plan.report(survey).answer(number, done, Map.of());
+  }
 
-    private boolean propose(PoolCalledOff after, List<PoolOrder> orders) throws Exception {
-      return proposer.attempt(
-          new OrderLogCommand.RefundPool(
-              proposer.timeMs(), System.currentTimeMillis(), before, after, orders, request.by()),
-          deadline.timeLimit());
+  private CallOff forecast(
+      CallOffPlan plan,
+      Map<CallOffChoices, Forecast> forecasts,
+      PoolSurvey survey,
+      @Nullable Long number) {
+    forecasts.values().removeIf(other -> other.kept.passed());
+    CallOffChoices choices = plan.next().choices();
+    Forecast forecast = forecasts.computeIfAbsent(choices, _ -> new Forecast(survey));
+    forecast.kept = Deadline.in(KEEP_FORECAST);
+    CallOffRules rules = new CallOffRules(log.journal(), plan.next());
+    for (PoolOrder order : batch(plan, forecast.left, 0)) {
+      forecast.sums.merge(order.product(), rules.forecast(order), RefundSums::plus);
+      forecast.left.clear((int) order.number());
     }
+    boolean done = forecast.left.isEmpty() && forecasts.remove(choices, forecast);
+    return plan.report(survey).answer(number, done, forecast.sums);
+  }
 
-    /** A checkout that is confirmed first has orders, which the next step finds. */
-    private void release() throws Exception {
-      ByteBudget budget = new ByteBudget();
-      List<CheckoutStep> steps =
-          survey.reserved.stream()
-              .mapToObj(number -> ((CheckoutEntry) log.journal().entry(number)).checkout())
-              .takeWhile(checkout -> budget.admits(checkout.bytes()))
-              .map(
-                  checkout ->
-                      new CheckoutStep(new CheckoutRequest.Release(checkout.id()), null, null))
-              .toList();
-      var _ = proposer.sell(steps, List.of(), deadline.timeLimit());
-    }
+  private boolean propose(
+      CallOffPlan plan, PoolCalledOff after, List<PoolOrder> orders, Deadline deadline)
+      throws Exception {
+    return proposer.attempt(
+        new OrderLogCommand.RefundPool(
+            proposer.timeMs(),
+            System.currentTimeMillis(),
+            plan.before(),
+            after,
+            orders,
+            plan.request().by()),
+        deadline.timeLimit());
+  }
 
-    private List<PoolOrder> batch(BitSet orders, int from) {
-      ByteBudget budget = new ByteBudget();
-      return IntStream.iterate(
-              orders.nextSetBit(from),
-              number -> number >= 0,
-              number -> orders.nextSetBit(number + 1))
-          .mapToObj(this::order)
-          .takeWhile(order -> budget.admits(order.bytes()))
-          .toList();
-    }
+  /** A checkout that is confirmed first has orders, which the next step finds. */
+  private void release(BitSet reserved, Deadline deadline) throws Exception {
+    ByteBudget budget = new ByteBudget();
+    List<CheckoutStep> steps =
+        reserved.stream()
+            .mapToObj(number -> ((CheckoutEntry) log.journal().entry(number)).checkout())
+            .takeWhile(checkout -> budget.admits(checkout.bytes()))
+            .map(
+                checkout ->
+                    new CheckoutStep(new CheckoutRequest.Release(checkout.id()), null, null))
+            .toList();
+    var _ = proposer.sell(steps, List.of(), deadline.timeLimit());
+  }
 
-    /** Reads an order from the journal, because it may have been archived since the beginning. */
-    private PoolOrder order(int number) {
-      JournalRecord placing = requireNonNull(log.journal().placing(number));
-      CheckoutRow checkout = ((CheckoutEntry) placing.entry()).checkout();
-      BoughtOrder bought =
-          FullOrders.bought(placing.order(new RunningHash(), number, RunningHash.START), checkout);
-      return new PoolOrder(
-          bought, PaidBy.of(checkout), rows.evenings(requireNonNull(bought.uses())));
-    }
+  private List<PoolOrder> batch(CallOffPlan plan, BitSet orders, int from) {
+    ByteBudget budget = new ByteBudget();
+    return IntStream.iterate(
+            orders.nextSetBit(from), number -> number >= 0, number -> orders.nextSetBit(number + 1))
+        .mapToObj(number -> order(plan, number))
+        .takeWhile(order -> budget.admits(order.bytes()))
+        .toList();
+  }
+
+  /** Reads an order from the journal, because it may have been archived since the beginning. */
+  private PoolOrder order(CallOffPlan plan, int number) {
+    JournalRecord placing = requireNonNull(log.journal().placing(number));
+    CheckoutRow checkout = ((CheckoutEntry) placing.entry()).checkout();
+    BoughtOrder bought =
+        FullOrders.bought(placing.order(new RunningHash(), number, RunningHash.START), checkout);
+    return new PoolOrder(
+        plan.next().start().amounts() ? Payments.addTo(bought, log.journal()) : bought,
+        PaidBy.of(checkout),
+        plan.rows().evenings(requireNonNull(bought.uses())));
   }
 }

@@ -87,6 +87,12 @@ final class PoolRows {
     return terms(name).described().startsAtMs() != null;
   }
 
+  /** Whether people still get in at a pool that the fair share does not count. */
+  boolean isUndatedDoor(String name) {
+    SaleTerms terms = terms(name);
+    return terms.described().hasDoor() && !isEvening(name) && terms.calledOff() == null;
+  }
+
   /** See {@link PoolOrder#evenings}. */
   List<PoolOrder.Evening> evenings(List<PoolUse> taken) {
     List<String> names = taken.stream().map(PoolUse::name).toList();

@@ -40,6 +40,9 @@ final class PoolSurvey {
     long lowestPriceCents = Long.MAX_VALUE;
     boolean refundedForAnotherPool;
 
+    /** The pools of which its orders have taken units. */
+    final Set<String> pools = new HashSet<>();
+
     /** The number of its orders in {@link PoolSurvey#outside}. */
     int outside;
 
@@ -177,6 +180,7 @@ final class PoolSurvey {
         Found product =
             products.computeIfAbsent(ProductName.canonical(line.name()), _ -> new Found());
         product.hasOrders = true;
+        PoolShare.usesOf(checkout.shares(), i).forEach(use -> product.pools.add(use.name()));
         product.lowestPriceCents = Math.min(product.lowestPriceCents, line.unitPriceCents());
       }
     }

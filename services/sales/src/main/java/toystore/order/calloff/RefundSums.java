@@ -1,26 +1,42 @@
 package toystore.order.calloff;
 
+import static java.util.Objects.requireNonNull;
+
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.journal.OrderCancelled;
 
 /** What some orders get in a call-off; see {@link toystore.protocol.api.CallOff}. */
-record RefundSums(long orders, long tickets, long cents, long owedCents, long byHandCents) {
-  static final RefundSums NONE = new RefundSums(0, 0, 0, 0, 0);
+record RefundSums(long orders, long tickets, Paid parts, long owedCents) {
+  static final RefundSums NONE = new RefundSums(0, 0, Paid.NOTHING, 0);
 
-  static RefundSums ofOrder(int tickets, long cents, boolean owed, boolean byHand) {
-    return new RefundSums(1, tickets, cents, owed ? cents : 0, byHand ? cents : 0);
-  }
-
+  /**
+   * The sums of a refund that is made.
+   *
+   * @param byHand whether staff have sold the order
+   */
   static RefundSums of(OrderCancelled made, boolean byHand) {
     int tickets = made.cancellation().quantity() + made.cancellation().remaining();
-    return ofOrder(tickets, made.cents(), CallOffRules.isOwed(made), byHand);
+    RefundRow row = requireNonNull(made.refund());
+    Paid parts = row.parts();
+    if (parts != null) {
+      return new RefundSums(1, tickets, parts, parts.staff());
+    }
+    boolean owed = CallOffRules.isOwed(made);
+    String label = byHand || owed ? PaidBy.COUNTER : row.payBack() ? null : PaidBy.FREE;
+    return new RefundSums(1, tickets, Paid.under(label, row.cents()), owed ? row.cents() : 0);
+  }
+
+  long cents() {
+    return parts.total();
   }
 
   RefundSums plus(RefundSums other) {
     return new RefundSums(
         orders + other.orders,
         tickets + other.tickets,
-        cents + other.cents,
-        owedCents + other.owedCents,
-        byHandCents + other.byHandCents);
+        parts.plus(other.parts),
+        owedCents + other.owedCents);
   }
 }

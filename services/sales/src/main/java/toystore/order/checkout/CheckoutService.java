@@ -17,6 +17,7 @@ import toystore.order.journal.Journal;
 import toystore.order.log.FullOrders;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
+import toystore.order.payment.Payments;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.checkout.BasketHold;
@@ -216,7 +217,7 @@ public final class CheckoutService {
     } else if (attempt.request() instanceof CheckoutRequest.Swap swap) {
       prepareExchange(attempt, swap, order, deadline);
     } else {
-      attempt.takeFrom(new FullOrders(journal).bought(order));
+      attempt.takeFrom(Payments.addTo(new FullOrders(journal).bought(order), journal));
       attempt.leaveToLog();
     }
   }
@@ -226,7 +227,8 @@ public final class CheckoutService {
       CheckoutAttempt attempt, CheckoutRequest.Swap swap, LoggedOrder order, Deadline deadline)
       throws IOException {
     FullOrders views = new FullOrders(journal);
-    BoughtOrder bought = views.bought(order).withLabel(views.paidBy(order.sale()));
+    BoughtOrder bought =
+        Payments.addTo(views.bought(order).withLabel(views.paidBy(order.sale())), journal);
     attempt.takeFrom(bought);
     if (book.refunds().atValue(journal, swap.cancel(), bought) instanceof CheckoutAnswer.Refunded) {
       var hold =

@@ -15,13 +15,18 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.ExchangeLink;
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.checkout.PaidBy;
 import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.FeatureLevel;
 
 /**
  * Decides an exchange in the order log (docs/internals/design/tickets.md). It checks everything
- * first, and then adds three records: the cancellation, the reservation and its confirm.
+ * first, and then adds three records: the cancellation, the reservation and its confirm. A fourth
+ * one writes off a difference that nobody had paid.
  */
 record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sales) {
 
@@ -49,7 +54,13 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
         return new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, pool.name(), null);
       }
     }
-    long difference = wanted.totalCents() - old.row().cents();
+    RefundRow worth = old.row();
+    Paid parts = worth.parts();
+    // Cheaper tickets first use up what nobody has paid.
+    long writtenOff =
+        parts == null ? 0 : Math.clamp(worth.cents() - wanted.totalCents(), 0, parts.free());
+    RefundRow credit = worth.with(worth.cents() - writtenOff, false, null, parts);
+    long difference = wanted.totalCents() - credit.cents();
     CheckoutAnswer refusal = objection(swap, wanted, difference);
     if (refusal != null) {
       return refusal;
@@ -63,12 +74,16 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
     String paidBy = difference == 0 ? bought.paidBy() : swap.paidBy();
     var link = new ExchangeLink(swap.order(), wanted.id(), kept(brought, wanted));
     CheckoutRow checkout = wanted.in(link, paidBy);
-    writer.append(
+    var handedIn =
         new OrderCancelled(
-            swap.cancel().key(), bought, old.cancellation(), old.row().in(link, paidBy)));
+            swap.cancel().key(), bought, old.cancellation(), credit.in(link, paidBy));
+    writer.append(handedIn);
     writer.append(new CheckoutEntry.Reserved(swap.key(), checkout));
     CheckoutRow confirmed = sales.confirmed(checkout);
     writer.append(new CheckoutEntry.Confirmed(confirmed));
+    if (writtenOff > 0) {
+      writer.append(handedIn.rest(PaidBy.FREE, writtenOff));
+    }
     return new CheckoutAnswer.Done(confirmed, writer.timeMs(), false, null, book.exchangedBy(swap));
   }
 
@@ -84,6 +99,16 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
               "this exchange has a difference of "
                   + BigDecimal.valueOf(difference, 2)
                   + ", so paid_by must say how you settle it, such as cash or card"));
+    }
+    if (difference < 0
+        && PaidBy.isFree(swap.paidBy())
+        && book.journal().level() >= FeatureLevel.PAYMENTS) {
+      return new CheckoutAnswer.Failed(
+          new ApiProblem(
+              400,
+              "the buyer gets "
+                  + BigDecimal.valueOf(-difference, 2)
+                  + " back, and the label free moves no money; say how you return it, such as cash or card"));
     }
     return null;
   }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import toystore.client.Deadline;
 import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
@@ -108,14 +109,18 @@ public final class LeaderCheckoutRoutes {
   }
 
   /** The front end needs a checkout's place, but not its pools, which could fill the message. */
-  private CheckoutAnswer shown(CheckoutAnswer answer) {
+  private CheckoutAnswer shown(CheckoutRequest request, CheckoutAnswer answer) {
+    if (answer instanceof CheckoutAnswer.Refunded made) {
+      boolean divides = !request.equals(request.undivided());
+      return made.shown(divides);
+    }
     return answer instanceof CheckoutAnswer.Done done
         ? new CheckoutAnswer.Done(
             done.checkout().shown(),
             done.nowMs(),
             done.replayed(),
             waiting.ahead(done.checkout()),
-            done.exchanged())
+            done.exchanged() == null ? null : done.exchanged().shown(false))
         : answer;
   }
 
@@ -127,9 +132,12 @@ public final class LeaderCheckoutRoutes {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     proofs.require(batch.proofs());
     try {
+      List<CheckoutRequest> requests = batch.requests();
+      List<CheckoutAnswer> answers =
+          refusals.decide(requests, open -> service.decide(open, deadline));
       return new CheckoutAnswer.Batch(
-          refusals.decide(batch.requests(), open -> service.decide(open, deadline)).stream()
-              .map(this::shown)
+          IntStream.range(0, requests.size())
+              .mapToObj(i -> shown(requests.get(i), answers.get(i)))
               .toList());
     } catch (IOException | ApiException e) {
       return new CheckoutAnswer.Batch(

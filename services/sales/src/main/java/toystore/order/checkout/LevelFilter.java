@@ -38,6 +38,7 @@ record LevelFilter(
         requests.stream()
             .filter(request -> request.level() <= level)
             .map(request -> level < FeatureLevel.TICKETS ? request.anonymous() : request)
+            .map(CheckoutRequest::undivided)
             .toList();
     Iterator<CheckoutAnswer> ofKnown =
         (known.isEmpty() ? List.<CheckoutAnswer>of() : next.decide(known, deadline)).iterator();
@@ -52,8 +53,6 @@ record LevelFilter(
 
   /** The level at which the log takes all of a request. */
   private static int wanted(CheckoutRequest request) {
-    return request instanceof CheckoutRequest.Cancel
-        ? Math.max(request.level(), FeatureLevel.TICKETS)
-        : request.level();
+    return request instanceof CheckoutRequest.Cancel ? FeatureLevel.PAYMENTS : request.level();
   }
 }

@@ -19,6 +19,8 @@ import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.journal.PaidOut;
 import toystore.protocol.message.LoggedOrder;
 
 /**
@@ -43,7 +45,8 @@ public final class ScanRoutes {
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(ApiPaths.ORDER_REPORT, reads.handler(this::orders))
+        .get(ApiPaths.ORDER_REPORT, reads.handler(request -> orders(request, false)))
+        .get(CheckoutPaths.OWED_ORDERS, reads.handler(request -> orders(request, true)))
         .get(ApiPaths.MINUTE_REPORT, reads.handler(this::minutes));
   }
 
@@ -53,7 +56,7 @@ public final class ScanRoutes {
     return new OrderScan(log.lookup(), after, end);
   }
 
-  private JournalReads.Found orders(ServerRequest request) {
+  private JournalReads.Found orders(ServerRequest request, boolean onlyOwed) {
     String product = RequestParameters.text(request, "product");
     String pool = RequestParameters.text(request, "pool");
     int limit = RequestParameters.limit(request, MAX_LISTED, MAX_LISTED);
@@ -62,7 +65,8 @@ public final class ScanRoutes {
     OrderScan scan = scan(request, RequestParameters.after(request));
     scan.run(
         order -> {
-          if ((product == null || product.equals(ProductName.canonical(order.name())))
+          if ((!onlyOwed || log.journal().value(PaidOut.of(order.number())) > 0)
+              && (product == null || product.equals(ProductName.canonical(order.name())))
               && (pool == null || views.hasTakenFrom(pool, order))) {
             found.add(
                 views

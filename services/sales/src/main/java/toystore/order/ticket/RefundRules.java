@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalWriter;
 import toystore.order.journal.Refunds;
+import toystore.order.payment.Payments;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Refund;
@@ -16,12 +18,14 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.checkout.PaidBy;
 import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 
-/** Decides one cancellation: which tickets it takes, and how much money it gives back. */
+/** Decides one cancellation: which tickets it takes, how much money it gives back, and who pays. */
 public final class RefundRules {
 
   /** These rules as checkouts use them. */
@@ -54,6 +58,9 @@ public final class RefundRules {
   /** The chosen tickets, but no more than a record can name. */
   private final List<Integer> units = new ArrayList<>();
 
+  /** All chosen tickets. */
+  private final BitSet taken = new BitSet();
+
   private int chosen;
   private int unusedFrom;
   private int allFrom;
@@ -76,7 +83,21 @@ public final class RefundRules {
       JournalWriter writer,
       CheckoutRequest.Cancel cancel,
       BoughtOrder bought) {
-    return new RefundRules(journal, cancel, bought).decide(writer);
+    return decide(journal, writer, cancel, bought, null);
+  }
+
+  /**
+   * Like the other {@code decide}.
+   *
+   * @param parts who has taken the amount, if the caller has worked it out
+   */
+  public static CheckoutAnswer decide(
+      JournalBook journal,
+      JournalWriter writer,
+      CheckoutRequest.Cancel cancel,
+      BoughtOrder bought,
+      @Nullable Paid parts) {
+    return new RefundRules(journal, cancel, bought).decide(writer, parts);
   }
 
   private long priceOf(int quantity) {
@@ -92,11 +113,13 @@ public final class RefundRules {
       return refused;
     }
     TicketValues values = new TicketValues(journal, bought.order());
-    return new CheckoutAnswer.Refunded(
-        made(), bought, row(units.stream().mapToLong(values::of).sum()), 0, false);
+    long cents = units.stream().mapToLong(values::of).sum();
+    Paid parts =
+        bought.paid() == null ? null : ofTaken(Payments.left(bought, journal, Long.MAX_VALUE));
+    return new CheckoutAnswer.Refunded(made(), bought, row(cents, parts), 0, false);
   }
 
-  private CheckoutAnswer decide(JournalWriter writer) {
+  private CheckoutAnswer decide(JournalWriter writer, @Nullable Paid parts) {
     // This comes first, so that whoever repeats a task learns that it is done.
     String once = terms.once();
     if (once != null && journal.byKey(TicketIndex.withLabel(cancel.order(), once)) != null) {
@@ -115,9 +138,69 @@ public final class RefundRules {
     }
     long cents =
         requireNonNullElse(terms.cents(), Math.min(priceOf(cancel.quantity()), remainingCents));
-    return cents > remainingCents
-        ? refusal(Refusal.Reason.TOO_MUCH, 0)
-        : append(writer, row(cents));
+    if (cents > remainingCents) {
+      return refusal(Refusal.Reason.TOO_MUCH, 0);
+    }
+    return bought.paid() == null
+        ? append(writer, row(cents, null))
+        : pay(writer, parts == null ? divide(cents) : parts);
+  }
+
+  /**
+   * Says who pays an amount back (promise P17). The buyer gets nothing for what was free, unless
+   * the request names both the payer and the amount.
+   */
+  private Paid divide(long cents) {
+    Paid left = Payments.left(bought, journal, Long.MAX_VALUE);
+    Paid worth = cancel.quantity() == 0 ? left.moneyFirst(cents) : ofTaken(left);
+    boolean named = terms.divides() == null;
+    String payer = PaidBy.of(row(cents, null), bought::paidBy);
+    if (named && PaidBy.isFree(payer)) {
+      return Paid.under(payer, cents);
+    }
+    long due = Math.min(left.money(), Math.max(worth.money(), cents - worth.free()));
+    long money = named && terms.cents() != null ? cents : Math.min(cents, due);
+    long free = Math.min(worth.free(), Math.max(cents, worth.total()) - money);
+    Paid paid =
+        named
+            ? Paid.under(payer, money)
+            : (money == worth.money() ? worth : left).moneyFirst(money);
+    return paid.plus(new Paid(0, 0, free));
+  }
+
+  private Paid ofTaken(Paid left) {
+    var values = new TicketValues(journal, bought.order());
+    var payments = new TicketPayments(values, bought.order().quantity(), left);
+    return taken.stream().mapToObj(payments::of).reduce(Paid.NOTHING, Paid::plus);
+  }
+
+  /** Each part gets a record, so a reader of the feed finds one payer for each amount. */
+  private CheckoutAnswer pay(JournalWriter writer, Paid parts) {
+    RefundRow first = firstPart(parts);
+    CheckoutAnswer answer = append(writer, first);
+    var last = new OrderCancelled(cancel.key(), bought, made(), first);
+    if (first.cents() < parts.money()) {
+      last = last.rest(PaidBy.OWED, parts.staff());
+      writer.append(last);
+    }
+    if (parts.money() > 0 && parts.free() > 0) {
+      writer.append(last.rest(PaidBy.FREE, parts.free()));
+    }
+    return answer;
+  }
+
+  private RefundRow firstPart(Paid parts) {
+    RefundRow asked = row(parts.total(), parts);
+    if (parts.money() == 0 && parts.free() > 0) {
+      // A refund without a label counts under that of its order.
+      boolean asOrder = asked.paidBy() == null && PaidBy.isFree(bought.paidBy());
+      return asked.with(parts.free(), false, asOrder ? null : PaidBy.FREE, parts);
+    } else if (terms.divides() == null) {
+      return asked.with(parts.money(), asked.payBack(), asked.paidBy(), parts);
+    } else if (parts.shop() == 0 && parts.staff() > 0) {
+      return asked.with(parts.staff(), false, PaidBy.OWED, parts);
+    }
+    return asked.with(parts.shop(), parts.shop() > 0 || bought.paidBy() == null, null, parts);
   }
 
   /** Returns the refusal, or null if these tickets can be cancelled. */
@@ -137,6 +220,7 @@ public final class RefundRules {
       used = used == 0 && ticket.used() ? unit : used;
     }
     units.addAll(named);
+    named.forEach(taken::set);
     return used > 0 && terms.ifUnused() ? refusal(Refusal.Reason.ALREADY_ADMITTED, used) : null;
   }
 
@@ -161,6 +245,7 @@ public final class RefundRules {
   }
 
   private void note(int unit) {
+    taken.set(unit);
     if (chosen++ < Refund.MAX_UNITS) {
       units.add(unit);
     }
@@ -170,7 +255,7 @@ public final class RefundRules {
     return new CheckoutAnswer.NotRefunded(reason, unit, remainingCents);
   }
 
-  private RefundRow row(long cents) {
+  private RefundRow row(long cents, @Nullable Paid parts) {
     RefundRow last = tickets.lastRefund();
     return new RefundRow(
         last == null ? 1 : last.number() + 1,
@@ -185,6 +270,8 @@ public final class RefundRules {
         unusedFrom,
         allFrom,
         terms.paidBy(),
+        null,
+        parts,
         null);
   }
 

@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import toystore.order.log.FullOrders;
 import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
+import toystore.order.payment.Payments;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
+import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.ticket.TicketAnswer;
 import toystore.protocol.ticket.TicketCode;
@@ -72,7 +75,7 @@ final class TicketReader {
     }
     List<Ticket> page = new ArrayList<>();
     ByteBudget budget = new ByteBudget();
-    FullOrders views = new FullOrders(log.journal());
+    boolean divides = log.journal().level() >= FeatureLevel.PAYMENTS;
     for (; number < firstOrder + orders; number++, unit = 0) {
       LoggedOrder order = log.lookup().kept(number);
       if (order == null) {
@@ -80,17 +83,22 @@ final class TicketReader {
       }
       OrderTickets tickets = ticketsOf(order);
       TicketValues values = new TicketValues(log.journal(), order.sale(), end);
-      String paidBy = views.paidBy(order.sale());
+      BoughtOrder bought = Payments.withPayment(new BoughtOrder(order.sale(), null), log.journal());
+      var payments =
+          new TicketPayments(values, order.quantity(), Payments.left(bought, log.journal(), end));
       while (++unit <= order.quantity()) {
         TicketState state = tickets.ticket(unit);
         // The records that a ticket makes this replica read also bound its admissions.
         if (page.size() == limit || !budget.admits(ByteBudget.FIXED * state.changes())) {
           return new Found(page, page.getLast().orderNumber() + "-" + page.getLast().unit());
         }
-        page.add(
+        Ticket ticket =
             state
                 .view(codes.current(order, unit, state), order, null)
-                .listed(new Price(values.of(unit)), paidBy));
+                .listed(new Price(values.of(unit)), bought.paidBy());
+        Paid paid = payments.of(unit);
+        page.add(
+            divides ? ticket.takenBy(new Price(paid.shop()), new Price(paid.staff())) : ticket);
       }
     }
     return new Found(page, null);

@@ -54,7 +54,9 @@ public final class TicketValues {
     OrderCancelled made = (OrderCancelled) journal.entry(number);
     RefundRow row = made.row(() -> 0);
     List<Integer> units = row.units();
-    if (units == null) {
+    if (row.partOf() != null) {
+      return row.cents();
+    } else if (units == null) {
       OrderTickets after = new OrderTickets(journal, order.number(), order.quantity(), number + 1);
       IntStream.rangeClosed(row.unusedFrom(), order.quantity())
           .filter(unit -> valid.get(unit) && after.ticket(unit).cancelled())
@@ -62,7 +64,7 @@ public final class TicketValues {
     } else if (!units.isEmpty()) {
       units.forEach(valid::clear);
     } else if (row.once() == null || !row.once().startsWith(OF_EXCHANGED)) {
-      lower(row.cents());
+      lower(made.wholeCents());
     }
     return row.cents();
   }

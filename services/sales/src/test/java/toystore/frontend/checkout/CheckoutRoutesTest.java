@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -210,7 +211,33 @@ class CheckoutRoutesTest {
       delimiter = '|',
       textBlock =
           """
+          "amount":1           |          | true
+          "pay_back":true      |          |
+          "paid_by":" Cash "   | cash     |
+          "paid_by":"FREE"     | free     |
+          "paid_by":"Gift Aid" | Gift Aid |
+          """)
+  @DisplayName(
+      "The store divides a refund unless it names a payer, whose label works as it is typed")
+  void payerOfRefund(String fields, @Nullable String label, @Nullable Boolean divides)
+      throws Exception {
+    var cancel =
+        (CheckoutRequest.Cancel)
+            sent("/orders/7/cancellations", "{\"quantity\":1,\"restock\":true," + fields + "}");
+
+    assertThat(cancel.terms())
+        .returns(label, RefundTerms::paidBy)
+        .returns(divides, RefundTerms::divides);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           "quantity":0                        | quantity must be a whole number from 1
+          "quantity":1,"paid_by":"Owed "      | paid_by cannot be owed
+          "quantity":1,"paid_by":"  "         | paid_by
           "quantity":0,"amount":0             | amount must be above 0
           "quantity":1,"amount":-1            | amount must be from 0
           "quantity":1,"amount":0.001         | two decimal places

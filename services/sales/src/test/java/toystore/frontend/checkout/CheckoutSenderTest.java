@@ -118,6 +118,17 @@ class CheckoutSenderTest {
   }
 
   @Test
+  @DisplayName("A leader of release 1.3.0 gets a refund as it knows it")
+  void olderLeaderDividesNothing() throws InterruptedException {
+    var divided =
+        new CheckoutRequest.Cancel(CHECKOUT, 1, 1, false, null, RefundTerms.DEFAULT, null);
+    replies.add(error(400, "not a valid Batch message", null));
+
+    assertThat(sender.decide(divided)).isEqualTo(FINAL);
+    assertThat(received).containsExactly(List.of(divided), List.of(divided.undivided()));
+  }
+
+  @Test
   @DisplayName("A confirm of an expired checkout goes on as an attempt to take its units again")
   void lapsedCheckoutIsRetaken() throws InterruptedException {
     CheckoutRequest confirm = new CheckoutRequest.Confirm(CHECKOUT, true);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import toystore.order.journal.Journal;
 import toystore.order.log.FullOrders;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
+import toystore.order.payment.Payments;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.CallOff;
 import toystore.protocol.api.CallOffState;
@@ -30,6 +32,7 @@ import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.checkout.PoolShare;
@@ -50,6 +53,7 @@ final class PlayedSeason implements AutoCloseable {
       new HashMap<>(
           Map.of("Adult", List.of("Fri"), "Pass", List.of("Fri", "Public", "Sat", "Sun")));
   final Map<String, CallOffState> marks = new ConcurrentHashMap<>();
+  final List<String> evenings = new ArrayList<>(List.of("Fri", "Sat", "Sun"));
   long held;
   @Nullable Long number;
   boolean amounts = true;
@@ -58,9 +62,17 @@ final class PlayedSeason implements AutoCloseable {
   private long followed;
 
   PlayedSeason(Path directory) {
+    this(directory, FeatureLevel.NEWEST);
+  }
+
+  PlayedSeason(Path directory, int level) {
     log = new InstantLog(directory);
-    submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.SEASONS));
+    submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, level));
     leader = newLeader();
+  }
+
+  void upgrade() {
+    submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.NEWEST));
   }
 
   long nowMs() {
@@ -96,7 +108,8 @@ final class PlayedSeason implements AutoCloseable {
 
   private PoolChanges.Page rows() {
     List<Stock> rows = new ArrayList<>();
-    Stream.of("Fri", "Sat", "Sun").forEach(name -> rows.add(row(name, 1L, null)));
+    Stream.of("Fri", "Sat", "Sun")
+        .forEach(name -> rows.add(row(name, evenings.contains(name) ? 1L : null, null)));
     rows.add(row("Public", null, "Fri"));
     uses.keySet().forEach(name -> rows.add(row(name, null, null)));
     return new PoolChanges.Page(new UUID(1, 1), 0, true, rows, List.of());
@@ -124,16 +137,27 @@ final class PlayedSeason implements AutoCloseable {
   }
 
   CheckoutStep.Held hold(String product, int tickets, long cents) {
-    List<BasketHold.PoolTerms> pools =
-        requireNonNull(uses.get(product)).stream()
-            .map(pool -> new PoolShare(pool, tickets, List.of(new PoolShare.Part(0, 1))))
-            .map(share -> new BasketHold.PoolTerms(share, 0))
-            .toList();
+    return hold(List.of(new CheckoutRow.Line(product, tickets, cents, 1)));
+  }
+
+  private CheckoutStep.Held hold(List<CheckoutRow.Line> lines) {
+    Map<String, List<PoolShare.Part>> parts = new LinkedHashMap<>();
+    for (int i = 0; i < lines.size(); i++) {
+      for (String pool : requireNonNull(uses.get(lines.get(i).name()))) {
+        parts.computeIfAbsent(pool, _ -> new ArrayList<>()).add(new PoolShare.Part(i, 1));
+      }
+    }
+    List<BasketHold.PoolTerms> pools = new ArrayList<>();
+    parts.forEach(
+        (pool, some) -> {
+          int units = some.stream().mapToInt(part -> lines.get(part.line()).quantity()).sum();
+          pools.add(new BasketHold.PoolTerms(new PoolShare(pool, units, some), 0));
+        });
     return new CheckoutStep.Held(
         Uuids.fresh(),
         log.state().logTimeMs(),
         Uuids.fresh(),
-        List.of(new BasketHold.Terms(cents, 1, 0)),
+        lines.stream().map(line -> new BasketHold.Terms(line.unitPriceCents(), 1, 0)).toList(),
         pools);
   }
 
@@ -166,16 +190,41 @@ final class PlayedSeason implements AutoCloseable {
     confirm(reserve(product, tickets, cents, null));
   }
 
+  CheckoutRow sell(List<CheckoutRow.Line> lines, @Nullable String label) throws Exception {
+    var create =
+        new CheckoutRequest.Create(
+            Uuids.fresh(), basket(lines), null, null, 600, null, true, null, label);
+    return ((CheckoutAnswer.Done) decide(new CheckoutStep(create, hold(lines), null))).checkout();
+  }
+
+  CheckoutAnswer exchange(
+      long order, List<Integer> units, List<CheckoutRow.Line> lines, @Nullable String label)
+      throws Exception {
+    var swap =
+        new CheckoutRequest.Swap(
+            Uuids.fresh(), order, units, basket(lines), null, label, true, null);
+    BoughtOrder old = bought(order);
+    old = old.withLabel(new FullOrders(journal()).paidBy(old.order()));
+    return decide(new CheckoutStep(swap, hold(lines), Payments.addTo(old, journal())));
+  }
+
+  CheckoutAnswer cancel(long order, int tickets, @Nullable RefundTerms terms) throws Exception {
+    var cancel =
+        new CheckoutRequest.Cancel(Uuids.fresh(), order, tickets, false, null, terms, null);
+    return decide(new CheckoutStep(cancel, null, Payments.addTo(bought(order), journal())));
+  }
+
+  private static List<Basket.Line> basket(List<CheckoutRow.Line> lines) {
+    return lines.stream().map(line -> new Basket.Line(line.name(), line.quantity())).toList();
+  }
+
   BoughtOrder bought(long order) {
     return new FullOrders(journal()).bought(requireNonNull(log.state().lookup().byNumber(order)));
   }
 
   void refund(long order, int tickets, long cents, @Nullable String once) throws Exception {
     var terms = new RefundTerms(null, false, cents, true, once);
-    var cancel =
-        new CheckoutRequest.Cancel(Uuids.fresh(), order, tickets, false, null, terms, null);
-    assertThat(decide(new CheckoutStep(cancel, null, bought(order))))
-        .isInstanceOf(CheckoutAnswer.Refunded.class);
+    assertThat(cancel(order, tickets, terms)).isInstanceOf(CheckoutAnswer.Refunded.class);
   }
 
   void archive(long end) throws Exception {

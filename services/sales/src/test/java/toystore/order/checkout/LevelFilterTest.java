@@ -57,12 +57,27 @@ class LevelFilterTest {
                 1,
                 false,
                 null,
-                new RefundTerms(null, false, null, false, null, "cash"),
+                new RefundTerms(null, false, null, false, null, "cash", null),
                 null));
 
     assertThat(answers)
         .isEqualTo(expected.chars().mapToObj(c -> c == '+' ? DECIDED : REFUSED).toList());
     assertThat(passed).hasSize(Collections.frequency(answers, DECIDED));
+  }
+
+  @Test
+  @DisplayName("Below the level of payments, a refund is not divided, and keeps its key")
+  void dropsTheDivision() throws Exception {
+    var divided = new CheckoutRequest.Cancel(KEY, 1, 1, false, null, RefundTerms.DEFAULT, null);
+
+    decide(FeatureLevel.SEASONS, divided);
+    decide(FeatureLevel.PAYMENTS, divided);
+
+    var released =
+        new CheckoutRequest.Cancel(
+            KEY, 1, 1, false, null, new RefundTerms(null, false, null, true, null), null);
+    assertThat(passed).containsExactly(released, divided);
+    assertThat(divided.key()).isEqualTo(released.key());
   }
 
   @Test

@@ -1,9 +1,11 @@
 package toystore.toyctl.cli.order;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Refund;
+import toystore.protocol.checkout.PaidBy;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.TicketText;
 
@@ -26,10 +28,24 @@ public final class RefundText {
                 + (made.restock() ? ", back in stock; " : ", not restocked; "))
         + "refunded "
         + made.amount().toPlainString()
-        + (made.payBack() ? "" : ", which the shop does not pay")
+        + payer(made)
         + "; "
         + made.remaining()
         + " left";
+  }
+
+  private static String payer(Refund made) {
+    if (made.payBack()) {
+      BigDecimal owed = made.owed();
+      return owed == null || owed.signum() == 0
+          ? ""
+          : " through the shop, and " + owed + " that staff owe";
+    }
+    return PaidBy.OWED.equals(made.paidBy())
+        ? ", which staff owe"
+        : PaidBy.isFree(made.paidBy())
+            ? " as free, so nobody pays anything"
+            : ", which the shop does not pay";
   }
 
   static String table(List<Refund> all) {

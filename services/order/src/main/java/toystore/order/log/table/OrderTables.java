@@ -52,7 +52,8 @@ public final class OrderTables {
               "V8__queues.sql",
               "V9__sums.sql",
               "V10__joined_draws.sql",
-              "V11__seasons.sql"),
+              "V11__seasons.sql",
+              "V12__payments.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */

@@ -270,7 +270,7 @@ final class TicketModel implements ModelState<TicketModel> {
       List<Long> all = log.list(OrderCancelled.of(0), -1, Integer.MAX_VALUE);
       return new ExpectedOrder.Refunded(
           made.row(() -> all.indexOf(record.number()) + 1)
-              .view(made.cancellation(), made.from(), 0, null, null));
+              .view(made.cancellation(), made.from(), 0, null, null, null, null));
     }
     FeedEvent event = requireNonNull(record.entry().anyEvent("", record.stamp()));
     return new ExpectedOrder.Changed(event.type(), (TicketEvent) event.data());

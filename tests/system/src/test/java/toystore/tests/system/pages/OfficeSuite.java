@@ -412,7 +412,8 @@ public abstract class OfficeSuite {
     page.evaluate("addEventListener('close', (event) => event.stopPropagation(), true)");
     page.keyboard().press("Enter");
 
-    assertThat(page.locator(".outcome:focus")).containsText("is recorded. Return \u20ac50.20");
+    assertThat(page.locator(".outcome:focus"))
+        .containsText("is recorded. The shop pays back \u20ac50.20");
     assertThat(tile(page, "Left")).hasText("1");
     assertThat(row(page, "2 for \u20ac50.20")).containsText("Not back on sale");
     String id = get("/orders/" + order + "?view=full").get("checkout").asText();

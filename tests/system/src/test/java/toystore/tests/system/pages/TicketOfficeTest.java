@@ -457,7 +457,11 @@ class TicketOfficeTest {
     check(boss, "called-off");
     assertThat(csv(boss)).contains(",2,80.00,\"owed\"", ",0,33.33,");
 
-    go(page, "order?number=" + cash);
+    go(page, "takings");
+    link(page, "Still owed").click();
+    assertThat(row(page, "Order " + cash)).containsText("\u20ac80.00");
+    check(page, "still-owed");
+    link(page, "Order " + cash).click();
     assertThat(page.locator(".owed")).containsText("The counter owes this buyer \u20ac80.00");
     assertThat(row(page, "2 for \u20ac80.00")).containsText("At the counter");
     check(page, "owed");
@@ -466,6 +470,10 @@ class TicketOfficeTest {
     obey(page, "Return \u20ac80.00 in cash");
     assertThat(page.locator(".payout")).containsText(Pattern.compile("80.00 was paid .* by clerk"));
     assertThat(page.locator(".owed")).hasCount(0);
+    assertThat(csv(boss)).contains(",2,80.00,\"cash\"", ",1,40.00,\"owed\"");
+    go(page, "owed");
+    assertThat(row(page, "Order " + (cash + 1))).containsText("\u20ac40.00");
+    assertThat(link(page, "Order " + cash)).hasCount(0);
     go(page, "orders");
     check(page, "orders");
   }

@@ -230,7 +230,14 @@ class ExportSumsTest {
       assertThat(sums(saved(browser, "door?all=orders"), List.of("units")))
           .containsValue(BigDecimal.valueOf(left));
       List<String> columns = List.of("cancelled", "refunded");
-      assertThat(sums(saved(browser, "call-off?pool=Fri"), columns, "day", "order", "paid_by"))
+      List<Map<String, String>> calledOff = saved(browser, "call-off?pool=Fri");
+      List<Map<String, String>> paidOut =
+          calledOff.stream().filter(row -> !row.get("paid_out").isEmpty()).toList();
+      assertThat(paidOut)
+          .map(row -> row.get("order") + " " + row.get("paid_by"))
+          .containsExactly("1 cash");
+      paidOut.forEach(row -> row.put("paid_by", "owed"));
+      assertThat(sums(calledOff, columns, "day", "order", "paid_by"))
           .isEqualTo(
               sums(where(bookings, "called_off", "Fri"), columns, "day", "order", "paid_by"));
     }

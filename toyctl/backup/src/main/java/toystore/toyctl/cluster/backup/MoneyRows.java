@@ -159,7 +159,7 @@ public final class MoneyRows {
   }
 
   private static BigDecimal moved(long cents, @Nullable String label) {
-    return amount(PaidBy.FREE.equals(label) || OWED.equals(label) ? 0 : cents);
+    return amount(PaidBy.isFree(label) || OWED.equals(label) ? 0 : cents);
   }
 
   private static BigDecimal amount(long cents) {

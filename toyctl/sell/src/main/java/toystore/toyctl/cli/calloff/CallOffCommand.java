@@ -223,6 +223,10 @@ public final class CallOffCommand implements Callable<Integer> {
         () ->
             "called off the %s: released %s, and refunded %s"
                 .formatted(PoolReader.what(name), result.reservations(), result.inWords()));
+    if (result.free().signum() > 0) {
+      output.warn(
+          "of all refunds for this pool, " + result.free() + " were free; nobody pays them back");
+    }
     if (result.byHand().signum() > 0) {
       output.warn(
           "of all refunds for this pool, "

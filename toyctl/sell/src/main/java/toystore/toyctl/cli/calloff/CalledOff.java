@@ -1,5 +1,7 @@
 package toystore.toyctl.cli.calloff;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import toystore.toyctl.cluster.TextTable;
  * @param waiting the checkouts that waited in the pool's queue
  * @param byHand the money, with that of earlier attempts, for which the shop has no payment
  * @param owed the part of that money which the store has noted for payouts
+ * @param free the money, with that of earlier attempts, that nobody has paid
  */
 record CalledOff(
     String pool,
@@ -27,6 +30,7 @@ record CalledOff(
     BigDecimal amount,
     BigDecimal byHand,
     BigDecimal owed,
+    BigDecimal free,
     List<Row> products) {
   private static final BigDecimal NOTHING = BigDecimal.valueOf(0, 2);
 
@@ -61,6 +65,7 @@ record CalledOff(
         rows.stream().map(Row::earlierAmount).reduce(now.amount(), BigDecimal::subtract),
         now.byHand(),
         now.owed(),
+        requireNonNullElse(now.free(), NOTHING),
         rows);
   }
 

@@ -18,7 +18,7 @@ import toystore.toyctl.cluster.TextTable;
 @Command(
     name = "payout",
     description = {
-      "Shows what staff owe for an order after a call-off, or records that they paid it.",
+      "Shows what staff owe for an order after a refund, or records that they paid it.",
       "It also works for an archived order."
     })
 public final class PayoutCommand implements Callable<Integer> {

@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Payout;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.RefundRequest;
 import toystore.toyctl.cli.context.CommandContext;
@@ -79,7 +80,7 @@ public final class CancelCommand implements Callable<Integer> {
       names = "--paid-by",
       paramLabel = "LABEL",
       description =
-          "How you return the money yourself, such as cash or card. The shop pays nothing.")
+          "How you return the money yourself, such as cash or card. The shop pays nothing. Without it, the shop pays back what it took, and what staff took is owed.")
   private @Nullable String paidBy;
 
   @Option(
@@ -141,6 +142,18 @@ public final class CancelCommand implements Callable<Integer> {
     context
         .output()
         .outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
+    Payout.Account debt = ifKnown(sales -> sales.tickets().payouts(number));
+    warnOfDebt(debt == null ? null : debt.owed());
+  }
+
+  private void warnOfDebt(@Nullable BigDecimal owed) {
+    if (owed != null && owed.signum() > 0) {
+      context
+          .output()
+          .warn(
+              "the shop pays back only what it took; staff owe this buyer %s, and 'toyctl order payout %d --paid-by cash' records that it was paid"
+                  .formatted(owed, number));
+    }
   }
 
   private void refund(ProofOption.Meant meant) throws InterruptedException {
@@ -172,5 +185,6 @@ public final class CancelCommand implements Callable<Integer> {
             meant.howToRepeat(),
             sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
     context.output().outcome(made, () -> what + ": " + RefundText.inWords(made));
+    warnOfDebt(made.owed());
   }
 }

@@ -20,6 +20,8 @@ import toystore.protocol.api.Payout;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Refund;
 import toystore.protocol.checkout.PaidBy;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** Reads the sales, refunds and payouts of a store as bookings. It needs the role sell. */
 public final class BookingReader {
@@ -45,36 +47,40 @@ public final class BookingReader {
    * @param pages gets the sales and refunds of each page, and returns whether it wants more
    */
   public void readFeed(Predicate<List<Booking>> pages) throws InterruptedException {
-    long end = position(sales.endOfFeed());
-    while (place == null || position(place) < end) {
+    String end = sales.endOfFeed();
+    List<FeedEvent> tooNew = List.of();
+    boolean more = true;
+    while (more) {
       List<FeedEvent> events = sales.allEvents(place, FeedEvent.MAX_PAGE);
+      // The end need not be an event. But if this page goes beyond it, the next event exists by
+      // now.
+      tooNew = tooNew.isEmpty() && !events.isEmpty() ? sales.allEvents(end, 1) : tooNew;
+      String stop = tooNew.isEmpty() ? null : tooNew.getFirst().id();
+      List<FeedEvent> wanted =
+          events.stream().takeWhile(event -> !event.id().equals(stop)).toList();
       List<Booking> page = new ArrayList<>();
-      for (FeedEvent event : events) {
+      for (FeedEvent event : wanted) {
         switch (event.data()) {
           case Checkout checkout -> last = checkout;
           case FullOrder order -> page.add(sale(order));
-          case Refund refund -> page.add(refund(refund, refund.checkout()));
+          case Refund refund -> page.add(refund(refund));
           default -> {}
         }
         place = event.id();
       }
-      if (events.isEmpty() || !pages.test(page)) {
-        return;
-      }
+      more =
+          !wanted.isEmpty()
+              && pages.test(page)
+              && wanted.size() == events.size()
+              && !end.equals(place);
     }
-  }
-
-  /** An id of the feed begins with the numbers of orders and of journal records before it. */
-  private static long position(String id) {
-    String[] parts = id.split("-", 3);
-    return Long.parseLong(parts[0]) + Long.parseLong(parts[1]);
   }
 
   /** The sale and the refunds of one order, without reading the feed. */
   public List<Booking> ofOrder(FullOrder order) throws InterruptedException {
     List<Booking> all = new ArrayList<>(List.of(sale(order)));
     for (Refund refund : sales.tickets().refunds(order.number())) {
-      all.add(refund(refund, order.checkout()));
+      all.add(refund(refund));
     }
     return all;
   }
@@ -110,9 +116,16 @@ public final class BookingReader {
         null);
   }
 
-  private Booking refund(Refund refund, @Nullable String checkoutId) throws InterruptedException {
+  private Booking refund(Refund refund) {
     String name = ProductName.canonical(refund.name());
-    String label = label(refund, checkoutId);
+    String label = refund.countsUnder();
+    if (label == null) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "bookings",
+          "a replica runs an older release, which does not say how a refund counts; upgrade all nodes first",
+          "toyctl status");
+    }
     if (PaidBy.OWED.equals(label)) {
       owed.put(refund.orderNumber(), name);
     }
@@ -127,19 +140,9 @@ public final class BookingReader {
         NOTHING,
         refund.amount(),
         refund.amount().negate(),
-        label,
+        label.isEmpty() ? null : label,
         refund.exchangedFor() == null ? null : refund.orderNumber(),
         refund.calledOff());
-  }
-
-  /** The API shows only the label that a refund was given. {@link PaidBy} counts the others so. */
-  private @Nullable String label(Refund refund, @Nullable String checkoutId)
-      throws InterruptedException {
-    if (refund.payBack() || refund.paidBy() != null || refund.exchangedFor() != null) {
-      return refund.paidBy();
-    }
-    Checkout sale = checkout(checkoutId);
-    return sale == null || sale.paidBy() == null ? PaidBy.COUNTER : sale.paidBy();
   }
 
   private Booking payout(Payout paid, String name, BigDecimal amount, String label) {

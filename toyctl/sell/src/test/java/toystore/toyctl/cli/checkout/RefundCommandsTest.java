@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.Payout;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.TicketEvent;
@@ -57,16 +58,19 @@ class RefundCommandsTest {
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private volatile Reply options = Reply.data(Map.of("amounts", true));
 
+  private volatile BigDecimal owed = BigDecimal.ZERO;
+
   private Reply answer(FakeServer.Request request) {
     if (request.method().equals("POST")) {
       sent.add(request.text());
       return Reply.data(
-          request.text().contains("pay_back") ? REFUND : new Cancellation(41, 2, true, "ill", 1));
+          request.text().contains("if_unused") ? REFUND : new Cancellation(41, 2, true, "ill", 1));
     }
     boolean all = request.query().contains("view=all") && !request.query().contains("after=");
     return switch (request.path()) {
       case "/refund-options" -> options;
       case "/orders/41/cancellations" -> Reply.data(all ? List.of(REFUND) : List.of());
+      case "/orders/41/payouts" -> Reply.data(new Payout.Account(41, owed, List.of()));
       case "/events" -> Reply.data(all ? NEW_EVENTS : List.of());
       default -> Reply.problem(404, "not found");
     };
@@ -88,6 +92,17 @@ class RefundCommandsTest {
     assertThat(run("order cancel 41 2 --restock --reason ill").out())
         .isEqualTo("order 41: cancelled 2, back in stock (ill); 1 left\n");
     assertThat(sent).containsExactly("{\"quantity\":2,\"restock\":true,\"reason\":\"ill\"}");
+  }
+
+  @Test
+  @DisplayName("Without a payer, the store chooses, and the cashier learns what staff owe")
+  void storeChoosesThePayer() throws IOException {
+    assertThat(run("order cancel 41 2 --restock --units 1,3").err()).isEmpty();
+    owed = new BigDecimal("10.00");
+
+    assertThat(run("order cancel 41 2 --restock").err())
+        .contains("staff owe this buyer 10.00", "toyctl order payout 41");
+    assertThat(sent).hasSize(2).noneMatch(body -> body.contains("pay_back"));
   }
 
   @ParameterizedTest

@@ -1,0 +1,22 @@
+// Tells the cashier what to do with the money.
+
+import {money} from './money.js';
+
+/** @type {(amount: bigint, label: string) => string} the buyer pays a positive amount */
+export function instruction(amount, label) {
+  if (amount < 0n && label === '') {
+    return `The shop pays back ${money(-amount)}. Hand out nothing.`;
+  }
+  const how = {cash: ' in cash', card: ' by card'}[label] ?? '';
+  return amount === 0n ? 'There is nothing to collect or to return.' : amount > 0n ? `Collect ${money(amount)}${how}.` : `Return ${money(-amount)}${how}.`;
+}
+
+/** @param {import('./refund-plan.js').Wish} wish the shop pays back only what it took */
+export function refundInstruction({amount, payer, owed}) {
+  const rest = 'This page then shows it as owed, with a button to pay it back.';
+  if (payer !== '' || owed === 0n) {
+    return instruction(-amount, payer);
+  }
+  return owed === undefined ? `The shop pays back its share of ${money(amount)}, and the counter the rest. ${rest}`
+    : `The shop pays back ${money(amount - owed)}, and the counter ${money(owed)}. ${rest}`;
+}
