@@ -81,7 +81,7 @@ class ConventionsTest {
   }
 
   private static String topLevelName(JavaClass type) {
-    String name = type.getName().substring(type.getPackageName().length() + 1);
+    String name = type.getName().substring(type.getName().lastIndexOf('.') + 1);
     return name.split("\\$", 2)[0];
   }
 
@@ -455,6 +455,8 @@ class ConventionsTest {
                 .and(
                     DescribedPredicate.not(
                         named("LeaderCheckoutRoutes", "CheckoutService", "CheckoutTables"))))
+        // Exchanges, refunds and call-offs all ask the journal who has paid.
+        .ignoreDependency(DescribedPredicate.alwaysTrue(), named("Payments"))
         // A call-off refunds tickets by their rules.
         .ignoreDependency(
             resideInAPackage("toystore.order.calloff.."),

@@ -132,7 +132,7 @@ public final class ProductChangeCommands {
         context
             .output()
             .warn(
-                "the door has already admitted %s, and refuses an admitted ticket at the new time too; undo each admission at the door, or with: toyctl ticket admit CODE --undo --at %s"
+                "the door has already admitted %s, and refuses an admitted ticket at the new time too; undo each admission at the door, or with 'toyctl ticket admit CODE --undo --at %s'"
                     .formatted(
                         Plural.of(count.tickets(), "ticket", "tickets"),
                         ShellWord.quoted(evening)));
