@@ -58,6 +58,7 @@ test('A refund returns what was paid, and says who pays which part', () => {
   assert.equal(told({payment: 'cash'}, upgraded('cash', '10.00')), 'Return 30.00 in cash.');
   assert.equal(told({}, upgraded('free', '0.00')), 'The shop pays back 20.00. Hand out nothing.');
   assert.equal(told({payment: 'cash'}, upgraded('free', '0.00')), 'Return 20.00 in cash.');
+  assert.throws(() => told({amount: '30'}, upgraded('free', '0.00')), /has paid only 20.00/);
 });
 
 test('Tickets whose difference was waived are no free sale to write off', () => {

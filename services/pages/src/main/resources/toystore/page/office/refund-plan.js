@@ -1,6 +1,6 @@
 // Turns the form of a refund into its request.
 
-import {amountLeft, paidFor, priceOf, takenFor, ticketsLeft, usualAmount} from './account.js';
+import {amountLeft, paidFor, priceOf, takenFor, ticketsLeft, usualAmount, valueOf} from './account.js';
 import {payerFields, payersOf, sellerOf} from './counter.js';
 import {cents, decimal, money} from './money.js';
 import {Mistake} from './settings.js';
@@ -48,6 +48,11 @@ export function wishIn(values, units, account, amounts) {
   }
   if (amount > amountLeft(account)) {
     throw new Mistake('amount', `This order has only ${money(amountLeft(account))} left.`);
+  }
+  const paid = paidFor(account.tickets);
+  const most = paid !== valueOf(account.tickets) ? (quantity > 0 ? tickets.value : paid) : undefined;
+  if (amounts && most !== undefined && amount > most) {
+    throw new Mistake('amount', `The buyer has paid only ${money(most)} for these tickets. The rest was free.`);
   }
   if (quantity === 0 && amount === 0n) {
     throw new Mistake('amount', 'Without a ticket, a refund needs an amount above 0.');

@@ -36,8 +36,7 @@ public record Paid(long shop, long staff, long free) {
     return new Paid(shop - part.shop, staff - part.staff, free - part.free);
   }
 
-  /** Whether the sum has more than one part. */
-  public boolean isMixed() {
+  public boolean hasSeveralParts() {
     return total() > Math.max(free, Math.max(shop, staff));
   }
 

@@ -65,7 +65,7 @@ record CallOffReport(
         rows.held(),
         products,
         warnings,
-        total.parts().free() == 0 ? null : money(total.parts().free()));
+        total.parts().free() == 0 || !survey.knowsPayments() ? null : money(total.parts().free()));
   }
 
   private CallOff.Row row(String name, RefundSums whole, RefundSums refunded) {

@@ -107,7 +107,8 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     if (order.bought().paid() == null) {
       return new Due(valid, Paid.under(order.paidBy(), cents), each == null);
     }
-    Paid all = Payments.left(order.bought(), journal, Long.MAX_VALUE).moneyFirst(values.sum());
+    Paid left = Payments.left(order.bought(), journal, Long.MAX_VALUE);
+    Paid all = Payments.ofValid(order.bought(), left, valid, values.sum());
     return new Due(
         valid, choice.fairShare() ? all.share(cents) : all.moneyFirst(cents), each == null);
   }

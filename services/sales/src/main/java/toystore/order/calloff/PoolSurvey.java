@@ -24,6 +24,7 @@ import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.journal.PoolCalledOff;
+import toystore.protocol.message.FeatureLevel;
 
 /**
  * What the journal says about the orders and reservations of one pool. No index has them, so the
@@ -93,6 +94,11 @@ final class PoolSurvey {
     this.firstKept = firstKept;
     this.users = Set.copyOf(users);
     users.forEach(name -> products.put(name, new Found()));
+  }
+
+  /** Whether no replica is older than the field {@code free} of the answer. */
+  boolean knowsPayments() {
+    return log.journal().level() >= FeatureLevel.PAYMENTS;
   }
 
   boolean beganWith(long firstKept, Set<String> users) {

@@ -88,6 +88,18 @@ public final class Payments {
     return left;
   }
 
+  /**
+   * The part of what is {@link #left} that belongs to the valid tickets. It lacks the fees that
+   * refunds of other tickets have kept.
+   */
+  public static Paid ofValid(BoughtOrder bought, Paid left, int tickets, long value) {
+    long atFirst =
+        requireNonNull(bought.paid()).share(bought.order().unitPriceCents() * tickets).free();
+    long free =
+        Math.clamp(atFirst, Math.max(0, value - left.money()), Math.min(left.free(), value));
+    return left.moneyFirst(value - free).plus(new Paid(0, 0, free));
+  }
+
   /** The money of the old tickets passes to the new ones, with what has moved as the difference. */
   private static Paid ofExchange(BoughtOrder old, CheckoutRow checkout, JournalBook journal) {
     RefundRow row = requireNonNull(handedIn(checkout, journal).refund());

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalWriter;
@@ -70,11 +71,30 @@ public final class RefundRules {
 
     this.cancel = cancel;
     this.bought = bought;
-    this.terms = requireNonNullElse(cancel.terms(), RefundTerms.DEFAULT);
+    this.terms = termsFor(bought, requireNonNullElse(cancel.terms(), RefundTerms.DEFAULT));
     this.tickets = new OrderTickets(journal, cancel.order(), bought.order().quantity());
     this.remainingCents = tickets.remainingCents(bought.order().unitPriceCents());
     this.unusedFrom = tickets.unusedFrom();
     this.allFrom = tickets.allFrom();
+  }
+
+  /**
+   * A refund without a payer counts under the label of its order. But if only the difference of an
+   * exchange was free, the buyer gets real money.
+   */
+  private static RefundTerms termsFor(BoughtOrder bought, RefundTerms asked) {
+    Paid paid = bought.paid();
+    boolean waived = paid != null && paid.money() > 0 && PaidBy.isFree(bought.paidBy());
+    return waived && !asked.payBack() && asked.paidBy() == null
+        ? new RefundTerms(
+            asked.units(),
+            asked.ifUnused(),
+            asked.cents(),
+            false,
+            asked.once(),
+            PaidBy.COUNTER,
+            null)
+        : asked;
   }
 
   /** Adds a cancellation with a new key to the journal, or refuses it. */
@@ -170,7 +190,7 @@ public final class RefundRules {
 
   private Paid ofTaken(Paid left) {
     var values = new TicketValues(journal, bought.order());
-    var payments = new TicketPayments(values, bought.order().quantity(), left);
+    var payments = new TicketPayments(bought, left, tickets.remaining(), values);
     return taken.stream().mapToObj(payments::of).reduce(Paid.NOTHING, Paid::plus);
   }
 
@@ -183,7 +203,7 @@ public final class RefundRules {
       last = last.rest(PaidBy.OWED, parts.staff());
       writer.append(last);
     }
-    if (parts.money() > 0 && parts.free() > 0) {
+    if (Math.max(first.cents(), parts.money()) < parts.total()) {
       writer.append(last.rest(PaidBy.FREE, parts.free()));
     }
     return answer;
@@ -191,7 +211,7 @@ public final class RefundRules {
 
   private RefundRow firstPart(Paid parts) {
     RefundRow asked = row(parts.total(), parts);
-    if (parts.money() == 0 && parts.free() > 0) {
+    if (parts.money() == 0 && parts.free() > 0 && !Objects.equals(terms.cents(), 0L)) {
       // A refund without a label counts under that of its order.
       boolean asOrder = asked.paidBy() == null && PaidBy.isFree(bought.paidBy());
       return asked.with(parts.free(), false, asOrder ? null : PaidBy.FREE, parts);

@@ -85,7 +85,8 @@ final class TicketReader {
       TicketValues values = new TicketValues(log.journal(), order.sale(), end);
       BoughtOrder bought = Payments.withPayment(new BoughtOrder(order.sale(), null), log.journal());
       var payments =
-          new TicketPayments(values, order.quantity(), Payments.left(bought, log.journal(), end));
+          new TicketPayments(
+              bought, Payments.left(bought, log.journal(), end), tickets.remaining(), values);
       while (++unit <= order.quantity()) {
         TicketState state = tickets.ticket(unit);
         // The records that a ticket makes this replica read also bound its admissions.

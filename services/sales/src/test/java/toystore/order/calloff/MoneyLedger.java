@@ -1,8 +1,10 @@
 package toystore.order.calloff;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +23,7 @@ import toystore.protocol.calloff.PayoutMessage;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 
 /**
@@ -193,10 +196,13 @@ final class MoneyLedger {
   }
 
   /** Pays the new refunds as the feed shows them, and then compares the takings with the books. */
-  private void follow() {
+  private void follow() throws IOException {
     for (; followed < season.journal().count(); followed++) {
       var record = requireNonNull(season.journal().record(followed));
       if (record.entry() instanceof OrderCancelled) {
+        assertThat(JournalRecord.fromJson(new String(record.toJson(), UTF_8)))
+            .as("in a backup")
+            .isEqualTo(record);
         pay(new FullOrders(season.journal()).refund(record, null));
       }
     }

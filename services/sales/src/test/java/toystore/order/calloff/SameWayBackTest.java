@@ -145,6 +145,25 @@ class SameWayBackTest {
     assertThat(new TicketValues(season.journal(), season.bought(1).order()).sum()).isEqualTo(3_000);
   }
 
+  @ParameterizedTest
+  @DisplayName("What one ticket got back does not change what was paid for the other")
+  @CsvSource({
+    "true , 1500, 15.00 shop + 10.00 free + 20.00 shop + 10.00 free",
+    "true , 0   , 0.00 free + 10.00 free + 20.00 shop + 10.00 free",
+    "false, 2000, 20.00 counter + 10.00 free + 20.00 shop + 10.00 free",
+    "false,     , 20.00 counter + 10.00 free + 20.00 shop + 10.00 free"
+  })
+  void otherTicketKeepsItsPayment(boolean payBack, @Nullable Long cents, String expected)
+      throws Exception {
+    upgradeTickets(null, "free");
+
+    season.cancel(
+        1, 1, new RefundTerms(null, false, cents, payBack, null, null, payBack ? true : null));
+    season.callOff("Fri cancel");
+
+    assertThat(parts(1)).isEqualTo(expected);
+  }
+
   @Test
   @DisplayName("The answer says what is owed, and an older front end gets the released fields")
   void answer() throws Exception {

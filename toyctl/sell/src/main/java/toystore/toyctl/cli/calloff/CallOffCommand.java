@@ -138,6 +138,10 @@ public final class CallOffCommand implements Callable<Integer> {
                     : "ends "
                         + Plural.of(preview.waiting(), "waiting checkout, ", "waiting checkouts, "),
                 preview.inWords());
+    if (preview.free().signum() > 0) {
+      output.warn(
+          "of all refunds for this pool, " + preview.free() + " were free; nobody pays that back");
+    }
     if (dryRun) {
       output.data(preview, () -> preview.table() + "\nwithout --dry-run, the command " + effects);
       if (!open.isEmpty()) {
@@ -223,10 +227,6 @@ public final class CallOffCommand implements Callable<Integer> {
         () ->
             "called off the %s: released %s, and refunded %s"
                 .formatted(PoolReader.what(name), result.reservations(), result.inWords()));
-    if (result.free().signum() > 0) {
-      output.warn(
-          "of all refunds for this pool, " + result.free() + " were free; nobody pays them back");
-    }
     if (result.byHand().signum() > 0) {
       output.warn(
           "of all refunds for this pool, "
