@@ -271,7 +271,8 @@ class ShowOfficeTest {
             .asLong();
     data(shop.post("/checkouts", sale.formatted(1), "Idempotency-Key", "second"));
     String refund =
-        "{'quantity':3,'restock':true,'once':'%s'}".formatted(PoolCalledOff.label("Faust"));
+        "{'quantity':3,'restock':true,'pay_back':true,'once':'%s'}"
+            .formatted(PoolCalledOff.label("Faust"));
     data(shop.post("/orders/" + order + "/cancellations", refund, "Idempotency-Key", "refund"));
     Page counter = open("sell");
     row(counter, "Box").locator("button").click();

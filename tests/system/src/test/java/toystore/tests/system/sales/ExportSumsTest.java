@@ -235,7 +235,7 @@ class ExportSumsTest {
           calledOff.stream().filter(row -> !row.get("paid_out").isEmpty()).toList();
       assertThat(paidOut)
           .map(row -> row.get("order") + " " + row.get("paid_by"))
-          .containsExactly("1 cash");
+          .containsExactly("1 cash", "6 card");
       paidOut.forEach(row -> row.put("paid_by", "owed"));
       assertThat(sums(calledOff, columns, "day", "order", "paid_by"))
           .isEqualTo(
