@@ -21,7 +21,11 @@ record RefundSums(long orders, long tickets, Paid parts, long owedCents) {
     RefundRow row = requireNonNull(made.refund());
     Paid parts = row.parts();
     if (parts != null) {
-      return new RefundSums(1, tickets, parts, parts.staff());
+      // A program can give its own refund the label of a call-off, and name the payer.
+      boolean shopTook = requireNonNull(made.from().paid()).shop() > 0;
+      long owed = row.payBack() || CallOffRules.isOwed(made) ? parts.staff() : 0;
+      return new RefundSums(
+          1, tickets, shopTook ? parts : new Paid(0, parts.money(), parts.free()), owed);
     }
     boolean owed = CallOffRules.isOwed(made);
     String label = byHand || owed ? PaidBy.COUNTER : row.payBack() ? null : PaidBy.FREE;
