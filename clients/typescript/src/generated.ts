@@ -1409,9 +1409,9 @@ export interface components {
             paid_by?: components["schemas"]["PaidBy"];
             /** @description The `number` of the cancellation of which this is a further part, with another payer. */
             part_of?: number;
-            /** @description Only in a list and in the feed. The label of its row in the takings, or an empty text for the shop. */
+            /** @description The label of its row in the takings, or an empty text for the shop. */
             counts_under?: string;
-            /** @description Only in the answer to a refund that the store has divided. What staff owe for all its parts. */
+            /** @description Only in the answer to a refund that the store has divided. What staff owe for all its parts; absent if it is 0. */
             owed?: components["schemas"]["Amount"];
             /** @description The checkout for which the tickets were exchanged. */
             exchanged_for?: components["schemas"]["CheckoutId"];

@@ -155,7 +155,8 @@ async function exchange(store: ToyStore, order: number, name: string) {
   await store.refund(order, { quantity: 2, restock: true, amount: '0.00', ...settled });
   const { lines, total } = await store.confirm(id);
   await store.refund(order, { quantity: 0, amount: total, ...settled });
-  await store.refund(lines[0]?.order_number ?? assert.fail(), { quantity: 1, restock: true });
+  const byShop = { quantity: 1, restock: true, pay_back: true };
+  await store.refund(lines[0]?.order_number ?? assert.fail(), byShop);
 }
 
 /** Exchanges a ticket at the same price, exchanges the new one, and refunds the last. */

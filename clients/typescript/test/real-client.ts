@@ -144,7 +144,8 @@ export function realClientTests(example: ExampleStore): void {
     assert.deepEqual(await store.orderTickets(order), tickets);
     const { code } = tickets[0] ?? assert.fail();
     const typed = await store.ticket(code.toLowerCase().replace(/..../g, '$& '));
-    assert.deepEqual({ ...typed, value: '10.10' }, tickets[0], 'only a list has the value');
+    const worth = { value: '10.10', shop_took: '10.10', staff_took: '0.00' };
+    assert.deepEqual({ ...typed, ...worth }, tickets[0], 'only a list has the value');
     assert.equal((await failure(StoreError, store.admit('a/b?', 'Gala'))).status, 404);
 
     const admitted = await store.admit(code, 'Gala', { key: 'scan' });

@@ -2818,10 +2818,10 @@ components:
           type: integer
           minimum: 1
         counts_under:
-          description: Only in a list and in the feed. The label of its row in the takings, or an empty text for the shop.
+          description: The label of its row in the takings, or an empty text for the shop.
           type: string
         owed:
-          description: Only in the answer to a refund that the store has divided. What staff owe for all its parts.
+          description: Only in the answer to a refund that the store has divided. What staff owe for all its parts; absent if it is 0.
           $ref: "#/components/schemas/Amount"
         exchanged_for:
           description: The checkout for which the tickets were exchanged.

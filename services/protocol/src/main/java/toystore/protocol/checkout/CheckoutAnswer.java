@@ -1,6 +1,7 @@
 package toystore.protocol.checkout;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -63,8 +64,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
     /** What the client sees. */
     public Refund view() {
       Paid parts = row.parts();
-      BigDecimal owed = parts == null ? null : BigDecimal.valueOf(parts.staff(), 2);
-      return row.view(cancellation, from, wallMs, null, null, null, owed);
+      BigDecimal owed =
+          parts == null || parts.staff() == 0 ? null : BigDecimal.valueOf(parts.staff(), 2);
+      String label = requireNonNullElse(PaidBy.of(row, from::paidBy), "");
+      return row.view(cancellation, from, wallMs, null, null, label, owed);
     }
 
     /**

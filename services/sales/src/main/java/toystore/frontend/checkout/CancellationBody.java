@@ -55,7 +55,7 @@ final class CancellationBody {
                 payBack,
                 body.optionalText("once", Refund.MAX_ONCE),
                 body.paidBy(),
-                body.has("pay_back") || body.has("paid_by") ? null : true)
+                (body.has("pay_back") || body.has("paid_by")) ? null : true)
             : null,
         IdentifiedClient.currentName());
   }

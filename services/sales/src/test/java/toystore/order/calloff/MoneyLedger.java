@@ -96,7 +96,7 @@ final class MoneyLedger {
           orders.size() - 1,
           List.of(
               new CheckoutRow.Line(
-                  "Pass", last.valid.size(), last.price + random.nextInt(3) * 501, 1)));
+                  "Pass", last.valid.size(), last.price + random.nextInt(3) * 501L, 1)));
     }
     follow();
   }

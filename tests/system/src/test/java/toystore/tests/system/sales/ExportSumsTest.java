@@ -232,7 +232,7 @@ class ExportSumsTest {
       List<String> columns = List.of("cancelled", "refunded");
       List<Map<String, String>> calledOff = saved(browser, "call-off?pool=Fri");
       List<Map<String, String>> paidOut =
-          calledOff.stream().filter(row -> !row.get("paid_out").isEmpty()).toList();
+          calledOff.stream().filter(row -> !"".equals(row.get("paid_out"))).toList();
       assertThat(paidOut)
           .map(row -> row.get("order") + " " + row.get("paid_by"))
           .containsExactly("1 cash", "6 card");
