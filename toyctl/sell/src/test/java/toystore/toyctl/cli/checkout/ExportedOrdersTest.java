@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +52,7 @@ class ExportedOrdersTest {
   @Test
   @DisplayName("The export reads past short pages of the feed, and ends although the feed grows")
   void endsDuringASale() throws IOException {
-    AtomicInteger pages = new AtomicInteger();
+    AtomicInteger newest = new AtomicInteger();
     try (FakeServer frontEnd =
         new FakeServer(
             0,
@@ -58,14 +60,18 @@ class ExportedOrdersTest {
               if (request.path().equals("/orders")) {
                 return Reply.data(List.of(ORDER));
               }
-              return String.valueOf(request.query()).contains("after=now")
-                  ? Reply.page(List.of(), "1-3-f")
-                  : Reply.data(
-                      List.of(
-                          new FeedEvent("1-" + pages.incrementAndGet() + "-f", "later.kind", "")));
+              String query = String.valueOf(request.query());
+              if (query.contains("after=now")) {
+                // The end is a place after the third event, and not the id of an event.
+                return Reply.page(List.of(), "place3");
+              }
+              Matcher after = Pattern.compile("after=[a-z]+([0-9]+)").matcher(query);
+              int next = after.find() ? Integer.parseInt(after.group(1)) + 1 : 1;
+              newest.accumulateAndGet(next, Math::max);
+              return Reply.data(List.of(new FeedEvent("event" + next, "later.kind", "")));
             })) {
       assertThat(export(frontEnd).out()).endsWith(",0,,,4.50,0.00,4.50\n");
-      assertThat(pages).hasValue(3);
+      assertThat(newest).as("the first event beyond the end").hasValue(4);
     }
   }
 }
