@@ -1407,7 +1407,10 @@ export interface components {
             pay_back?: components["schemas"]["PayBack"];
             once?: components["schemas"]["Once"];
             paid_by?: components["schemas"]["PaidBy"];
-            /** @description The `number` of the cancellation of which this is a further part, with another payer. */
+            /**
+             * Format: int64
+             * @description The `number` of the cancellation of which this is a further part, with another payer.
+             */
             part_of?: number;
             /** @description The label of its row in the takings, or an empty text for the shop. */
             counts_under?: string;

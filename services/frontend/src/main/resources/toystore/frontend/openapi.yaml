@@ -2816,6 +2816,7 @@ components:
         part_of:
           description: The `number` of the cancellation of which this is a further part, with another payer.
           type: integer
+          format: int64
           minimum: 1
         counts_under:
           description: The label of its row in the takings, or an empty text for the shop.

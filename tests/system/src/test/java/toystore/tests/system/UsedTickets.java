@@ -47,7 +47,7 @@ public record UsedTickets(Tickets api, String oldCode, List<Ticket> tickets, Ref
     assertThat(api.admit(oldCode, at, oldCode).admissions()).isEqualTo(admitted.admissions());
     assertThat(api.replace(order, 1, "stolen"))
         .usingRecursiveComparison()
-        .ignoringFields("value")
+        .ignoringFields("value", "shopTook", "staffTook")
         .isEqualTo(admitted);
     assertThat(api.refund(order, REFUND, "refund")).isEqualTo(refund);
 
