@@ -83,10 +83,7 @@ enum PlantedBug {
 
   /** An exchange cancels nothing. */
   OLD_TICKETS_STAY(
-      PlantedFault.in(
-              "order/checkout/ExchangeRules.java",
-              "CheckoutRow checkout = wanted.in(link, paidBy);",
-              "CheckoutRow checkout = wanted.in(link, paidBy); if (false)")
+      PlantedFault.in("order/checkout/ExchangeRules.java", "writer.append(handedIn);", ";")
           .and("order/checkout/ExchangeRules.java", "count() + 1", "count()")
           .and("order/checkout/ExchangeRules.java", "book.exchangedBy(swap)", "old")),
 
