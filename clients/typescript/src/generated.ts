@@ -1412,7 +1412,7 @@ export interface components {
              * @description The `number` of the cancellation of which this is a further part, with another payer.
              */
             part_of?: number;
-            /** @description The label of its row in the takings, or an empty text for the shop. */
+            /** @description Only if `pay_back` is false. The label of its row in the takings, or an empty text for the shop. */
             counts_under?: string;
             /** @description Only in the answer to a refund that the store has divided. What staff owe for all its parts; absent if it is 0. */
             owed?: components["schemas"]["Amount"];

@@ -2819,7 +2819,7 @@ components:
           format: int64
           minimum: 1
         counts_under:
-          description: The label of its row in the takings, or an empty text for the shop.
+          description: Only if `pay_back` is false. The label of its row in the takings, or an empty text for the shop.
           type: string
         owed:
           description: Only in the answer to a refund that the store has divided. What staff owe for all its parts; absent if it is 0.

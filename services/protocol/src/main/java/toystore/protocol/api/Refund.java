@@ -23,7 +23,8 @@ import toystore.protocol.codec.Added;
  * @param calledOff the pool whose call-off has made this refund
  * @param partOf the number of the cancellation whose further part this is. A refund has a part for
  *     each of the shop, the staff, and what nobody has paid
- * @param countsUnder the label of its row in the takings, or an empty text for the shop
+ * @param countsUnder only if {@code payBack} is false: the label of its row in the takings, or an
+ *     empty text for the shop
  * @param owed only in the answer to a request: what staff owe for all parts of this refund; null
  *     for 0
  */

@@ -192,7 +192,7 @@ public record RefundRow(
         exchange == null ? null : exchange.checkout().toString(),
         calledOff,
         partOf,
-        countsUnder,
+        payBack ? null : countsUnder,
         owed);
   }
 

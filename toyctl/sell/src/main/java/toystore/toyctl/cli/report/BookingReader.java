@@ -118,7 +118,7 @@ public final class BookingReader {
 
   private Booking refund(Refund refund) {
     String name = ProductName.canonical(refund.name());
-    String label = refund.countsUnder();
+    String label = refund.payBack() ? "" : refund.countsUnder();
     if (label == null) {
       throw new ToyctlException(
           ExitCode.FAILED,
