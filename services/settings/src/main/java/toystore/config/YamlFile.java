@@ -21,7 +21,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  * Reads a settings file into maps, lists and strings. {@link RecordBinder} later converts the
  * strings to numbers and other types.
  */
-final class YamlFile {
+public final class YamlFile {
   /**
    * The largest depth of nested maps and lists. Valid settings are less deep, but a list that
    * contains itself (by a YAML alias) is infinitely deep.
@@ -38,7 +38,7 @@ final class YamlFile {
    *     if the file contains nothing but comments
    * @throws ConfigException if the file is invalid; the message contains the line
    */
-  static Map<String, @Nullable Object> read(Reader in, String fileName) throws IOException {
+  public static Map<String, @Nullable Object> read(Reader in, String fileName) throws IOException {
     try {
       Node root = new Yaml().compose(in);
       if (root instanceof MappingNode mapping) {

@@ -24,7 +24,8 @@ public final class AcknowledgementTimes {
     add(beginNanos, System.nanoTime());
   }
 
-  synchronized void add(long beginNanos, long endNanos) {
+  /** Records a purchase. No earlier call may have had a later end. */
+  public synchronized void add(long beginNanos, long endNanos) {
     if (count == ends.length) {
       ends = Arrays.copyOf(ends, 2 * count);
       begins = Arrays.copyOf(begins, 2 * count);

@@ -33,6 +33,10 @@ public final class LabAddOn implements AddOn {
             "Check the promises of the running store, with clients that buy",
             () -> new CheckCommand(context)),
         LABORATORY.command(
+            "grade",
+            "Crash anybody's toy store, and say what it loses",
+            () -> new GradeCommand(context)),
+        LABORATORY.command(
             "load", "Read and buy on the running store", () -> new LoadCommand(context)),
         LABORATORY.command(
             "bench", "Measure throughput and latency", () -> new BenchCommand(context)),

@@ -166,7 +166,7 @@ public record ReportPage(
     return file.resolveSibling((dot > 0 ? name.substring(0, dot) : name) + ending);
   }
 
-  private String html() {
+  public String html() {
     return """
     <!doctype html>
     <html lang="en"><head><meta charset="utf-8">

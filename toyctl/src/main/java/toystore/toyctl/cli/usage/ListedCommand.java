@@ -33,7 +33,7 @@ public record ListedCommand(Task task, String name, String summary, Supplier<Obj
     SELL("Sell", "product pool buy checkout order ticket report takings feed"),
     PROTECT("Protect the data", "backup archive verify heal token certs"),
     HOSTS("Run on several hosts", "member leader engine recover"),
-    LABORATORY("Laboratory", "demo chaos check load bench evaluate simulate"),
+    LABORATORY("Laboratory", "demo chaos check grade load bench evaluate simulate"),
     TOYCTL("This program", "build train completion manual version help");
 
     final String heading;

@@ -195,6 +195,7 @@ public class DocumentedCommandsTest {
   private static void runAll(Path document) throws IOException, InterruptedException {
     try (TestStore store = TestStore.prepare()) {
       Path work = Files.createDirectories(store.data().resolveSibling("work"));
+      Files.createSymbolicLink(work.resolve("docs"), HOME.resolve("docs"));
       Path bin = Files.createDirectories(work.resolve("bin"));
       Files.writeString(
           bin.resolve("toyctl"),

@@ -1,0 +1,287 @@
+package toystore.tests.system.crashes;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.log.files.DurableFiles;
+import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
+import toystore.tests.system.SourceTree;
+import toystore.tests.system.ToyctlInTest;
+import toystore.tests.system.ToyctlProcess;
+import toystore.tests.system.ToyctlProcess.Outcome;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.datadir.ProcessLiveness;
+
+/** Grades the Python store of the manual, faulty and correct variants of it, and this store. */
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class GradeTest {
+  private static final Path EXAMPLES = SourceTree.HOME.resolve("docs/examples");
+  private static final long SEED = Long.getLong("seed", new Random().nextInt(1_000_000));
+
+  @TempDir private Path folder;
+  @TempDir private Path elsewhere;
+  private Path file;
+  private final int portBase = TestPorts.storeBase();
+
+  @BeforeEach
+  void copyThePythonStore() throws IOException {
+    try (Stream<Path> files = Files.list(EXAMPLES.resolve("python-store"))) {
+      for (Path each : files.filter(Files::isRegularFile).toList()) {
+        Files.copy(each, folder.resolve(each.getFileName()));
+      }
+    }
+    file = folder.resolve("store.yaml");
+    movePorts(12_800);
+  }
+
+  private void movePorts(int from) throws IOException {
+    for (int port = 1; port <= 5; port++) {
+      change("store.yaml", Integer.toString(from + port), Integer.toString(portBase + port));
+    }
+  }
+
+  private void change(String name, String old, String changed) throws IOException {
+    String text = Files.readString(folder.resolve(name));
+    assertThat(text).contains(old);
+    Files.writeString(folder.resolve(name), text.replace(old, changed));
+  }
+
+  private Outcome grade(String... options) {
+    System.out.println("seed " + SEED);
+    return new ToyctlInTest(List.of())
+        .run(
+            Stream.concat(
+                    Stream.of("grade", file.toString(), "-o", "json", "--seed", "" + SEED),
+                    Stream.of(options))
+                .toArray(String[]::new));
+  }
+
+  private static void assertPassed(Outcome outcome, int stages) {
+    JsonNode report = outcome.succeeded().json();
+    assertThat(report.findValuesAsText("result")).hasSize(stages).containsOnly("passed");
+    assertThat(report.path("conclusions").toString()).contains("the same orders? Yes.");
+  }
+
+  private static void assertFailed(Outcome outcome, String sentence) {
+    assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(ExitCode.VERIFICATION_FAILED);
+    assertThat(outcome.json().findValuesAsText("sentence"))
+        .anyMatch(each -> each.matches(sentence));
+  }
+
+  private Map<Path, String> contents() throws IOException {
+    Map<Path, String> contents = new TreeMap<>();
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path each : files.toList()) {
+        contents.put(each, Files.readString(each));
+      }
+    }
+    return contents;
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("The Python store passes the basic stages, and its folder stays as it was")
+  void pythonStorePassesBasicStages() throws IOException {
+    change("order.py", "    load()\n", "    load()\n    print('<b>loaded</b>')\n");
+    Map<Path, String> before = contents();
+    Path page = elsewhere.resolve("grade.html");
+
+    Outcome outcome = grade("--stages", "basic", "--report", page.toString());
+
+    assertPassed(outcome, 4);
+    assertThat(outcome.out()).contains("Did clients notice the crashes? No.");
+    assertThat(contents()).isEqualTo(before);
+    assertThat(page)
+        .content()
+        .contains("leader: passed", "order-3 is down", "order-1 is killed", "&lt;b&gt;loaded");
+  }
+
+  static Stream<Arguments> faults() {
+    return Stream.of(
+        arguments("api", "catalog.py", "quantity < 1", "quantity == 0", ".* -1 .* succeeded."),
+        arguments("api", "order.py", "\"order_number\"", "\"id\"", ".*field 'order_number'."),
+        arguments("cache", "frontend.py", "cache.pop(name, None)\n", "pass\n", ".*after a sale."),
+        arguments("follower", "order.py", "    catch_up()\n", "", ".*missing on order-1.*"),
+        arguments(
+            "leader",
+            "frontend.py",
+            "in replica_ports():",
+            "in replica_ports()[:1]:",
+            "A purchase .* got an error after order-3 was killed."),
+        arguments(
+            "leader",
+            "order.py",
+            "    catch_up()\n",
+            "",
+            "Order \\d+ .* was acknowledged, and is \\w+, \\d after order-3 was killed."),
+        arguments(
+            "leader",
+            "order.py",
+            "FILE.touch()",
+            "FILE.touch(exist_ok=False)",
+            "order-3 has ended with the exit code 1 when it is started again."),
+        arguments(
+            "race",
+            "catalog.py",
+            "    with lock:\n        stock = products[name][\"quantity\"]\n",
+            "    stock = products[name][\"quantity\"]\n    time.sleep(0.2)\n    with lock:\n",
+            "The store had 100 \\w+, and sold \\d+."),
+        // The store's own fault. The pause keeps purchases in flight on any machine.
+        arguments(
+            "crash",
+            "order.py",
+            "    with lock:\n        order =",
+            "    __import__('time').sleep(0.05)\n    with lock:\n        order =",
+            "The stock of \\w+ is \\d+ after order-3 was killed, and should be \\d+."),
+        arguments(
+            "restart",
+            "catalog.py",
+            "os.replace(draft, FILE)",
+            "pass",
+            "The stock of \\w+ is 100 after every node was killed, and should be \\d+."),
+        arguments(
+            "cache",
+            "catalog.py",
+            "    if quantity < 1:",
+            "    time.sleep(600)\n    if quantity < 1:",
+            "A purchase .* got no answer."),
+        arguments(
+            "api",
+            "catalog.py",
+            "return error(409, \"not enough stock\")",
+            "os._exit(9)",
+            "catalog has ended with the exit code 9, without a kill."));
+  }
+
+  @ParameterizedTest(name = "{0}: {4}")
+  @MethodSource("faults")
+  @LongSuite.Faults
+  @DisplayName("A planted fault fails its stage with the right finding")
+  void findsPlantedFault(String stage, String name, String old, String planted, String sentence)
+      throws IOException {
+    change(name, old, planted);
+
+    assertFailed(grade("--stages", stage, "--wait", "10s"), sentence);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "text, as text",
+    "nested, inside 'data'",
+    "error-200, status 200",
+    "any-status, a server's error",
+    "no-length, no length",
+    "forms, as forms",
+    "slow, The seed"
+  })
+  @LongSuite.Faults
+  @DisplayName("A correct store passes all stages in each dialect, which is noted once")
+  void acceptsDialect(String dialect, String note) throws IOException {
+    for (String program : List.of("order.py", "frontend.py")) {
+      try (InputStream store = GradeTest.class.getResourceAsStream("dialect_store.py")) {
+        Files.copy(
+            requireNonNull(store), folder.resolve(program), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+    change("store.yaml", "&ports {", "&ports {DIALECT: " + dialect + ", ");
+
+    for (int run = 0; run < LongSuite.repetitions(1); run++) {
+      Outcome outcome = grade();
+      assertPassed(outcome, 7);
+      assertThat(outcome.out()).containsOnlyOnce(note);
+    }
+  }
+
+  @Test
+  @LongSuite.Faults
+  @DisplayName("A replica without SO_REUSEADDR is started again when its port is free")
+  void waitsForTimeWait() throws IOException {
+    change("web.py", "request_queue_size = 128", "allow_reuse_address = False");
+
+    Outcome outcome = grade("--stages", "leader");
+
+    assertPassed(outcome, 1);
+    assertThat(outcome.err()).contains("TIME_WAIT");
+  }
+
+  @Test
+  @LongSuite.Faults
+  @DisplayName("This store passes all stages")
+  void thisStorePasses() throws IOException {
+    Files.copy(
+        EXAMPLES.resolve("this-store/store.yaml"), file, StandardCopyOption.REPLACE_EXISTING);
+    movePorts(12_500);
+    change(
+        "store.yaml",
+        "toyctl --data",
+        SourceTree.HOME.resolve("bin/toyctl") + " --port-base " + portBase + " --data");
+
+    for (int run = 0; run < LongSuite.repetitions(1); run++) {
+      assertPassed(grade(), 7);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INT", "TERM", "KILL"})
+  @LongSuite.Faults
+  @DisplayName("A signal to the grader leaves no process of a store that hangs")
+  void leavesNoProcess(String signal) throws IOException, InterruptedException {
+    Path hung = elsewhere.resolve("hung");
+    change(
+        "catalog.py",
+        "    if quantity < 1:",
+        "    Path('"
+            + hung
+            + "').write_text(os.getcwd())\n    time.sleep(600)\n    if quantity < 1:");
+    Map<Path, String> before = contents();
+    // A shell's background jobs ignore INT, and their children inherit that.
+    Process grader =
+        new ToyctlProcess()
+            .through(List.of("env", "--default-signal=INT"), SourceTree.HOME.resolve("bin/toyctl"))
+            .start(elsewhere.resolve("output"), "grade", file.toString());
+    try {
+      await().until(() -> Files.exists(hung) && Files.size(hung) > 0);
+      List<ProcessHandle> processes = grader.descendants().toList();
+      assertThat(processes).hasSizeGreaterThanOrEqualTo(5);
+
+      new ProcessBuilder("sh", "-c", "kill -" + signal + " " + grader.pid()).start().waitFor();
+
+      await()
+          .until(() -> !grader.isAlive() && processes.stream().noneMatch(ProcessLiveness::isAlive));
+    } finally {
+      grader.destroyForcibly();
+    }
+    assertThat(contents()).isEqualTo(before);
+    Path copies = requireNonNull(Path.of(Files.readString(hung)).getParent());
+    if (signal.equals("KILL")) {
+      DurableFiles.deleteTree(copies);
+    }
+    assertThat(copies).doesNotExist();
+  }
+}

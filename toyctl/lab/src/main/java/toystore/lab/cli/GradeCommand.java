@@ -1,0 +1,143 @@
+package toystore.lab.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.lab.grade.GradePage;
+import toystore.lab.grade.GradeReport;
+import toystore.lab.grade.GradeStage;
+import toystore.lab.grade.Grader;
+import toystore.lab.grade.nodes.StoreFileReader;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.SeedOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl grade FILE} */
+@Command(
+    name = "grade",
+    description = {
+      "Starts a toy store in any language from a file, kills its processes, and shows the evidence"
+          + " for each fault. The commands in the file run with your rights, in a copy of its"
+          + " folder.",
+      "The file has the front end's url and a list of nodes, and may have products, routes and"
+          + " build. A node has a name, a role (catalog, order or frontend), a command to run and"
+          + " a port, and may have dir and env. An order replica also has an id, and may have"
+          + " orders or orders-command. See docs/guides/grading.md."
+    })
+public final class GradeCommand implements Callable<Integer> {
+  private static final String HELP = "toyctl grade --help";
+
+  private final CommandContext context;
+
+  @Parameters(paramLabel = "FILE", description = "The YAML file that describes the store.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--stages",
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "Run only these stages: basic (api, cache, follower and leader), race, crash, restart,"
+              + " or all (default: all).")
+  private List<String> names = List.of("all");
+
+  @Option(
+      names = "--wait",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "Longest wait for an answer, or for the replicas to agree (default: 30s). A start may"
+              + " take 3 times as long, and the build 20 times.")
+  private Duration patience = Duration.ofSeconds(30);
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write an HTML page with the timeline of each stage and the nodes' output.")
+  private @Nullable Path page;
+
+  @Mixin private final SeedOption seed = new SeedOption();
+
+  public GradeCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    List<GradeStage> stages = stages();
+    if (patience.toSeconds() < 1 || patience.toHours() >= 24) {
+      throw new ToyctlException(ExitCode.USAGE, "--wait", "must be from 1s to 23h", HELP);
+    }
+    FaultReportOption.requireWritable("grade", page);
+    CommandOutput output = context.output();
+    Grader grader =
+        new Grader(StoreFileReader.read(file), seed.value(), patience, output::progress);
+    context.interruption().interruptThisThread();
+    try {
+      grader.run(
+          stages,
+          result -> {
+            if (output.isForPeople()) {
+              output.data(result.stage(), result::text);
+            }
+          });
+    } catch (InterruptedException e) {
+      print(grader.report());
+      throw e;
+    }
+    print(grader.report());
+    return grader.report().holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+  }
+
+  private void print(GradeReport report) throws IOException {
+    CommandOutput output = context.output();
+    if (report.results().isEmpty()) {
+      return;
+    }
+    output.data(
+        output.isCsv() ? report.data().stages() : report.data(),
+        () -> "\n" + String.join("\n", report.conclusions()));
+    if (page != null) {
+      Files.writeString(page, GradePage.of("Grade of " + file, report).html(), UTF_8);
+    }
+  }
+
+  private List<GradeStage> stages() {
+    Set<GradeStage> chosen = EnumSet.noneOf(GradeStage.class);
+    for (String name : names.isEmpty() ? List.of("") : names.stream().map(String::strip).toList()) {
+      List<GradeStage> named =
+          Stream.of(GradeStage.values())
+              .filter(
+                  stage ->
+                      name.equals("all")
+                          || name.equals(stage.label())
+                          || (name.equals("basic") && stage.isBasic()))
+              .toList();
+      if (named.isEmpty()) {
+        String all =
+            Stream.of(GradeStage.values()).map(GradeStage::label).collect(Collectors.joining(", "));
+        throw new ToyctlException(
+            ExitCode.USAGE, "--stages", "'" + name + "' is none of all, basic, " + all, HELP);
+      }
+      chosen.addAll(named);
+    }
+    return List.copyOf(chosen);
+  }
+}

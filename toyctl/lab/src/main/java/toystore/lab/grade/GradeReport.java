@@ -1,0 +1,96 @@
+package toystore.lab.grade;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import toystore.lab.grade.judge.GradeFinding;
+import toystore.lab.grade.judge.RecordComparison;
+import toystore.lab.grade.judge.StageChecker;
+import toystore.lab.grade.judge.StageEvent.Call;
+import toystore.lab.grade.judge.StageEvent.Expected;
+import toystore.lab.grade.judge.StageEvent.Kill;
+
+/**
+ * The results of all stages, and what they say about the two questions of the experiment.
+ *
+ * @param notes the dialects of the store, and what was not tested
+ */
+public record GradeReport(long seed, List<StageResult> results, List<String> notes) {
+  /** The JSON of a stage. */
+  public record Row(String name, String result, List<GradeFinding> findings) {}
+
+  /** The JSON of a run. */
+  public record Data(List<Row> stages, List<String> conclusions, long seed) {}
+
+  public boolean holds() {
+    return results.stream().allMatch(result -> result.findings().isEmpty());
+  }
+
+  public Data data() {
+    return new Data(
+        results.stream()
+            .map(each -> new Row(each.stage().label(), each.result(), each.findings()))
+            .toList(),
+        conclusions(),
+        seed);
+  }
+
+  /** The lines below the stages. */
+  public List<String> conclusions() {
+    List<String> lines = new ArrayList<>();
+    lines.add("Did clients notice the crashes? " + noticed());
+    lines.add("Do all replicas have the same orders? " + agreed());
+    results.stream()
+        .flatMap(result -> result.history().all(Call.class))
+        .filter(call -> call.expected() != Expected.ANYTHING)
+        .mapToLong(call -> call.end() - call.begin())
+        .max()
+        .ifPresent(
+            nanos ->
+                lines.add(
+                    String.format(
+                        Locale.ROOT, "The longest delay of a client was %.2f s.", nanos / 1e9)));
+    notes.forEach(note -> lines.add("Note: " + note));
+    lines.add("The seed was " + seed + ".");
+    return lines;
+  }
+
+  private String noticed() {
+    Predicate<StageResult> crashed =
+        result -> result.history().all(Kill.class).findAny().isPresent();
+    String wrong =
+        stages(crashed.and(each -> !new StageChecker(each.history()).findings().isEmpty()));
+    String errors = stages(crashed.and(each -> !each.history().failures().isEmpty()));
+    if (!wrong.isEmpty()) {
+      return "Yes, in: " + wrong + ".";
+    }
+    if (!errors.isEmpty()) {
+      return "Yes, but only by errors that are allowed, in: " + errors + ".";
+    }
+    return stages(crashed).isEmpty() ? "Not tested, because no node was killed." : "No.";
+  }
+
+  private String agreed() {
+    String differing =
+        stages(result -> result.comparison().filter(c -> !c.findings().isEmpty()).isPresent());
+    List<RecordComparison> all =
+        results.stream().flatMap(result -> result.comparison().stream()).toList();
+    if (!differing.isEmpty()) {
+      return "No, in: " + differing + ".";
+    }
+    return all.stream()
+        .flatMap(comparison -> comparison.unread().stream())
+        .findFirst()
+        .map(why -> "They were not compared: " + why + ".")
+        .orElse(all.isEmpty() ? "They were not compared in these stages." : "Yes.");
+  }
+
+  private String stages(Predicate<StageResult> test) {
+    return results.stream()
+        .filter(test)
+        .map(result -> result.stage().label())
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,245 @@
+package toystore.lab.grade;
+
+import static toystore.lab.grade.judge.StageEvent.Expected.ANYTHING;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import toystore.client.Deadline;
+import toystore.lab.grade.judge.GradeFinding;
+import toystore.lab.grade.judge.RecordComparison;
+import toystore.lab.grade.judge.ShopReply;
+import toystore.lab.grade.judge.ShopRequest.Buy;
+import toystore.lab.grade.judge.ShopRequest.ReadOrder;
+import toystore.lab.grade.judge.ShopRequest.ReadProduct;
+import toystore.lab.grade.judge.StageChecker;
+import toystore.lab.grade.judge.StageEvent;
+import toystore.lab.grade.judge.StageEvent.Call;
+import toystore.lab.grade.judge.UsualCause;
+import toystore.lab.grade.nodes.GradedNodes;
+import toystore.lab.grade.nodes.GradedNodes.Trouble;
+import toystore.lab.grade.nodes.StoreFile;
+import toystore.lab.grade.nodes.StoreFile.Node;
+import toystore.toyctl.cluster.ParallelTasks;
+
+/**
+ * Starts the store of a stage, and waits for it. A slow store is not a wrong one, so every wait
+ * ends early only with success.
+ *
+ * @param patience the longest time for one answer, or for the store to get ready
+ */
+record GradedStore(
+    StoreFile file, GradedNodes nodes, ShopClient client, StoreHabits habits, Duration patience) {
+  private static final List<String> TEN_TOYS =
+      List.of("Tux Whale Fox Python Barbie Lego Monopoly Frisbee Marbles Giraffe".split(" "));
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  /** The most purchases that may fail before one must succeed. */
+  private static final int FIRST_PURCHASES = 6;
+
+  /** Ends a stage early, because its next steps would show nothing more. */
+  static final class StageOver extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** The reason, unless the history shows it. */
+    final transient List<GradeFinding> findings;
+
+    StageOver(GradeFinding... findings) {
+      this.findings = List.of(findings);
+    }
+  }
+
+  /** A condition whose test sends requests. */
+  interface Probe {
+    boolean holds() throws InterruptedException;
+  }
+
+  /** Tries until the condition holds, a node has ended, or one try has failed after the wait. */
+  boolean await(Probe condition) throws InterruptedException {
+    Deadline deadline = Deadline.in(patience);
+    for (int tries = 1; ; tries++) {
+      boolean last = deadline.passed() || nodes.ended().isPresent();
+      if (condition.holds()) {
+        return true;
+      }
+      if (last) {
+        return false;
+      }
+      deadline.pause(POLL.multipliedBy(Math.min(tries, 10)));
+    }
+  }
+
+  /** Starts all nodes, and returns the stock of each product that the store has. */
+  Map<String, Long> open() throws IOException, InterruptedException {
+    nodes.requireFreePorts();
+    for (Node node : file.nodes()) {
+      Optional<Trouble> trouble = nodes.start(node);
+      if (trouble.isPresent()) {
+        throw trouble.get().error();
+      }
+    }
+    List<String> names = file.products().isEmpty() ? TEN_TOYS : file.products();
+    Map<String, Call> reads = new LinkedHashMap<>();
+    if (!await(() -> readAny(names, reads))) {
+      String problem = "serves no product, so check 'url', 'routes' and 'products': ";
+      throw nodes
+          .ended()
+          .orElseGet(() -> nodes.atFrontEnd(problem + reads.values().iterator().next().what()))
+          .error();
+    }
+    Map<String, Long> stock = new LinkedHashMap<>();
+    Call unreadable = null;
+    for (String name : names) {
+      // The reads before the first success may have come too early.
+      Call read = client.ask(new ReadProduct(name), ANYTHING);
+      if (read.reply() instanceof ShopReply.InStock found) {
+        stock.put(name, found.quantity());
+      } else if (unreadable == null || read.reply() instanceof ShopReply.Unreadable) {
+        unreadable = read;
+      }
+      if (read.reply().timedOut()) {
+        break;
+      }
+    }
+    if (unreadable != null) {
+      if (stock.isEmpty()) {
+        throw new StageOver(new StageChecker(client.history()).failed(unreadable));
+      }
+      habits.notes.add("Only these products are used: " + String.join(", ", stock.keySet()) + ".");
+    }
+    return stock;
+  }
+
+  /** An unreadable answer counts, because it will not get better. */
+  private boolean readAny(List<String> names, Map<String, Call> reads) throws InterruptedException {
+    for (String name : names) {
+      Call read = client.ask(new ReadProduct(name), ANYTHING);
+      reads.put(name, read);
+      if (!(read.reply() instanceof ShopReply.Refused)) {
+        return !(read.reply() instanceof ShopReply.Unanswered);
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Buys until a purchase succeeds, because only that shows a store to be ready. Each try is a new
+   * purchase. Until the store has sold something, every third one is sent as a form.
+   */
+  void awaitFirstSale(StockBudget budget) throws InterruptedException {
+    String product = budget.products().getFirst();
+    List<Call> failed = new ArrayList<>();
+    for (int tries = 1; tries <= FIRST_PURCHASES; tries++) {
+      List<Buy> next = budget.take(1, List.of(product));
+      if (next.isEmpty()) {
+        break;
+      }
+      habits.takesForms = habits.hasSold ? habits.takesForms : tries % 3 == 0;
+      Call call = client.ask(next.getFirst(), ANYTHING);
+      if (call.reply().succeeded()) {
+        habits.hasSold = true;
+        if (habits.takesForms) {
+          habits.notes.add("A purchase as JSON fails, so purchases are sent as forms.");
+        }
+        return;
+      }
+      failed.add(call);
+      if (call.reply().timedOut() || call.reply() instanceof ShopReply.Unreadable) {
+        failed.addFirst(call);
+        break;
+      }
+      Thread.sleep(patience.dividedBy(1L << (FIRST_PURCHASES + 1 - tries)));
+    }
+    throw new StageOver(new StageChecker(client.history()).failed(failed.getFirst()));
+  }
+
+  /** Waits until a fresh store has copied its first order, which no stage judges. */
+  void awaitReplicasAtStart() throws InterruptedException {
+    if (habits.differsAtStart) {
+      pause();
+    } else {
+      habits.differsAtStart = !awaitAgreement().findings().isEmpty();
+    }
+  }
+
+  /** Starts killed nodes again. If one does not start, the stage is over. */
+  void restart(List<Node> killed, String name) throws IOException, InterruptedException {
+    for (Node node : killed) {
+      Optional<Trouble> trouble = nodes.start(node);
+      if (trouble.isPresent()) {
+        throw new StageOver(finding(trouble.get(), " when it is started again"));
+      }
+    }
+    client.add(new StageEvent.Return(client.now(), name));
+  }
+
+  static GradeFinding finding(Trouble trouble, String when) {
+    return GradeFinding.of(
+        trouble.node() + " " + trouble.problem() + when + ".",
+        UsualCause.NODE_ENDED,
+        trouble.lastLines());
+  }
+
+  /** Waits until the newest product query and order query that have ever succeeded do so again. */
+  void awaitReads() throws InterruptedException {
+    for (Class<?> route : List.of(ReadProduct.class, ReadOrder.class)) {
+      Optional<Call> read =
+          client
+              .history()
+              .all(Call.class)
+              .filter(call -> route.isInstance(call.request()) && call.reply().succeeded())
+              .reduce((_, later) -> later);
+      if (read.isPresent()) {
+        var _ = await(() -> client.ask(read.get().request(), ANYTHING).reply().succeeded());
+      }
+    }
+  }
+
+  /** Compares the replicas until they agree. If their orders cannot be read, it also pauses. */
+  RecordComparison awaitAgreement() throws InterruptedException {
+    boolean blind = habits.hidesOrders || !file.replicas().stream().allMatch(Node::showsOrders);
+    if (blind) {
+      pause();
+    }
+    List<RecordComparison> seen = new ArrayList<>();
+    var _ =
+        await(
+            () -> {
+              seen.add(compare());
+              return blind ? seen.getLast().findings().isEmpty() : seen.getLast().agrees();
+            });
+    habits.hidesOrders = !seen.getLast().unread().isEmpty();
+    return seen.getLast();
+  }
+
+  private void pause() throws InterruptedException {
+    Thread.sleep(patience.dividedBy(6));
+  }
+
+  private RecordComparison compare() throws InterruptedException {
+    Map<String, String> texts = new LinkedHashMap<>();
+    List<String> missing = new ArrayList<>();
+    ParallelTasks.<Node, Object>forEach(
+            file.replicas(),
+            node -> {
+              try {
+                return nodes.orders(node, patience);
+              } catch (IOException e) {
+                return e;
+              }
+            })
+        .forEach(
+            (node, result) -> {
+              if (result instanceof IOException e) {
+                missing.add(e.getMessage());
+              } else {
+                texts.put(node.name(), result.toString());
+              }
+            });
+    return RecordComparison.of(texts, missing, client.history());
+  }
+}

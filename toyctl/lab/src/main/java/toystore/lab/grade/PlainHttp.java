@@ -1,0 +1,122 @@
+package toystore.lab.grade;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.lab.grade.nodes.LoopbackPort;
+
+/**
+ * Sends one HTTP request on a connection of its own, in one write. The JDK's clients do not fit a
+ * grader: they repeat requests, reuse connections that a server of HTTP/1.0 has closed, and send
+ * the body in a second packet, which a server with a single {@code recv} never sees.
+ */
+final class PlainHttp {
+  private static final int MOST_BYTES = 1 << 20;
+  private static final Pattern STATUS = Pattern.compile("HTTP/\\S+ +(\\d{3})");
+  private static final Pattern END_OF_HEAD = Pattern.compile("\r?\n\r?\n");
+  private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d{1,9}) *$");
+  private static final Pattern CHUNKED = Pattern.compile("(?im)^transfer-encoding: *chunked");
+  private static final Pattern CHUNK = Pattern.compile("\\s*(\\p{XDigit}{1,7})[^\n]*\n");
+
+  /**
+   * @param endsWithClose whether only the end of the connection told the length of the body
+   */
+  record Answer(int status, String body, boolean endsWithClose) {}
+
+  private PlainHttp() {}
+
+  /**
+   * @throws SocketTimeoutException if the answer takes longer than the limit
+   */
+  static Answer send(LoopbackPort port, String request, Duration limit) throws IOException {
+    Deadline deadline = Deadline.in(limit);
+    ByteArrayOutputStream received = new ByteArrayOutputStream();
+    try (Socket socket = port.connect(limit)) {
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      InputStream in = socket.getInputStream();
+      byte[] piece = new byte[16_384];
+      while (!deadline.passed() && received.size() < MOST_BYTES) {
+        socket.setSoTimeout((int) deadline.timeLimit().toMillis());
+        int length = read(in, piece);
+        received.write(piece, 0, Math.max(0, length));
+        Answer answer = parse(received.toString(ISO_8859_1), length < 0);
+        if (answer != null) {
+          return answer;
+        }
+        if (length < 0) {
+          throw new IOException(
+              received.size() == 0
+                  ? "the connection was closed"
+                  : "the connection was closed after " + received.toString(UTF_8));
+        }
+      }
+    }
+    throw deadline.passed() ? new SocketTimeoutException() : new IOException("over 1 MiB came");
+  }
+
+  /** A server that has not read the whole request resets the connection after its answer. */
+  private static int read(InputStream in, byte[] piece) throws IOException {
+    try {
+      return in.read(piece);
+    } catch (SocketException _) {
+      return -1;
+    }
+  }
+
+  /** The answer in these bytes, which are one character each, or null if it is not whole. */
+  static @Nullable Answer parse(String bytes, boolean closed) {
+    Matcher status = STATUS.matcher(bytes);
+    Matcher end = END_OF_HEAD.matcher(bytes);
+    if (!status.lookingAt() || !end.find()) {
+      return null;
+    }
+    String head = bytes.substring(0, end.start());
+    String rest = bytes.substring(end.end());
+    Matcher length = LENGTH.matcher(head);
+    boolean endsWithClose = false;
+    String body;
+    if (CHUNKED.matcher(head).find()) {
+      body = joinChunks(rest);
+    } else if (length.find()) {
+      int size = Integer.parseInt(length.group(1));
+      body = rest.length() < size ? null : rest.substring(0, size);
+    } else {
+      endsWithClose = true;
+      body = closed ? rest : null;
+    }
+    return body == null
+        ? null
+        : new Answer(
+            Integer.parseInt(status.group(1)),
+            new String(body.getBytes(ISO_8859_1), UTF_8),
+            endsWithClose);
+  }
+
+  private static @Nullable String joinChunks(String chunks) {
+    StringBuilder body = new StringBuilder();
+    Matcher size = CHUNK.matcher(chunks);
+    while (size.lookingAt()) {
+      int end = size.end() + Integer.parseInt(size.group(1), 16);
+      if (end == size.end()) {
+        return body.toString();
+      }
+      if (end > chunks.length()) {
+        break;
+      }
+      body.append(chunks, size.end(), end);
+      size.region(end, chunks.length());
+    }
+    return null;
+  }
+}

@@ -1,0 +1,137 @@
+package toystore.lab.grade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import toystore.lab.grade.judge.Dialects;
+import toystore.lab.grade.judge.ShopReply;
+import toystore.lab.grade.judge.ShopRequest;
+import toystore.lab.grade.judge.StageEvent;
+import toystore.lab.grade.judge.StageEvent.Call;
+import toystore.lab.grade.judge.StageEvent.Expected;
+import toystore.lab.grade.judge.StageHistory;
+import toystore.lab.grade.nodes.LoopbackPort;
+import toystore.lab.grade.nodes.StoreFile;
+import toystore.protocol.codec.Json;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.TextTable;
+
+/** Sends the requests of a stage, each once, and records its history. Threads may share it. */
+final class ShopClient {
+  private static final int SHOWN_CHARACTERS = 200;
+
+  private final StoreFile file;
+  private final StoreHabits habits;
+  private final Duration limit;
+  private final long origin = System.nanoTime();
+  private final Queue<StageEvent> events = new ConcurrentLinkedQueue<>();
+
+  ShopClient(StoreFile file, StoreHabits habits, Duration limit) {
+    this.file = file;
+    this.habits = habits;
+    this.limit = limit;
+  }
+
+  long now() {
+    return System.nanoTime() - origin;
+  }
+
+  void add(StageEvent event) {
+    events.add(event);
+  }
+
+  StageHistory history() {
+    return new StageHistory(List.copyOf(events));
+  }
+
+  Call ask(ShopRequest request, Expected expected) throws InterruptedException {
+    String line = requestLine(request);
+    String body = request instanceof ShopRequest.Buy buy ? body(buy) : "";
+    long begin = now();
+    ShopReply reply;
+    String received;
+    try {
+      PlainHttp.Answer answer =
+          PlainHttp.send(LoopbackPort.ofFrontEnd(file), http(line, body), limit);
+      reply = new Dialects(habits.notes::add).read(request, answer.status(), answer.body());
+      received = answer.status() + " " + answer.body();
+      if (answer.endsWithClose()) {
+        habits.notes.add("An answer has no length, and ends with its connection.");
+      }
+      if (expected == Expected.REFUSAL && answer.status() >= 500) {
+        habits.notes.add("A refusal has the status of a server's error.");
+      }
+    } catch (SocketTimeoutException _) {
+      reply = new ShopReply.Unanswered(true);
+      received = "no answer";
+    } catch (IOException e) {
+      reply = new ShopReply.Unanswered(false);
+      received = "no answer (" + ErrorText.reason(e) + ")";
+    }
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    long end = now();
+    String what =
+        shown(line + " " + body)
+            + " -> "
+            + shown(received)
+            + " in "
+            + (end - begin) / 1_000_000
+            + " ms";
+    Call call = new Call(begin, end, request, expected, reply, what);
+    add(call);
+    return call;
+  }
+
+  private String requestLine(ShopRequest request) {
+    String base = file.url().getRawPath();
+    return switch (request) {
+      case ShopRequest.ReadProduct(String name) ->
+          "GET " + base + file.routes().product().replace("{name}", encoded(name));
+      case ShopRequest.Buy _ -> "POST " + base + file.routes().buy();
+      case ShopRequest.ReadOrder(long number) ->
+          "GET " + base + file.routes().order().replace("{number}", Long.toString(number));
+    };
+  }
+
+  private String body(ShopRequest.Buy buy) {
+    return habits.takesForms
+        ? "name=" + encoded(buy.name()) + "&quantity=" + buy.quantity()
+        : "{\"name\": %s, \"quantity\": %s}"
+            .formatted(new String(Json.toJson(buy.name()), UTF_8), buy.quantity());
+  }
+
+  private String http(String line, String body) {
+    String type = habits.takesForms ? "application/x-www-form-urlencoded" : "application/json";
+    return line
+        + " HTTP/1.1\r\nHost: "
+        + file.url().getRawAuthority()
+        + "\r\nConnection: close\r\n"
+        + (body.isEmpty()
+            ? ""
+            : "Content-Type: "
+                + type
+                + "\r\nContent-Length: "
+                + body.getBytes(UTF_8).length
+                + "\r\n")
+        + "\r\n"
+        + body;
+  }
+
+  private static String encoded(String name) {
+    return URLEncoder.encode(name, UTF_8).replace("+", "%20");
+  }
+
+  private static String shown(String text) {
+    String line = text.strip().replaceAll("\\s+", " ");
+    return TextTable.printable(
+        line.length() > SHOWN_CHARACTERS ? line.substring(0, SHOWN_CHARACTERS) + "..." : line);
+  }
+}

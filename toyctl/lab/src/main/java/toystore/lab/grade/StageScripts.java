@@ -1,0 +1,313 @@
+package toystore.lab.grade;
+
+import static toystore.lab.grade.judge.StageEvent.Expected.REFUSAL;
+import static toystore.lab.grade.judge.StageEvent.Expected.SUCCESS;
+import static toystore.lab.grade.judge.StageEvent.Expected.TRUTH;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import toystore.lab.grade.GradedStore.StageOver;
+import toystore.lab.grade.judge.GradeFinding;
+import toystore.lab.grade.judge.RecordComparison;
+import toystore.lab.grade.judge.ShopReply;
+import toystore.lab.grade.judge.ShopRequest;
+import toystore.lab.grade.judge.ShopRequest.Buy;
+import toystore.lab.grade.judge.ShopRequest.ReadOrder;
+import toystore.lab.grade.judge.ShopRequest.ReadProduct;
+import toystore.lab.grade.judge.StageChecker;
+import toystore.lab.grade.judge.StageEvent.Call;
+import toystore.lab.grade.judge.StageEvent.Expected;
+import toystore.lab.grade.judge.StageEvent.Kill;
+import toystore.lab.grade.judge.StageHistory;
+import toystore.lab.grade.nodes.StoreFile.Node;
+import toystore.toyctl.cluster.ParallelTasks;
+
+/** The steps of each stage. They only act and record; {@link StageChecker} judges afterwards. */
+final class StageScripts {
+  private static final int CLIENTS = 8;
+  private static final String UNKNOWN_PRODUCT = "NoSuchToy";
+
+  private final GradedStore store;
+  private final ShopClient client;
+  private final Map<String, Long> stock;
+  private final StockBudget budget;
+  private final Random random;
+  private final List<GradeFinding> fieldFindings = new ArrayList<>();
+  private @Nullable RecordComparison comparison;
+
+  StageScripts(GradedStore store, Map<String, Long> stock, Random random) {
+    this.store = store;
+    this.client = store.client();
+    this.stock = stock;
+    this.budget = new StockBudget(stock, random);
+    this.random = random;
+  }
+
+  boolean hasStockFor(GradeStage stage) {
+    return budget.units() >= stage.units;
+  }
+
+  /** The findings that the history alone does not show. */
+  List<GradeFinding> findings() {
+    return fieldFindings;
+  }
+
+  /** The comparison of the replicas, if the stage has judged one. */
+  Optional<RecordComparison> comparison() {
+    return Optional.ofNullable(comparison);
+  }
+
+  void run(GradeStage stage) throws IOException, InterruptedException {
+    store.awaitFirstSale(budget);
+    store.awaitReplicasAtStart();
+    switch (stage) {
+      case API -> api();
+      case CACHE -> cache();
+      case FOLLOWER -> replicaReturns(store.file().replicas().getFirst());
+      case LEADER -> replicaReturns(store.file().replicas().getLast());
+      case RACE -> race();
+      case CRASH -> crash();
+      case RESTART -> restart();
+    }
+  }
+
+  private void api() throws InterruptedException {
+    for (String name : store.file().products()) {
+      if (!stock.containsKey(name)) {
+        ask(new ReadProduct(name), SUCCESS);
+      }
+    }
+    // Another product than the one that was bought, so that a stale cache fails only its own stage.
+    String product = budget.products().getLast();
+    StageChecker.wrongProduct(ask(new ReadProduct(product), SUCCESS)).ifPresent(fieldFindings::add);
+    ask(new ReadProduct(UNKNOWN_PRODUCT), REFUSAL);
+    readOrders();
+    ask(new ReadOrder(client.history().sales().getLast().order().number() + 1_000_000), REFUSAL);
+    ask(new Buy(UNKNOWN_PRODUCT, 1), REFUSAL);
+    long left = left(product);
+    for (long quantity : List.of(left + 1, 0L, -1L)) {
+      ask(new Buy(product, quantity), REFUSAL);
+      ask(new ReadProduct(product), SUCCESS);
+    }
+  }
+
+  private void cache() throws InterruptedException {
+    for (String product : budget.products()) {
+      for (Buy buy : budget.take(2, List.of(product))) {
+        ask(new ReadProduct(product), SUCCESS);
+        ask(buy, SUCCESS);
+        ask(new ReadProduct(product), SUCCESS);
+      }
+    }
+  }
+
+  private void replicaReturns(Node replica) throws IOException, InterruptedException {
+    buy(3, SUCCESS);
+    readOrders();
+    buy(1, SUCCESS);
+    kill(List.of(replica), replica.name());
+    buy(3, SUCCESS);
+    readOrders();
+    store.restart(List.of(replica), replica.name());
+    store.awaitReads();
+    boolean differs = compareReplicas();
+    buy(3, SUCCESS);
+    readOrders();
+    if (!differs) {
+      var _ = compareReplicas();
+    }
+  }
+
+  private void race() throws InterruptedException {
+    // Clients get in each other's way only at the same product.
+    List<String> few = budget.products().stream().limit(2).toList();
+    buyTogether(budget.take(Math.min(80, budget.share(2)), few), _ -> {});
+    List<String> contested =
+        List.copyOf(stock.keySet()).reversed().stream()
+            .filter(product -> left(product) >= 3)
+            .filter(
+                product -> {
+                  StageHistory history = client.history();
+                  return history.purchasesOf(product).stream().noneMatch(history::isUnknown);
+                })
+            .limit(5)
+            .toList();
+    for (String product : contested) {
+      buyTogether(Collections.nCopies(CLIENTS, new Buy(product, left(product) / 2 + 1)), _ -> {});
+    }
+    var _ = store.await(ordersAndStock());
+  }
+
+  /** The leader goes first and last, because most is lost with it. */
+  private void crash() throws IOException, InterruptedException {
+    List<Node> victims = new ArrayList<>(store.file().replicas());
+    Node leader = victims.removeLast();
+    Collections.shuffle(victims, random);
+    victims.addFirst(leader);
+    victims.add(leader);
+    int perRound = Math.clamp(budget.share(victims.size()), 3, 60);
+    readOrders(TRUTH);
+    for (Node victim : victims) {
+      List<Buy> rush = budget.take(perRound - perRound / 4);
+      int killAt = rush.size() / 3 + random.nextInt(1 + rush.size() / 3);
+      AtomicBoolean killed = new AtomicBoolean();
+      buyTogether(
+          rush,
+          index -> {
+            if (index == killAt) {
+              client.add(new Kill(client.now(), victim.name()));
+              store.nodes().signal(victim);
+              killed.set(true);
+            }
+          });
+      if (killed.get()) {
+        store.nodes().kill(List.of(victim));
+        restartWhileBuying(victim, budget.take(perRound / 4));
+      }
+      store.awaitReads();
+      if (compareReplicas()) {
+        // The store has had a whole wait, so one more look shows its other faults.
+        var _ = ordersAndStock().holds();
+        return;
+      }
+      if (!store.await(ordersAndStock())) {
+        return;
+      }
+    }
+  }
+
+  /** The pauses grow, so that the few purchases cover a start of any length. */
+  private void restartWhileBuying(Node victim, List<Buy> purchases) throws InterruptedException {
+    AtomicBoolean started = new AtomicBoolean();
+    ParallelTasks.forEach(
+        List.of(true, false),
+        starts -> {
+          if (starts) {
+            store.restart(List.of(victim), victim.name());
+            started.set(true);
+          }
+          for (int i = 0; i < purchases.size() && !started.get(); i++) {
+            ask(purchases.get(i), TRUTH);
+            Thread.sleep((long) (10 * Math.pow(1.4, i)));
+          }
+          return starts;
+        });
+  }
+
+  private void restart() throws IOException, InterruptedException {
+    buy(5, TRUTH);
+    readOrders(TRUTH);
+    kill(store.file().nodes(), Kill.EVERY_NODE);
+    store.restart(store.file().nodes(), Kill.EVERY_NODE);
+    store.awaitReads();
+    var _ = store.awaitAgreement();
+    boolean kept = store.await(ordersAndStock());
+    store.awaitFirstSale(budget);
+    buy(3, TRUTH);
+    if (kept) {
+      var _ = store.await(ordersAndStock());
+    }
+  }
+
+  /** The first stock, less what was acknowledged. */
+  private long left(String product) {
+    return stock.getOrDefault(product, 0L)
+        - client.history().sales().stream()
+            .filter(sale -> sale.order().name().equals(product))
+            .mapToLong(sale -> sale.order().quantity())
+            .sum();
+  }
+
+  /** A store that hangs where it must answer would cost a whole wait for each further request. */
+  private Call ask(ShopRequest request, Expected expected) throws InterruptedException {
+    Call call = client.ask(request, expected);
+    if (call.reply().timedOut() && expected != TRUTH) {
+      throw new StageOver();
+    }
+    return call;
+  }
+
+  private void buy(int count, Expected expected) throws InterruptedException {
+    for (Buy buy : budget.take(count)) {
+      ask(buy, expected);
+    }
+  }
+
+  /**
+   * @param before gets the index of each purchase, just before it is sent
+   */
+  private void buyTogether(List<Buy> purchases, IntConsumer before) throws InterruptedException {
+    CountDownLatch ready = new CountDownLatch(CLIENTS);
+    AtomicInteger next = new AtomicInteger();
+    ParallelTasks.forEach(
+        IntStream.range(0, CLIENTS).boxed().toList(),
+        number -> {
+          ready.countDown();
+          ready.await();
+          for (int i = next.getAndIncrement(); i < purchases.size(); i = next.getAndIncrement()) {
+            before.accept(i);
+            if (ask(purchases.get(i), TRUTH).reply().timedOut()) {
+              break;
+            }
+          }
+          return number;
+        });
+  }
+
+  private void kill(List<Node> nodes, String name) {
+    client.add(new Kill(client.now(), name));
+    store.nodes().kill(nodes);
+  }
+
+  private void readOrders() throws InterruptedException {
+    readOrders(SUCCESS);
+  }
+
+  private void readOrders(Expected expected) throws InterruptedException {
+    for (ShopRequest read : orderReads()) {
+      ask(read, expected);
+    }
+  }
+
+  private Set<ShopRequest> orderReads() {
+    Set<ShopRequest> reads = new LinkedHashSet<>();
+    client.history().sales().forEach(sale -> reads.add(new ReadOrder(sale.order().number())));
+    return reads;
+  }
+
+  /** Each try reads all products, and the orders that no earlier try has found. */
+  private GradedStore.Probe ordersAndStock() {
+    Set<ShopRequest> open = orderReads();
+    stock.keySet().forEach(product -> open.add(new ReadProduct(product)));
+    return () -> {
+      for (ShopRequest read : List.copyOf(open)) {
+        ShopReply reply = ask(read, TRUTH).reply();
+        if (reply instanceof ShopReply.Found) {
+          open.remove(read);
+        } else if (reply.timedOut()) {
+          return false;
+        }
+      }
+      return new StageChecker(client.history()).findings().isEmpty();
+    };
+  }
+
+  /** Returns whether the replicas differ. */
+  private boolean compareReplicas() throws InterruptedException {
+    comparison = store.awaitAgreement();
+    return !comparison.findings().isEmpty();
+  }
+}

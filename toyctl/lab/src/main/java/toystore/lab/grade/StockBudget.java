@@ -1,0 +1,59 @@
+package toystore.lab.grade;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import toystore.lab.grade.judge.ShopRequest.Buy;
+
+/**
+ * Chooses purchases that sell out no product, because a sold-out one may refill itself. A fifth of
+ * each stock stays, so that a store which takes some twice does not sell out either.
+ */
+final class StockBudget {
+  private final Map<String, Long> spare = new LinkedHashMap<>();
+  private final Random random;
+  private final int largest;
+
+  StockBudget(Map<String, Long> stock, Random random) {
+    this.random = random;
+    stock.forEach((name, units) -> spare.put(name, Math.clamp(units - 1 - units / 5, 0L, 10_000L)));
+    this.largest = Math.clamp(1 + units() / 150, 1, 3);
+  }
+
+  long units() {
+    return spare.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** The products that can still be bought. */
+  List<String> products() {
+    return spare.keySet().stream().filter(name -> spare.get(name) > 0).toList();
+  }
+
+  /** Up to this many purchases of any products. */
+  List<Buy> take(long count) {
+    return take(count, products());
+  }
+
+  /** Up to this many purchases of these products. */
+  List<Buy> take(long count, List<String> products) {
+    List<Buy> purchases = new ArrayList<>();
+    List<String> left = new ArrayList<>(products);
+    left.retainAll(products());
+    while (purchases.size() < count && !left.isEmpty()) {
+      String name = left.get(random.nextInt(left.size()));
+      long quantity = Math.min(1 + random.nextInt(largest), spare.getOrDefault(name, 0L));
+      purchases.add(new Buy(name, quantity));
+      if (spare.merge(name, -quantity, Long::sum) == 0) {
+        left.remove(name);
+      }
+    }
+    return purchases;
+  }
+
+  /** How many purchases each of several rounds can have. */
+  long share(int rounds) {
+    return 2 * units() / (1 + largest) / rounds;
+  }
+}

@@ -1,0 +1,19 @@
+package toystore.lab.grade.judge;
+
+/** A request to one of the three routes. */
+public sealed interface ShopRequest {
+  record ReadProduct(String name) implements ShopRequest {}
+
+  record Buy(String name, long quantity) implements ShopRequest {}
+
+  record ReadOrder(long number) implements ShopRequest {}
+
+  /** The subject of a sentence about this request. */
+  default String inWords() {
+    return switch (this) {
+      case ReadProduct read -> "The query of the product " + read.name();
+      case Buy buy -> "A purchase of " + buy.quantity() + " " + buy.name();
+      case ReadOrder read -> "The query of order " + read.number();
+    };
+  }
+}

@@ -1,0 +1,171 @@
+package toystore.lab.grade.judge;
+
+import static toystore.lab.grade.judge.GradeFinding.firstOf;
+import static toystore.lab.grade.judge.UsualCause.NOT_COPIED;
+import static toystore.lab.grade.judge.UsualCause.NO_FAILOVER;
+import static toystore.lab.grade.judge.UsualCause.RACE;
+import static toystore.lab.grade.judge.UsualCause.UNCHECKED_INPUT;
+import static toystore.lab.grade.judge.UsualCause.WRONG_ANSWER;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import toystore.lab.grade.judge.ShopReply.Found;
+import toystore.lab.grade.judge.ShopReply.InStock;
+import toystore.lab.grade.judge.ShopReply.Refused;
+import toystore.lab.grade.judge.ShopReply.Unreadable;
+import toystore.lab.grade.judge.ShopRequest.Buy;
+import toystore.lab.grade.judge.ShopRequest.ReadOrder;
+import toystore.lab.grade.judge.ShopRequest.ReadProduct;
+import toystore.lab.grade.judge.StageEvent.Call;
+import toystore.lab.grade.judge.StageEvent.Expected;
+import toystore.lab.grade.judge.StageHistory.Sale;
+
+/**
+ * Finds what clients can hold against a store. The rules are the same in all stages, which differ
+ * only in their requests and in what they {@linkplain Expected expect} of each.
+ */
+public record StageChecker(StageHistory history) {
+  public List<GradeFinding> findings() {
+    return Stream.of(
+            calls(Expected.REFUSAL).flatMap(call -> notRefused(call).stream()),
+            firstOf(notServed()),
+            firstOf(lostOrders()),
+            firstOf(repeatedNumbers()),
+            firstOf(new StockSums(history).findings()))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  /** Checks the fields of a product that the other rules do not need. */
+  public static Optional<GradeFinding> wrongProduct(Call read) {
+    if (!(read.request() instanceof ReadProduct(String name)
+        && read.reply() instanceof InStock stock)) {
+      return Optional.empty();
+    }
+    String shown = stock.name();
+    if (shown != null && stock.priced() && shown.strip().equalsIgnoreCase(name)) {
+      return Optional.empty();
+    }
+    String problem =
+        shown == null || !stock.priced()
+            ? new Unreadable(shown == null ? "name" : "price").failure()
+            : "was answered with " + shown;
+    return Optional.of(
+        GradeFinding.of(
+            read.request().inWords() + " " + problem + ".", WRONG_ANSWER, Stream.of(read)));
+  }
+
+  /** The finding for a request that had to succeed. */
+  public GradeFinding failed(Call call) {
+    return GradeFinding.of(
+        "%s %s%s."
+            .formatted(
+                call.request().inWords(), call.reply().failure(), history.afterKill(call.end())),
+        history.cause(call.end(), WRONG_ANSWER, NO_FAILOVER),
+        history.withKill(call.end(), Stream.of(call)));
+  }
+
+  private Stream<Call> calls(Expected expected) {
+    return history.all(Call.class).filter(call -> call.expected() == expected);
+  }
+
+  private static Optional<GradeFinding> notRefused(Call call) {
+    if (call.reply() instanceof Refused) {
+      return Optional.empty();
+    }
+    boolean sold = call.reply().succeeded() && call.request() instanceof Buy;
+    ShopReply failure = call.reply() instanceof Unreadable ? new Unreadable("error") : call.reply();
+    return Optional.of(
+        GradeFinding.of(
+            "%s must be refused, and %s."
+                .formatted(
+                    call.request().inWords(),
+                    call.reply().succeeded() ? "succeeded" : failure.failure()),
+            sold ? UNCHECKED_INPUT : WRONG_ANSWER,
+            Stream.of(call)));
+  }
+
+  /** A failed query of an order is a lost order, which has its own finding. */
+  private Stream<GradeFinding> notServed() {
+    return calls(Expected.SUCCESS)
+        .filter(call -> !call.reply().succeeded() && !(call.request() instanceof ReadOrder))
+        .map(this::failed);
+  }
+
+  private Stream<GradeFinding> lostOrders() {
+    Map<ShopRequest, List<Call>> reads =
+        history
+            .all(Call.class)
+            .filter(call -> call.expected() != Expected.ANYTHING)
+            .collect(Collectors.groupingBy(Call::request));
+    return history.sales().stream()
+        .flatMap(
+            sale -> {
+              List<Call> own = reads.getOrDefault(new ReadOrder(sale.order().number()), List.of());
+              return own.stream()
+                  .filter(read -> read.begin() >= sale.call().end())
+                  .filter(read -> contradicts(read, sale, read.equals(own.getLast())))
+                  .limit(1)
+                  .map(read -> lost(sale, read));
+            });
+  }
+
+  /** Where errors are allowed, the grader repeats a query, and only the last error counts. */
+  private static boolean contradicts(Call read, Sale sale, boolean isLast) {
+    return read.reply() instanceof Found(ShopOrder shown)
+        ? !shown.comparable().equals(sale.order().comparable())
+        : isLast || read.expected() == Expected.SUCCESS;
+  }
+
+  private GradeFinding lost(Sale sale, Call read) {
+    String now =
+        !(read.reply() instanceof Found(ShopOrder shown))
+            ? "its query " + read.reply().failure()
+            : shown.number() == sale.order().number()
+                ? "is " + shown.content()
+                : "its query shows order " + shown.number();
+    // If two purchases have got the number, a kill after both is not to blame.
+    List<Call> owners =
+        history.sales().stream()
+            .filter(other -> other.order().number() == sale.order().number())
+            .map(Sale::call)
+            .filter(call -> call.end() <= read.begin())
+            .toList();
+    boolean shared = owners.size() > 1 && read.reply() instanceof Found;
+    long time = shared ? owners.stream().mapToLong(Call::end).max().orElseThrow() : read.end();
+    return GradeFinding.of(
+        "%s was acknowledged, and %s%s."
+            .formatted(sale.order().inWords(), now, history.afterKill(time)),
+        history.cause(time, shared ? RACE : WRONG_ANSWER, NOT_COPIED),
+        history.withKill(time, Stream.of(sale.call(), read)));
+  }
+
+  private Stream<GradeFinding> repeatedNumbers() {
+    Map<Long, List<Sale>> byNumber =
+        history.sales().stream()
+            .collect(
+                Collectors.groupingBy(
+                    sale -> sale.order().number(), TreeMap::new, Collectors.toList()));
+    return byNumber.values().stream()
+        .filter(sales -> sales.size() > 1)
+        .map(sales -> repeated(sales.get(0), sales.get(1)));
+  }
+
+  private GradeFinding repeated(Sale first, Sale second) {
+    long time = Math.max(first.call().end(), second.call().end());
+    return GradeFinding.of(
+        "The number %d was given to %s and again to %s%s."
+            .formatted(
+                first.order().number(),
+                first.order().quantity() + " " + first.order().name(),
+                second.order().quantity() + " " + second.order().name(),
+                history.afterKill(time)),
+        history.cause(time, RACE, NOT_COPIED),
+        history.withKill(time, Stream.of(first.call(), second.call())));
+  }
+}

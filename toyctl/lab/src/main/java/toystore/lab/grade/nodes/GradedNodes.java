@@ -1,0 +1,247 @@
+package toystore.lab.grade.nodes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import toystore.client.Deadline;
+import toystore.lab.grade.nodes.StoreFile.Node;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** The processes of a graded store during one stage, in a fresh copy of its folder. */
+public final class GradedNodes implements AutoCloseable {
+  /** Linux keeps the port of a closed connection for 60 s. */
+  private static final Duration TIME_WAIT = Duration.ofSeconds(65);
+
+  private static final Pattern IN_USE = Pattern.compile("(?i)already in use|EADDRINUSE");
+  private static final Duration POLL = Duration.ofMillis(50);
+  private static final int MOST_BYTES_OF_ORDERS = 16 << 20;
+
+  private final StoreFile file;
+  private final Path folder;
+  private final Duration startLimit;
+  private final Consumer<String> progress;
+  private final Map<Node, List<ShellProcess>> runs = new LinkedHashMap<>();
+
+  /** A node that does not run although it should. */
+  public record Trouble(String node, String problem, List<String> lastLines) {
+    /** The error for a store that cannot be started. */
+    public ToyctlException error() {
+      return new ToyctlException(
+          ExitCode.FAILED, node, ShellProcess.withOutput("it " + problem, lastLines), null);
+    }
+  }
+
+  public GradedNodes(
+      StoreFile file, FolderCopies copies, Duration startLimit, Consumer<String> progress)
+      throws IOException {
+    this.file = file;
+    this.folder = copies.fresh();
+    this.startLimit = startLimit;
+    this.progress = progress;
+    file.nodes().forEach(node -> runs.put(node, new CopyOnWriteArrayList<>()));
+  }
+
+  /** Throws if another program listens, which the grader would take for the store. */
+  public void requireFreePorts() {
+    for (Node node : file.nodes()) {
+      requireFree(node.name(), port(node));
+    }
+    requireFree(file.url().toString(), LoopbackPort.ofFrontEnd(file));
+  }
+
+  private static void requireFree(String user, LoopbackPort port) {
+    if (port.accepts()) {
+      throw new ToyctlException(
+          ExitCode.IN_USE,
+          user,
+          "another program listens on the port " + port.number() + "; stop it first",
+          "lsof -i :" + port.number());
+    }
+  }
+
+  private LoopbackPort port(Node node) {
+    return LoopbackPort.of(node.port(), file.url().getHost(), "localhost");
+  }
+
+  /** Starts a node, and waits until its port accepts. */
+  public Optional<Trouble> start(Node node) throws IOException, InterruptedException {
+    Path directory = folder.resolve(node.dir());
+    if (!Files.isDirectory(directory)) {
+      throw new ToyctlException(
+          ExitCode.USAGE, node.name(), "'dir' is no directory: " + node.dir(), null);
+    }
+    Deadline timeWait = Deadline.in(TIME_WAIT);
+    for (boolean first = true; ; first = false) {
+      boolean blocked = port(node).isInTimeWait();
+      ShellProcess process = ShellProcess.start(node.run(), directory, node.env(), null);
+      runsOf(node).add(process);
+      if (listens(node, process)) {
+        process.rememberProcesses();
+        return Optional.empty();
+      }
+      boolean ended = !process.isRunning();
+      process.close();
+      // The shell has the codes 126 and 127 for a program that it cannot run.
+      boolean ran = ended && process.exitCode() != 126 && process.exitCode() != 127;
+      if (timeWait.passed() || !(lacksPort(process) || (blocked && ran))) {
+        return Optional.of(
+            ended
+                ? trouble(node, process)
+                : new Trouble(
+                    node.name(),
+                    "does not listen on the port " + node.port(),
+                    process.lastLines()));
+      }
+      if (first) {
+        progress.accept(
+            "%s has not started (%s); trying again for a minute, because a port is in TIME_WAIT"
+                .formatted(
+                    node.name(), process.lastLines().stream().reduce("no output", (_, l) -> l)));
+      }
+      runsOf(node).remove(process);
+      Thread.sleep(Duration.ofSeconds(2));
+    }
+  }
+
+  private boolean listens(Node node, ShellProcess process) throws InterruptedException {
+    Deadline deadline = Deadline.in(startLimit);
+    boolean accepts = false;
+    // A node can still fail at its second port, so it must outlive one more pause.
+    while (process.isRunning() && !lacksPort(process)) {
+      if (accepts || deadline.passed()) {
+        return accepts;
+      }
+      accepts = port(node).accepts();
+      Thread.sleep(POLL);
+    }
+    return false;
+  }
+
+  private static boolean lacksPort(ShellProcess process) {
+    return IN_USE.matcher(process.output()).find();
+  }
+
+  private static Trouble trouble(Node node, ShellProcess process) {
+    int code = process.exitCode();
+    process.close();
+    return new Trouble(
+        node.name(),
+        "has ended with the exit code "
+            + code
+            + (code == 0 ? ", but must stay in the foreground" : ""),
+        process.lastLines());
+  }
+
+  /** The first node that has ended without a kill. */
+  public Optional<Trouble> ended() {
+    return file.nodes().stream()
+        .flatMap(
+            node ->
+                runsOf(node).stream()
+                    .filter(ShellProcess::endedByItself)
+                    .map(process -> trouble(node, process)))
+        .findFirst();
+  }
+
+  /** The front end runs, but has this problem. */
+  public Trouble atFrontEnd(String problem) {
+    Node front =
+        file.nodes().stream()
+            .filter(node -> node.port() == file.port())
+            .findFirst()
+            .orElse(file.nodes().getLast());
+    return new Trouble(front.name(), problem, runsOf(front).getLast().lastLines());
+  }
+
+  /** Crashes a node, and does not wait for its end. */
+  public void signal(Node node) {
+    runsOf(node).forEach(ShellProcess::signal);
+  }
+
+  /** Crashes the nodes at the same moment, and waits for their end. */
+  public void kill(List<Node> nodes) {
+    nodes.forEach(this::signal);
+    nodes.stream()
+        .map(this::runsOf)
+        .filter(own -> !own.isEmpty())
+        .forEach(own -> own.getLast().close());
+  }
+
+  /**
+   * The text of a replica's orders.
+   *
+   * @throws IOException with a phrase for users if there is none
+   */
+  public String orders(Node node, Duration limit) throws IOException, InterruptedException {
+    Path orders = node.orders();
+    String command = node.ordersCommand();
+    if (command == null) {
+      if (orders == null) {
+        throw new IOException(node.name() + " has neither 'orders' nor 'orders-command'");
+      }
+      return text(folder.resolve(orders), orders + " of " + node.name());
+    }
+    Path printed = folder.resolveSibling("orders-" + node.port());
+    try (ShellProcess process =
+        ShellProcess.start(command, folder.resolve(node.dir()), node.env(), printed)) {
+      if (!process.succeedsWithin(limit)) {
+        throw new IOException(
+            "the orders-command of " + node.name() + ": " + process.describeEnd());
+      }
+    }
+    return text(printed, "the output of the orders-command of " + node.name());
+  }
+
+  private static String text(Path path, String name) throws IOException {
+    if (!Files.isRegularFile(path)) {
+      throw new IOException("there is no file " + name);
+    }
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(path)) {
+      bytes = in.readNBytes(MOST_BYTES_OF_ORDERS);
+    } catch (IOException e) {
+      throw new IOException(name + ": " + ErrorText.reason(e), e);
+    }
+    String text = new String(bytes, UTF_8);
+    if (bytes.length == MOST_BYTES_OF_ORDERS || text.indexOf(0) >= 0) {
+      throw new IOException(name + " is no text of less than 16 MiB");
+    }
+    return text.replace("\uFEFF", "");
+  }
+
+  /** The end of what each node has printed in each of its runs. */
+  public Map<String, String> outputs() {
+    Map<String, String> outputs = new LinkedHashMap<>();
+    runs.forEach(
+        (node, own) ->
+            outputs.put(
+                node.name(),
+                own.stream()
+                    .map(ShellProcess::output)
+                    .collect(Collectors.joining("\n--- killed, and started again ---\n"))));
+    return outputs;
+  }
+
+  private List<ShellProcess> runsOf(Node node) {
+    return runs.getOrDefault(node, List.of());
+  }
+
+  @Override
+  public void close() {
+    kill(file.nodes());
+  }
+}

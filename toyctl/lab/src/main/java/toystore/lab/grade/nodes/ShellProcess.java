@@ -1,0 +1,197 @@
+package toystore.lab.grade.nodes;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.datadir.ProcessLiveness;
+import toystore.toyctl.cluster.process.DetachedProcess;
+
+/** A command of a graded store, with all processes that it starts and the end of their output. */
+final class ShellProcess implements AutoCloseable {
+  /**
+   * Runs the command in a process group of its own, and kills that group when the input ends. One
+   * signal thus crashes all processes at once, even if the grader itself was killed.
+   */
+  private static final String WRAPPER =
+      """
+      set -m
+      /bin/sh -c "$1" </dev/null &
+      job=$!
+      exec >/dev/null 2>&1
+      { read -r _; kill -KILL -- "-$job"; } &
+      wait "$job"
+      """;
+
+  /** A process that leaves the group still has this variable, by which Linux finds it. */
+  private static final String MARK = "TOYCTL_GRADE_PROCESS";
+
+  private static final int KEPT_CHARACTERS = 100_000;
+  private static final int SHOWN_LINES = 8;
+  private static final Duration END_LIMIT = Duration.ofSeconds(20);
+
+  private final Process process;
+  private final String mark;
+  private final Thread reader;
+  private final StringBuilder output = new StringBuilder();
+  private final Set<ProcessHandle> started = ConcurrentHashMap.newKeySet();
+  private volatile boolean killed;
+
+  private ShellProcess(Process process, String mark, InputStream output) {
+    this.process = process;
+    this.mark = mark;
+    this.reader = Thread.ofPlatform().daemon().unstarted(() -> keepEnd(output));
+  }
+
+  /**
+   * @param stdout a file for the standard output, or null to keep it with the errors
+   */
+  static ShellProcess start(
+      String command, Path directory, Map<String, String> variables, @Nullable Path stdout)
+      throws IOException {
+    List<String> words = new ArrayList<>(DetachedProcess.detachPrefix());
+    Path bash = DetachedProcess.find("bash", System.getenv("PATH")).orElse(Path.of("/bin/bash"));
+    words.addAll(List.of(bash.toString(), "-p", "-c", WRAPPER, "bash", command));
+    ProcessBuilder builder = new ProcessBuilder(words).directory(directory.toFile());
+    if (stdout == null) {
+      builder.redirectErrorStream(true);
+    } else {
+      builder.redirectOutput(stdout.toFile());
+    }
+    String mark = UUID.randomUUID().toString();
+    // A kill would lose the output that Python has buffered.
+    builder.environment().put("PYTHONUNBUFFERED", "1");
+    builder.environment().putAll(variables);
+    builder.environment().put(MARK, mark);
+    Process process = builder.start();
+    ShellProcess shell =
+        new ShellProcess(
+            process, mark, stdout == null ? process.getInputStream() : process.getErrorStream());
+    shell.reader.start();
+    return shell;
+  }
+
+  private void keepEnd(InputStream stream) {
+    char[] piece = new char[8192];
+    try (Reader text = new InputStreamReader(stream, UTF_8)) {
+      for (int length = text.read(piece); length >= 0; length = text.read(piece)) {
+        synchronized (output) {
+          output.append(piece, 0, length);
+          output.delete(0, Math.max(0, output.length() - KEPT_CHARACTERS));
+        }
+      }
+    } catch (IOException _) {
+      // The stream is closed when the process has ended.
+    }
+  }
+
+  String output() {
+    synchronized (output) {
+      return output.toString();
+    }
+  }
+
+  List<String> lastLines() {
+    List<String> lines = output().lines().filter(line -> !line.isBlank()).toList();
+    return lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()).stream()
+        .map(line -> TextTable.printable(line.replace('\t', ' ')))
+        .map(line -> line.length() > 300 ? line.substring(0, 300) + "..." : line)
+        .toList();
+  }
+
+  boolean isRunning() {
+    return process.isAlive();
+  }
+
+  boolean endedByItself() {
+    return !killed && !isRunning();
+  }
+
+  int exitCode() {
+    return process.exitValue();
+  }
+
+  boolean succeedsWithin(Duration limit) throws InterruptedException {
+    return process.waitFor(limit) && exitCode() == 0;
+  }
+
+  /** Ends a command that has failed or takes too long, and says which of the two it was. */
+  String describeEnd() {
+    String problem =
+        isRunning()
+            ? "it has not ended in time, which --wait lengthens"
+            : "it has ended with the exit code " + exitCode();
+    close();
+    return withOutput(problem, lastLines());
+  }
+
+  static String withOutput(String problem, List<String> lastLines) {
+    return lastLines.isEmpty()
+        ? problem + "; it has printed nothing"
+        : problem + "; its output ends with:\n    " + String.join("\n    ", lastLines);
+  }
+
+  /** A dying process has no variables any more, so {@link #close} must know it from before. */
+  void rememberProcesses() {
+    process.descendants().forEach(started::add);
+  }
+
+  /** Crashes the processes, and does not wait. */
+  void signal() {
+    killed = killed || isRunning();
+    try {
+      process.getOutputStream().close();
+    } catch (IOException _) {
+      // The wrapper has ended, and has killed the group.
+    }
+  }
+
+  /** Kills all processes, and waits until their ports and files are free, even after Ctrl-C. */
+  @Override
+  public void close() {
+    rememberProcesses();
+    signal();
+    Deadline deadline = Deadline.in(END_LIMIT);
+    boolean interrupted = false;
+    boolean alive = true;
+    while (alive && !deadline.passed()) {
+      interrupted |= Thread.interrupted();
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+      // The wrapper goes last, because it kills the group on systems that show no variables.
+      if (!isRunning() || deadline.left().compareTo(END_LIMIT.dividedBy(2)) < 0) {
+        ProcessHandle.allProcesses().filter(this::isMarked).forEach(started::add);
+        started.removeIf(each -> !ProcessLiveness.isAlive(each));
+        started.forEach(ProcessHandle::destroyForcibly);
+        alive = !started.isEmpty() || reader.isAlive();
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean isMarked(ProcessHandle other) {
+    try {
+      Path variables = Path.of("/proc", Long.toString(other.pid()), "environ");
+      return Files.readString(variables, ISO_8859_1).contains(MARK + "=" + mark);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

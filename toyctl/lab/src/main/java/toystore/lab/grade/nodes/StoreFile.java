@@ -1,0 +1,61 @@
+package toystore.lab.grade.nodes;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The description of a store for {@code toyctl grade}, which {@link StoreFileReader} has checked.
+ *
+ * @param url the front end, on loopback
+ * @param products the products to use, or none for those of the ten toys that the store has
+ * @param nodes in the order of their starts
+ */
+public record StoreFile(
+    Path path,
+    URI url,
+    List<String> products,
+    Routes routes,
+    @Nullable String build,
+    List<Node> nodes) {
+  /** The paths of the three routes, with {@code {name}} and {@code {number}} in them. */
+  public record Routes(String product, String buy, String order) {}
+
+  /**
+   * @param id the id of an order replica, or null for another node
+   * @param dir the working directory, relative to the file's folder and inside it
+   * @param orders the replica's file of orders, relative to the file's folder and inside it
+   */
+  public record Node(
+      String name,
+      @Nullable Integer id,
+      String run,
+      Path dir,
+      Map<String, String> env,
+      int port,
+      @Nullable Path orders,
+      @Nullable String ordersCommand) {
+    public boolean showsOrders() {
+      return orders != null || ordersCommand != null;
+    }
+  }
+
+  public Path folder() {
+    return path.toAbsolutePath().resolveSibling(".");
+  }
+
+  public int port() {
+    return url.getPort() < 0 ? 80 : url.getPort();
+  }
+
+  /** The order replicas, from the lowest id to the highest. */
+  public List<Node> replicas() {
+    return nodes.stream()
+        .filter(node -> node.id() != null)
+        .sorted(Comparator.comparing(Node::id))
+        .toList();
+  }
+}

@@ -1,0 +1,64 @@
+package toystore.lab.grade.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DialectsTest {
+  private final List<String> notes = new ArrayList<>();
+  private final Dialects dialects = new Dialects(notes::add);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          200 | {"data": {"order_number": 7}}                 | Placed[number=7]       |
+          201 | {"data": {"order_number": 7}, "error": null}  | Placed[number=7]       |
+          200 | {"data": {"order_number": "7"}}               | Placed[number=7]       | as text
+          200 | {"data": {"data": {"order_number": 7.0}}}     | Placed[number=7]       | inside
+          200 | {"order_number": 7, "error": ""}              | Placed[number=7]       | no field 'data'
+          200 | 7                                             | Placed[number=7]       | alone
+          200 | {"data": {"order_number": -1}}                | Refused[unsure=false]  | negative
+          200 | {"error": {"code": 404, "message": "no"}}     | Refused[unsure=false]  | status 200
+          200 | {"data": {"error": "no"}}                     | Refused[unsure=false]  | status 200
+          200 | {"error": {"code": 503}}                      | Refused[unsure=true]   | status 200
+          500 | <html>                                        | Refused[unsure=false]  |
+          504 | ``                                            | Refused[unsure=true]   |
+          200 | {"data": {"id": 7}}                           | Unreadable[field=order_number] |
+          200 | {"data": {"order_number": 7.5}}               | Unreadable[field=order_number] |
+          200 | 7 toys                                        | Unreadable[field=order_number] |
+          200 | ``                                            | Unreadable[field=order_number] |
+          """)
+  @DisplayName("The answer to a purchase is read in each dialect, which is noted")
+  void readsPurchase(int status, String body, String reply, String note) {
+    assertThat(dialects.read(new ShopRequest.Buy("Tux", 1), status, body)).hasToString(reply);
+    if (note == null) {
+      assertThat(notes).isEmpty();
+    } else {
+      assertThat(notes).anyMatch(each -> each.contains(note));
+    }
+  }
+
+  @Test
+  @DisplayName("Products and orders are read likewise, and a missing field is named")
+  void readsQueries() {
+    ShopRequest product = new ShopRequest.ReadProduct("Tux");
+    ShopRequest order = new ShopRequest.ReadOrder(3);
+    String tux = "{\"data\": {\"name\": \"Tux\", \"quantity\": \"2\"}}";
+
+    assertThat(dialects.read(product, 200, tux)).isEqualTo(new ShopReply.InStock(2, "Tux", false));
+    assertThat(dialects.read(order, 200, tux))
+        .isEqualTo(new ShopReply.Found(new ShopOrder(3, "Tux", 2)));
+    assertThat(dialects.read(product, 200, "{\"data\": {\"stock\": 2}}"))
+        .isEqualTo(new ShopReply.Unreadable("quantity"));
+    assertThat(dialects.read(order, 200, "{\"data\": {\"toy\": \"Tux\", \"quantity\": 2}}"))
+        .isEqualTo(new ShopReply.Unreadable("name"));
+  }
+}
