@@ -98,15 +98,16 @@ public final class GradeCommand implements Callable<Integer> {
               output.data(result.stage(), result::text);
             }
           });
-    } catch (InterruptedException e) {
-      print(grader.report());
+    } catch (InterruptedException | ToyctlException e) {
+      // The page of a run without a finding would say that all promises have held.
+      print(grader.report(), grader.report().holds() ? null : page);
       throw e;
     }
-    print(grader.report());
+    print(grader.report(), page);
     return grader.report().holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
   }
 
-  private void print(GradeReport report) throws IOException {
+  private void print(GradeReport report, @Nullable Path html) throws IOException {
     CommandOutput output = context.output();
     if (report.results().isEmpty()) {
       return;
@@ -114,8 +115,8 @@ public final class GradeCommand implements Callable<Integer> {
     output.data(
         output.isCsv() ? report.data().stages() : report.data(),
         () -> "\n" + String.join("\n", report.conclusions()));
-    if (page != null) {
-      Files.writeString(page, GradePage.of("Grade of " + file, report).html(), UTF_8);
+    if (html != null) {
+      Files.writeString(html, GradePage.of("Grade of " + file, report).html(), UTF_8);
     }
   }
 

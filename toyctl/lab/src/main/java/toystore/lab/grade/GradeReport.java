@@ -19,7 +19,7 @@ import toystore.lab.grade.judge.StageEvent.Kill;
  */
 public record GradeReport(long seed, List<StageResult> results, List<String> notes) {
   /** The JSON of a stage. */
-  public record Row(String name, String result, List<GradeFinding> findings) {}
+  public record Row(String name, String result, List<GradeFinding> findings, String remark) {}
 
   /** The JSON of a run. */
   public record Data(List<Row> stages, List<String> conclusions, long seed) {}
@@ -31,7 +31,9 @@ public record GradeReport(long seed, List<StageResult> results, List<String> not
   public Data data() {
     return new Data(
         results.stream()
-            .map(each -> new Row(each.stage().label(), each.result(), each.findings()))
+            .map(
+                each ->
+                    new Row(each.stage().label(), each.result(), each.findings(), each.remark()))
             .toList(),
         conclusions(),
         seed);
@@ -79,6 +81,15 @@ public record GradeReport(long seed, List<StageResult> results, List<String> not
         results.stream().flatMap(result -> result.comparison().stream()).toList();
     if (!differing.isEmpty()) {
       return "No, in: " + differing + ".";
+    }
+    String cutShort =
+        stages(
+            result ->
+                result.stage().replicas > 0
+                    && !result.findings().isEmpty()
+                    && result.comparison().isEmpty());
+    if (!cutShort.isEmpty()) {
+      return "Not known, because these stages ended before the comparison: " + cutShort + ".";
     }
     return all.stream()
         .flatMap(comparison -> comparison.unread().stream())

@@ -1,5 +1,6 @@
 package toystore.lab.grade;
 
+import static java.util.Objects.requireNonNull;
 import static toystore.lab.grade.judge.StageEvent.Expected.ANYTHING;
 
 import java.io.IOException;
@@ -13,7 +14,6 @@ import toystore.client.Deadline;
 import toystore.lab.grade.judge.GradeFinding;
 import toystore.lab.grade.judge.RecordComparison;
 import toystore.lab.grade.judge.ShopReply;
-import toystore.lab.grade.judge.ShopRequest.Buy;
 import toystore.lab.grade.judge.ShopRequest.ReadOrder;
 import toystore.lab.grade.judge.ShopRequest.ReadProduct;
 import toystore.lab.grade.judge.StageChecker;
@@ -38,8 +38,8 @@ record GradedStore(
       List.of("Tux Whale Fox Python Barbie Lego Monopoly Frisbee Marbles Giraffe".split(" "));
   private static final Duration POLL = Duration.ofMillis(200);
 
-  /** The most purchases that may fail before one must succeed. */
-  private static final int FIRST_PURCHASES = 6;
+  /** The first purchase of a stage is tried at once, and again after these parts of the wait. */
+  private static final List<Integer> PAUSES = List.of(32, 32, 16, 8, 4, 2);
 
   /** Ends a stage early, because its next steps would show nothing more. */
   static final class StageOver extends RuntimeException {
@@ -128,33 +128,38 @@ record GradedStore(
 
   /**
    * Buys until a purchase succeeds, because only that shows a store to be ready. Each try is a new
-   * purchase. Until the store has sold something, every third one is sent as a form.
+   * purchase. A store that has never taken JSON gets one try as a form at the end.
    */
-  void awaitFirstSale(StockBudget budget) throws InterruptedException {
-    String product = budget.products().getFirst();
-    List<Call> failed = new ArrayList<>();
-    for (int tries = 1; tries <= FIRST_PURCHASES; tries++) {
-      List<Buy> next = budget.take(1, List.of(product));
-      if (next.isEmpty()) {
-        break;
+  void awaitSale(StockBudget budget) throws InterruptedException {
+    Call last = null;
+    for (int tries = 0; tries <= PAUSES.size(); tries++) {
+      if (tries > 0) {
+        Thread.sleep(patience.dividedBy(PAUSES.get(tries - 1)));
       }
-      habits.takesForms = habits.hasSold ? habits.takesForms : tries % 3 == 0;
-      Call call = client.ask(next.getFirst(), ANYTHING);
-      if (call.reply().succeeded()) {
-        habits.hasSold = true;
-        if (habits.takesForms) {
-          habits.notes.add("A purchase as JSON fails, so purchases are sent as forms.");
-        }
+      if (budget.units() == 0) {
         return;
       }
-      failed.add(call);
-      if (call.reply().timedOut() || call.reply() instanceof ShopReply.Unreadable) {
-        failed.addFirst(call);
-        break;
+      last = client.ask(budget.takeOne(), ANYTHING);
+      if (last.reply().succeeded()) {
+        habits.hasSold = true;
+        return;
       }
-      Thread.sleep(patience.dividedBy(1L << (FIRST_PURCHASES + 1 - tries)));
+      if (last.reply().timedOut()
+          || last.reply() instanceof ShopReply.Unreadable
+          || nodes.ended().isPresent()) {
+        throw new StageOver(new StageChecker(client.history()).failed(last));
+      }
     }
-    throw new StageOver(new StageChecker(client.history()).failed(failed.getFirst()));
+    if (!habits.hasSold && budget.units() > 0) {
+      habits.takesForms = true;
+      habits.hasSold = client.ask(budget.takeOne(), ANYTHING).reply().succeeded();
+      habits.takesForms = habits.hasSold;
+      if (habits.hasSold) {
+        habits.notes.add("A purchase as JSON fails, so purchases are sent as forms.");
+        return;
+      }
+    }
+    throw new StageOver(new StageChecker(client.history()).failed(requireNonNull(last)));
   }
 
   /** Waits until a fresh store has copied its first order, which no stage judges. */
@@ -163,6 +168,10 @@ record GradedStore(
       pause();
     } else {
       habits.differsAtStart = !awaitAgreement().findings().isEmpty();
+      if (habits.differsAtStart) {
+        habits.notes.add(
+            "The replicas differ before any kill. If the folder has orders of earlier tests, delete them.");
+      }
     }
   }
 

@@ -1,11 +1,14 @@
 package toystore.lab.grade;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import toystore.lab.grade.judge.GradeFinding;
 import toystore.lab.grade.judge.RecordComparison;
@@ -13,6 +16,7 @@ import toystore.lab.grade.judge.StageChecker;
 import toystore.lab.grade.nodes.FolderCopies;
 import toystore.lab.grade.nodes.GradedNodes;
 import toystore.lab.grade.nodes.StoreFile;
+import toystore.lab.grade.nodes.StoreFile.Node;
 
 /** Builds a store, and runs each stage on a fresh copy of it. */
 public final class Grader {
@@ -32,6 +36,11 @@ public final class Grader {
     this.seed = seed;
     this.patience = patience;
     this.progress = progress;
+    List<Path> orders =
+        file.replicas().stream().map(Node::orders).filter(Objects::nonNull).toList();
+    if (Set.copyOf(orders).size() < orders.size()) {
+      habits.notes.add("Two replicas have the same file as 'orders', so they cannot differ.");
+    }
   }
 
   /** Throws a {@code ToyctlException} if the store cannot be started. It leaves no process. */
@@ -41,6 +50,12 @@ public final class Grader {
       copies.build(file, patience.multipliedBy(20));
       for (GradeStage stage : stages) {
         results.add(run(stage, copies));
+        onResult.accept(results.getLast());
+      }
+    } finally {
+      // After an error or Ctrl-C, the stages that have ended are still worth a report.
+      for (int next = results.size(); next > 0 && next < stages.size(); next++) {
+        results.add(StageResult.skip(stages.get(next), "the run has ended early"));
         onResult.accept(results.getLast());
       }
     }

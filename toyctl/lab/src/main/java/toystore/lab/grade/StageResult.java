@@ -38,15 +38,20 @@ public record StageResult(
     return skipped.isPresent() ? "skipped" : findings.isEmpty() ? "passed" : "failed";
   }
 
+  /** What the result does not cover, or an empty text. */
+  String remark() {
+    boolean blind = comparison.filter(replicas -> !replicas.unread().isEmpty()).isPresent();
+    return skipped.orElse(blind ? "not all replicas were compared" : "");
+  }
+
   public String text() {
     StringJoiner lines = new StringJoiner("\n");
-    lines.add("%-9s %s%s".formatted(stage.label(), result(), skipped.map(": "::concat).orElse("")));
+    lines.add(
+        "%-9s %s%s".formatted(stage.label(), result(), remark().isEmpty() ? "" : ": " + remark()));
     for (GradeFinding finding : findings) {
       lines.add("  " + TextTable.printable(finding.sentence()));
       finding.evidence().forEach(line -> lines.add("    " + line));
-      lines.add(
-          "    Usual cause: %s. See \"%s\" in the lessons."
-              .formatted(finding.cause(), finding.lesson()));
+      lines.add("    Usual cause: %s. See %s".formatted(finding.cause(), finding.lesson()));
     }
     return lines.toString();
   }

@@ -1,5 +1,7 @@
 package toystore.lab.grade;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static toystore.lab.grade.judge.StageEvent.Expected.ANYTHING;
 import static toystore.lab.grade.judge.StageEvent.Expected.REFUSAL;
 import static toystore.lab.grade.judge.StageEvent.Expected.SUCCESS;
 import static toystore.lab.grade.judge.StageEvent.Expected.TRUTH;
@@ -14,6 +16,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
@@ -71,7 +75,7 @@ final class StageScripts {
   }
 
   void run(GradeStage stage) throws IOException, InterruptedException {
-    store.awaitFirstSale(budget);
+    store.awaitSale(budget);
     store.awaitReplicasAtStart();
     switch (stage) {
       case API -> api();
@@ -91,7 +95,8 @@ final class StageScripts {
       }
     }
     // Another product than the one that was bought, so that a stale cache fails only its own stage.
-    String product = budget.products().getLast();
+    String product =
+        (budget.units() > 0 ? budget.products() : List.copyOf(stock.keySet())).getLast();
     StageChecker.wrongProduct(ask(new ReadProduct(product), SUCCESS)).ifPresent(fieldFindings::add);
     ask(new ReadProduct(UNKNOWN_PRODUCT), REFUSAL);
     readOrders();
@@ -101,6 +106,14 @@ final class StageScripts {
     for (long quantity : List.of(left + 1, 0L, -1L)) {
       ask(new Buy(product, quantity), REFUSAL);
       ask(new ReadProduct(product), SUCCESS);
+    }
+    // A cache may have hidden a change, which a sale brings to light unless the cache is stale.
+    for (Buy buy : budget.take(1, List.of(product))) {
+      ask(buy, SUCCESS);
+      if (ask(new ReadProduct(product), ANYTHING).reply() instanceof ShopReply.InStock shown
+          && shown.quantity() != left) {
+        ask(new ReadProduct(product), SUCCESS);
+      }
     }
   }
 
@@ -135,20 +148,32 @@ final class StageScripts {
     // Clients get in each other's way only at the same product.
     List<String> few = budget.products().stream().limit(2).toList();
     buyTogether(budget.take(Math.min(80, budget.share(2)), few), _ -> {});
-    List<String> contested =
-        List.copyOf(stock.keySet()).reversed().stream()
-            .filter(product -> left(product) >= 3)
-            .filter(
-                product -> {
-                  StageHistory history = client.history();
-                  return history.purchasesOf(product).stream().noneMatch(history::isUnknown);
-                })
-            .limit(5)
-            .toList();
-    for (String product : contested) {
-      buyTogether(Collections.nCopies(CLIENTS, new Buy(product, left(product) / 2 + 1)), _ -> {});
+    int failures = client.history().failures().size();
+    if (failures > 0) {
+      store
+          .habits()
+          .notes
+          .add(
+              "In the stage race, %d purchases failed although their stock was there."
+                  .formatted(failures));
+    }
+    for (String product : List.copyOf(stock.keySet()).reversed().stream().limit(5).toList()) {
+      long left = left(product);
+      if (left >= 3 && isCertain(product)) {
+        Buy half = new Buy(product, left / 2 + 1);
+        buyTogether(Collections.nCopies(CLIENTS, half), _ -> {});
+        // A store may refuse all who collide, but not one who comes alone.
+        if (left(product) == left && isCertain(product)) {
+          ask(half, SUCCESS);
+        }
+      }
     }
     var _ = store.await(ordersAndStock());
+  }
+
+  private boolean isCertain(String product) {
+    StageHistory history = client.history();
+    return history.purchasesOf(product).stream().noneMatch(history::isUnknown);
   }
 
   /** The leader goes first and last, because most is lost with it. */
@@ -161,6 +186,7 @@ final class StageScripts {
     int perRound = Math.clamp(budget.share(victims.size()), 3, 60);
     readOrders(TRUTH);
     for (Node victim : victims) {
+      comparison = null;
       List<Buy> rush = budget.take(perRound - perRound / 4);
       int killAt = rush.size() / 3 + random.nextInt(1 + rush.size() / 3);
       AtomicBoolean killed = new AtomicBoolean();
@@ -187,24 +213,32 @@ final class StageScripts {
         return;
       }
     }
+    store.awaitSale(budget);
   }
 
   /** The pauses grow, so that the few purchases cover a start of any length. */
-  private void restartWhileBuying(Node victim, List<Buy> purchases) throws InterruptedException {
-    AtomicBoolean started = new AtomicBoolean();
-    ParallelTasks.forEach(
-        List.of(true, false),
-        starts -> {
-          if (starts) {
-            store.restart(List.of(victim), victim.name());
-            started.set(true);
-          }
-          for (int i = 0; i < purchases.size() && !started.get(); i++) {
-            ask(purchases.get(i), TRUTH);
-            Thread.sleep((long) (10 * Math.pow(1.4, i)));
-          }
-          return starts;
-        });
+  private void restartWhileBuying(Node victim, List<Buy> purchases)
+      throws IOException, InterruptedException {
+    CountDownLatch started = new CountDownLatch(1);
+    try (ExecutorService buyer = Executors.newVirtualThreadPerTaskExecutor()) {
+      var _ =
+          buyer.submit(
+              () -> {
+                for (int i = 0; i < purchases.size() && started.getCount() > 0; i++) {
+                  ask(purchases.get(i), TRUTH);
+                  var _ = started.await((long) (10 * Math.pow(1.4, i)), MILLISECONDS);
+                }
+                return null;
+              });
+      try {
+        store.restart(List.of(victim), victim.name());
+      } catch (InterruptedException e) {
+        buyer.shutdownNow();
+        throw e;
+      } finally {
+        started.countDown();
+      }
+    }
   }
 
   private void restart() throws IOException, InterruptedException {
@@ -215,7 +249,7 @@ final class StageScripts {
     store.awaitReads();
     var _ = store.awaitAgreement();
     boolean kept = store.await(ordersAndStock());
-    store.awaitFirstSale(budget);
+    store.awaitSale(budget);
     buy(3, TRUTH);
     if (kept) {
       var _ = store.await(ordersAndStock());

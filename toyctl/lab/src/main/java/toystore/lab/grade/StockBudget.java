@@ -31,6 +31,13 @@ final class StockBudget {
     return spare.keySet().stream().filter(name -> spare.get(name) > 0).toList();
   }
 
+  /** A purchase of one unit of the first product that has any. */
+  Buy takeOne() {
+    String name = products().getFirst();
+    spare.merge(name, -1L, Long::sum);
+    return new Buy(name, 1);
+  }
+
   /** Up to this many purchases of any products. */
   List<Buy> take(long count) {
     return take(count, products());

@@ -91,7 +91,8 @@ class GradeTest {
   private static void assertFailed(Outcome outcome, String sentence) {
     assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(outcome.json().findValuesAsText("sentence"))
-        .anyMatch(each -> each.matches(sentence));
+        .anyMatch(each -> each.matches(sentence))
+        .allMatch(each -> each.matches(sentence) || !each.contains("has ended"));
   }
 
   private Map<Path, String> contents() throws IOException {
@@ -126,6 +127,18 @@ class GradeTest {
     return Stream.of(
         arguments("api", "catalog.py", "quantity < 1", "quantity == 0", ".* -1 .* succeeded."),
         arguments("api", "order.py", "\"order_number\"", "\"id\"", ".*field 'order_number'."),
+        arguments(
+            "api",
+            "catalog.py",
+            "            return error(409",
+            "            set_quantity(name, 7)\n            return error(409",
+            "The stock of \\w+ is \\d, and should be \\d+ after a refused purchase."),
+        arguments(
+            "race",
+            "order.py",
+            "    status, answer = call(",
+            "    if orders:\n        return error(500, 'locked')\n    status, answer = call(",
+            "A purchase of 51 \\w+ got an error."),
         arguments("cache", "frontend.py", "cache.pop(name, None)\n", "pass\n", ".*after a sale."),
         arguments("follower", "order.py", "    catch_up()\n", "", ".*missing on order-1.*"),
         arguments(
@@ -228,6 +241,22 @@ class GradeTest {
 
     assertPassed(outcome, 1);
     assertThat(outcome.err()).contains("TIME_WAIT");
+  }
+
+  @Test
+  @LongSuite.Faults
+  @DisplayName("A store that sells late, and speaks of a port in use, is only slow")
+  void waitsForFirstSale() throws IOException {
+    change(
+        "catalog.py",
+        "lock = ",
+        "print('port 9100 is already in use')\nBEGUN = time.time()\nlock = ");
+    change(
+        "catalog.py",
+        "    if quantity < 1:",
+        "    if time.time() < BEGUN + 20:\n        return error(500, 'later')\n    if quantity < 1:");
+
+    assertThat(grade("--stages", "api").succeeded().out()).doesNotContain("forms");
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * One fault of a graded store.
  *
  * @param evidence the few requests, answers and kills that prove the sentence
- * @param lesson a heading of {@code lessons.md}
+ * @param lesson a page of the manual, with the anchor of a heading
  */
 public record GradeFinding(String sentence, List<String> evidence, String cause, String lesson) {
   public GradeFinding {

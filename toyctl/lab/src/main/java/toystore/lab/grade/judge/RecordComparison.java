@@ -95,12 +95,11 @@ public record RecordComparison(List<GradeFinding> findings, List<String> unread)
             .collect(Collectors.joining(", and "));
     return Optional.of(
         GradeFinding.of(
-            "%s%s is %s%s."
+            "%s %s, and is %s."
                 .formatted(
                     asBought(order, history).inWords(),
-                    sale.isPresent() ? " was acknowledged, and" : "",
-                    where,
-                    history.afterKill(Long.MAX_VALUE)),
+                    sale.isPresent() ? "was acknowledged" : "was not acknowledged in this stage",
+                    where),
             UsualCause.NO_CATCH_UP,
             history.withKill(Long.MAX_VALUE, sale.map(Sale::call).stream())));
   }

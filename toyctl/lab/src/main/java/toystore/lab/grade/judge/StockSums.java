@@ -24,7 +24,7 @@ import toystore.lab.grade.judge.StageEvent.Kill;
  */
 record StockSums(StageHistory history) {
   /** The most purchases that a finding shows. */
-  private static final int SHOWN = 3;
+  private static final int SHOWN = 4;
 
   /** A process lives on for a moment after its kill has begun. */
   private static final long KILL_NANOS = 30_000_000;
@@ -94,7 +94,9 @@ record StockSums(StageHistory history) {
                 history.afterKill(read.end()),
                 unknown == 0 ? most : "from " + (most - unknown) + " to " + most);
     if (read.expected() == Expected.SUCCESS && !before.isEmpty()) {
-      boolean refused = before.getLast().expected() == Expected.REFUSAL;
+      boolean refused =
+          stock(read) != stock(first)
+              && before.stream().anyMatch(call -> call.expected() == Expected.REFUSAL);
       return Optional.of(
           GradeFinding.of(
               sentence + (refused ? " after a refused purchase." : " right after a sale."),

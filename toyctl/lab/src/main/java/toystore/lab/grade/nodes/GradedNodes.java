@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -27,6 +28,7 @@ public final class GradedNodes implements AutoCloseable {
   private static final Duration TIME_WAIT = Duration.ofSeconds(65);
 
   private static final Pattern IN_USE = Pattern.compile("(?i)already in use|EADDRINUSE");
+  private static final Pattern STACK_TRACE = Pattern.compile("(?m)^Traceback|^panic:|^\\s+at ");
   private static final Duration POLL = Duration.ofMillis(50);
   private static final int MOST_BYTES_OF_ORDERS = 16 << 20;
 
@@ -35,6 +37,9 @@ public final class GradedNodes implements AutoCloseable {
   private final Duration startLimit;
   private final Consumer<String> progress;
   private final Map<Node, List<ShellProcess>> runs = new LinkedHashMap<>();
+
+  /** The processes that have opened their ports, and have not been killed. */
+  private final Map<Node, ShellProcess> serving = new ConcurrentHashMap<>();
 
   /** A node that does not run although it should. */
   public record Trouble(String node, String problem, List<String> lastLines) {
@@ -86,18 +91,20 @@ public final class GradedNodes implements AutoCloseable {
     }
     Deadline timeWait = Deadline.in(TIME_WAIT);
     for (boolean first = true; ; first = false) {
+      boolean mayRepeat = !timeWait.passed();
       boolean blocked = port(node).isInTimeWait();
       ShellProcess process = ShellProcess.start(node.run(), directory, node.env(), null);
       runsOf(node).add(process);
       if (listens(node, process)) {
         process.rememberProcesses();
+        serving.put(node, process);
         return Optional.empty();
       }
       boolean ended = !process.isRunning();
       process.close();
-      // The shell has the codes 126 and 127 for a program that it cannot run.
-      boolean ran = ended && process.exitCode() != 126 && process.exitCode() != 127;
-      if (timeWait.passed() || !(lacksPort(process) || (blocked && ran))) {
+      boolean lacksPort =
+          IN_USE.matcher(process.output()).find() || (blocked && ended && !namesReason(process));
+      if (!mayRepeat || !lacksPort) {
         return Optional.of(
             ended
                 ? trouble(node, process)
@@ -108,7 +115,7 @@ public final class GradedNodes implements AutoCloseable {
       }
       if (first) {
         progress.accept(
-            "%s has not started (%s); trying again for a minute, because a port is in TIME_WAIT"
+            "%s has not started (%s); trying again for a minute, because a port may be in TIME_WAIT"
                 .formatted(
                     node.name(), process.lastLines().stream().reduce("no output", (_, l) -> l)));
       }
@@ -121,7 +128,7 @@ public final class GradedNodes implements AutoCloseable {
     Deadline deadline = Deadline.in(startLimit);
     boolean accepts = false;
     // A node can still fail at its second port, so it must outlive one more pause.
-    while (process.isRunning() && !lacksPort(process)) {
+    while (process.isRunning()) {
       if (accepts || deadline.passed()) {
         return accepts;
       }
@@ -131,8 +138,11 @@ public final class GradedNodes implements AutoCloseable {
     return false;
   }
 
-  private static boolean lacksPort(ShellProcess process) {
-    return IN_USE.matcher(process.output()).find();
+  /** The shell has the codes 126 and 127 for a program that it cannot run. */
+  private static boolean namesReason(ShellProcess ended) {
+    return ended.exitCode() == 126
+        || ended.exitCode() == 127
+        || STACK_TRACE.matcher(ended.output()).find();
   }
 
   private static Trouble trouble(Node node, ShellProcess process) {
@@ -146,14 +156,11 @@ public final class GradedNodes implements AutoCloseable {
         process.lastLines());
   }
 
-  /** The first node that has ended without a kill. */
+  /** A node that has ended without a kill. */
   public Optional<Trouble> ended() {
-    return file.nodes().stream()
-        .flatMap(
-            node ->
-                runsOf(node).stream()
-                    .filter(ShellProcess::endedByItself)
-                    .map(process -> trouble(node, process)))
+    return serving.entrySet().stream()
+        .filter(each -> !each.getValue().isRunning())
+        .map(each -> trouble(each.getKey(), each.getValue()))
         .findFirst();
   }
 
@@ -169,6 +176,7 @@ public final class GradedNodes implements AutoCloseable {
 
   /** Crashes a node, and does not wait for its end. */
   public void signal(Node node) {
+    serving.computeIfPresent(node, (_, process) -> process.isRunning() ? null : process);
     runsOf(node).forEach(ShellProcess::signal);
   }
 

@@ -51,7 +51,6 @@ final class ShellProcess implements AutoCloseable {
   private final Thread reader;
   private final StringBuilder output = new StringBuilder();
   private final Set<ProcessHandle> started = ConcurrentHashMap.newKeySet();
-  private volatile boolean killed;
 
   private ShellProcess(Process process, String mark, InputStream output) {
     this.process = process;
@@ -119,10 +118,6 @@ final class ShellProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  boolean endedByItself() {
-    return !killed && !isRunning();
-  }
-
   int exitCode() {
     return process.exitValue();
   }
@@ -154,7 +149,6 @@ final class ShellProcess implements AutoCloseable {
 
   /** Crashes the processes, and does not wait. */
   void signal() {
-    killed = killed || isRunning();
     try {
       process.getOutputStream().close();
     } catch (IOException _) {

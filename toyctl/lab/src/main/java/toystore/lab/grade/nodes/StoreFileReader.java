@@ -38,6 +38,13 @@ public final class StoreFileReader {
   private StoreFileReader() {}
 
   public static StoreFile read(Path file) {
+    if (Files.isDirectory(file)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          file.toString(),
+          "is a directory; name the file that describes the store",
+          HINT);
+    }
     Map<String, @Nullable Object> content;
     try (Reader text = Files.newBufferedReader(file, UTF_8)) {
       content = YamlFile.read(text, file.toString());
@@ -49,7 +56,9 @@ public final class StoreFileReader {
     Keys top = new Keys(file.toString(), content).only("url products routes build nodes");
     String url = top.text("url");
     if (!LOOPBACK.matcher(url).matches() || URI.create(url).getPort() > 65_535) {
-      throw top.error("'url' must be on loopback, such as http://127.0.0.1:12503, and is " + url);
+      throw top.error(
+          "'url' must be on loopback and begin with http://, as in http://127.0.0.1:12503, and is "
+              + url);
     }
     Keys routes = top.keys("routes").only("product buy order");
     List<?> listed = top.list("nodes");

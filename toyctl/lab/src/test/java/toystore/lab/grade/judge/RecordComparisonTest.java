@@ -92,7 +92,8 @@ class RecordComparisonTest {
         .containsExactly(
             "Order 1 (Fox, 1) was acknowledged, and is stored 2 times on order-1 and order-2.");
     assertThat(sentences(CSV, CSV + "4,fox,1"))
-        .containsExactly("Order 4 (Fox, 1) is missing on order-1, and stored on order-2.");
+        .containsExactly(
+            "Order 4 (Fox, 1) was not acknowledged in this stage, and is missing on order-1, and stored on order-2.");
     assertThat(sentences(CSV, "")).singleElement().asString().contains("missing on order-2");
   }
 

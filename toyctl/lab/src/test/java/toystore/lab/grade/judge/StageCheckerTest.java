@@ -180,10 +180,10 @@ class StageCheckerTest {
   @Test
   @DisplayName("Each usual cause names a lesson that exists")
   void lessonsExist() throws IOException {
-    List<String> lessons =
-        Files.readAllLines(Path.of(System.getProperty("toyctl.home"), "docs/guides/lessons.md"));
-
-    assertThat(UsualCause.values())
-        .allSatisfy(cause -> assertThat(lessons).contains("## " + cause.lesson));
+    for (UsualCause cause : UsualCause.values()) {
+      String[] link = cause.lesson.split("#", 2);
+      assertThat(Files.readAllLines(Path.of(System.getProperty("toyctl.home"), link[0])))
+          .anyMatch(("## " + link[1].replace('-', ' '))::equalsIgnoreCase);
+    }
   }
 }
