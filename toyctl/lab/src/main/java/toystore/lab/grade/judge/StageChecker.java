@@ -36,7 +36,7 @@ public record StageChecker(StageHistory history) {
             firstOf(notServed()),
             firstOf(lostOrders()),
             firstOf(repeatedNumbers()),
-            firstOf(new StockSums(history).findings()))
+            new StockSums(history).findings())
         .flatMap(Function.identity())
         .toList();
   }

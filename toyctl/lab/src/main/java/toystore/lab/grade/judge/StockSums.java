@@ -1,5 +1,6 @@
 package toystore.lab.grade.judge;
 
+import static toystore.lab.grade.judge.GradeFinding.firstOf;
 import static toystore.lab.grade.judge.UsualCause.RACE;
 import static toystore.lab.grade.judge.UsualCause.REPEATED;
 import static toystore.lab.grade.judge.UsualCause.STALE_CACHE;
@@ -39,21 +40,22 @@ record StockSums(StageHistory history) {
                     call -> ((ReadProduct) call.request()).name(),
                     LinkedHashMap::new,
                     Collectors.toList()));
-    return reads.entrySet().stream().flatMap(each -> check(each.getKey(), each.getValue()));
+    Stream.Builder<GradeFinding> oversales = Stream.builder();
+    Stream.Builder<GradeFinding> sums = Stream.builder();
+    reads.forEach(
+        (product, own) ->
+            own.stream()
+                .filter(read -> read.reply().succeeded())
+                .findFirst()
+                .ifPresent(
+                    first ->
+                        oversale(product, first)
+                            .ifPresentOrElse(
+                                oversales, () -> wrongSum(product, first, own).ifPresent(sums))));
+    return Stream.concat(firstOf(oversales.build()), firstOf(sums.build()));
   }
 
-  private Stream<GradeFinding> check(String product, List<Call> reads) {
-    Optional<Call> first = reads.stream().filter(read -> read.reply().succeeded()).findFirst();
-    if (first.isEmpty()) {
-      return Stream.empty();
-    }
-    List<Call> sold =
-        history.purchasesOf(product).stream()
-            .filter(call -> call.expected() != Expected.REFUSAL && call.reply().succeeded())
-            .toList();
-    if (units(sold) > stock(first.get())) {
-      return Stream.of(oversold(product, first.get(), sold));
-    }
+  private Optional<GradeFinding> wrongSum(String product, Call first, List<Call> reads) {
     // Where errors are allowed, the grader waits for the right stock, so only the last read counts.
     Call last = reads.getLast();
     return reads.stream()
@@ -62,8 +64,8 @@ record StockSums(StageHistory history) {
                 read.expected() == Expected.SUCCESS
                     ? read.reply().succeeded()
                     : read.expected() == Expected.TRUTH && read.equals(last))
-        .flatMap(read -> check(product, first.get(), read).stream())
-        .limit(1);
+        .flatMap(read -> check(product, first, read).stream())
+        .findFirst();
   }
 
   private Optional<GradeFinding> check(String product, Call first, Call read) {
@@ -131,11 +133,19 @@ record StockSums(StageHistory history) {
     return !one.equals(other) && one.begin() < other.end() && other.begin() < one.end();
   }
 
-  private static GradeFinding oversold(String product, Call first, List<Call> sold) {
-    return GradeFinding.of(
-        "The store had %d %s, and sold %d.".formatted(stock(first), product, units(sold)),
-        RACE,
-        Stream.concat(Stream.of(first), sold.reversed().stream().limit(SHOWN)));
+  private Optional<GradeFinding> oversale(String product, Call first) {
+    List<Call> sold =
+        history.purchasesOf(product).stream()
+            .filter(call -> call.expected() != Expected.REFUSAL && call.reply().succeeded())
+            .toList();
+    if (units(sold) <= stock(first)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        GradeFinding.of(
+            "The store had %d %s, and sold %d.".formatted(stock(first), product, units(sold)),
+            RACE,
+            Stream.concat(Stream.of(first), sold.reversed().stream().limit(SHOWN))));
   }
 
   private static long stock(Call read) {

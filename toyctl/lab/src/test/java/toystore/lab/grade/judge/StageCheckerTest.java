@@ -149,8 +149,11 @@ class StageCheckerTest {
   @DisplayName("Two winners of over half of a stock are found, whatever the stock then shows")
   void findsOversale() {
     store.expecting(TRUTH).sold(0, "Tux", 51).sold(1, "Tux", 51).stock("Tux", 49);
+    store.stock("Fox", 99);
 
-    assertThat(store.sentences()).containsExactly("The store had 100 Tux, and sold 102.");
+    assertThat(store.sentences())
+        .containsExactly(
+            "The store had 100 Tux, and sold 102.", "The stock of Fox is 99, and should be 100.");
   }
 
   @Test
