@@ -23,6 +23,8 @@ let redraw = () => {};
 addEventListener('keydown', (event) => event.repeat && event.key === 'Enter' && event.preventDefault());
 // A person who types into a search expects the rows to move.
 addEventListener('input', () => { vacated = []; });
+// A person who follows a link has seen the page as it is now, and no longer aims at an earlier button.
+addEventListener('click', ({target}) => { vacated = target instanceof Element && target.closest('a') ? [] : vacated; });
 addEventListener('input', ({target}) => target instanceof HTMLInputElement && removeToken(target)
   && setTimeout(announce, 0, 'Your access token does not belong in this field, so the page has removed it.', true), true);
 // Some programs that fill in forms report only the end of a change.

@@ -705,6 +705,30 @@ class WebPagesTest {
 
   @Test
   @LongSuite.Browsers
+  @DisplayName("A click counts if its row has moved there before the person followed a link")
+  void clickAfterALinkCounts() {
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, OWN_STREAM);
+    String moveFollowAndClick =
+        """
+        () => {
+          const {x, y} = document.querySelector('[aria-label^=Buy]').getBoundingClientRect();
+          const at = {clientX: x + 9, clientY: y + 9, detail: 1, cancelable: true};
+          const click = new MouseEvent('click', at);
+          offer(['Second'], 1);
+          document.body.appendChild(document.createElement('a')).click();
+          document.elementFromPoint(at.clientX, at.clientY).dispatchEvent(click);
+          return document.querySelector('.warning')?.textContent ?? 'no warning';
+        }
+        """;
+    page.evaluate("offer(['First', 'Second'], 1)");
+    assertThat(product(page, "First")).isVisible();
+
+    assertThat(page.evaluate(moveFollowAndClick)).isEqualTo("no warning");
+    page.waitForFunction("writes > 0");
+  }
+
+  @Test
+  @LongSuite.Browsers
   @DisplayName("The search ignores accents and letter case, and says how many products match")
   void searchIgnoresAccents() {
     Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, OWN_STREAM);
