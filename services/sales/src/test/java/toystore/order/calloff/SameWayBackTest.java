@@ -10,6 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class SameWayBackTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("After random sales, exchanges and refunds, a call-off leaves everybody at zero")
   void everybodyEndsAtZero() throws Exception {
     season.upgrade();
