@@ -28,6 +28,8 @@ public final class Grader {
   private final List<StageResult> results = new ArrayList<>();
 
   /**
+   * Prepares a grading, and starts nothing yet.
+   *
    * @param patience the longest wait for an answer or for the replicas. A start may take 3 times as
    *     long, and the build 20 times
    */

@@ -30,6 +30,8 @@ final class PlainHttp {
   private static final Pattern CHUNK = Pattern.compile("\\s*(\\p{XDigit}{1,7})[^\n]*\n");
 
   /**
+   * What a server has answered.
+   *
    * @param endsWithClose whether only the end of the connection told the length of the body
    */
   record Answer(int status, String body, boolean endsWithClose) {}
@@ -37,6 +39,8 @@ final class PlainHttp {
   private PlainHttp() {}
 
   /**
+   * Sends one request on a new connection, and reads its answer.
+   *
    * @throws SocketTimeoutException if the answer takes longer than the limit
    */
   static Answer send(LoopbackPort port, String request, Duration limit) throws IOException {

@@ -281,6 +281,8 @@ final class StageScripts {
   }
 
   /**
+   * Lets several clients share the purchases, and begin at the same moment.
+   *
    * @param before gets the index of each purchase, just before it is sent
    */
   private void buyTogether(List<Buy> purchases, IntConsumer before) throws InterruptedException {

@@ -22,6 +22,8 @@ public record RecordComparison(List<GradeFinding> findings, List<String> unread)
   }
 
   /**
+   * Compares the replicas' records with each other, and with the acknowledged sales.
+   *
    * @param texts the content of {@code orders} for each replica that has one
    * @param missing why the other replicas have none
    */

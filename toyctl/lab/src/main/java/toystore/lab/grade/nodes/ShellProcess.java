@@ -59,6 +59,8 @@ final class ShellProcess implements AutoCloseable {
   }
 
   /**
+   * Starts a command of the shell in a process group of its own.
+   *
    * @param stdout a file for the standard output, or null to keep it with the errors
    */
   static ShellProcess start(

@@ -25,6 +25,8 @@ public record StoreFile(
   public record Routes(String product, String buy, String order) {}
 
   /**
+   * One process of the store.
+   *
    * @param id the id of an order replica, or null for another node
    * @param dir the working directory, relative to the file's folder and inside it
    * @param orders the replica's file of orders, relative to the file's folder and inside it
