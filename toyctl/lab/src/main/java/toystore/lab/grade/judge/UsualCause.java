@@ -4,40 +4,40 @@ package toystore.lab.grade.judge;
 public enum UsualCause {
   WRONG_ANSWER(
       "a route has another path or other fields than the assignment's, or its handler throws",
-      "reference/grading.md#the-three-routes"),
+      "docs/reference/grading.md#the-three-routes"),
   UNCHECKED_INPUT(
       "the catalog changes the stock before it has checked that the quantity is from 1 to the stock",
-      "guides/lessons.md#an-overselling-race"),
+      "docs/guides/lessons.md#an-overselling-race"),
   STALE_CACHE(
       "the purchase is answered before the front end has removed the product from its cache",
-      "guides/lessons.md#a-stale-cache"),
+      "docs/guides/lessons.md#a-stale-cache"),
   RACE(
       "two threads read and then write the stock or the next number, without a lock around both steps",
-      "guides/lessons.md#an-overselling-race"),
+      "docs/guides/lessons.md#an-overselling-race"),
   NO_FAILOVER(
       "a node passes on the error of a dead replica, and does not go on without it",
-      "guides/lessons.md#the-leader-crashes"),
+      "docs/guides/lessons.md#the-leader-crashes"),
   NOT_COPIED(
       "a replica leads without all orders, because the copies come late or it has not caught up",
-      "guides/lessons.md#the-leader-crashes"),
+      "docs/guides/lessons.md#the-leader-crashes"),
   NO_CATCH_UP(
       "a replica does not fetch exactly the orders that it has missed, or keeps one that only it has",
-      "guides/lessons.md#a-follower-crashes"),
+      "docs/guides/lessons.md#a-follower-crashes"),
   REPEATED(
       "the front end repeats a purchase at the next leader, after the dead one has taken the stock",
-      "guides/lessons.md#a-purchase-in-flight"),
+      "docs/guides/lessons.md#a-purchase-in-flight"),
   NOT_ON_DISK(
       "a node keeps its state in memory, writes it late, or resets its file when it starts",
-      "guides/lessons.md#the-leader-crashes"),
+      "docs/guides/lessons.md#the-leader-crashes"),
   NODE_ENDED(
       "the node does not catch an error of a connection, or cannot read a half-written file",
-      "guides/lessons.md#a-follower-crashes");
+      "docs/guides/lessons.md#a-follower-crashes");
 
   final String text;
   final String lesson;
 
   UsualCause(String text, String lesson) {
     this.text = text;
-    this.lesson = "docs/" + lesson;
+    this.lesson = lesson;
   }
 }
