@@ -65,6 +65,14 @@ security:
   # The largest number of connections that a front end accepts from each client at a time. The front
   # end closes further connections at once. The value 0 means no limit.
   connections-per-client: 0
+  # A directory in which each front end also listens without TLS, at the Unix socket NAME.sock, for
+  # a proxy on its host. A request there has the rights of its token, as with TLS. The path is
+  # absolute, and other users must not be able to write there. Without certificates, or if the value
+  # is empty, there are no sockets.
+  proxy-sockets: ''
+  # The name of the user who runs that proxy, such as caddy or www-data. A front end closes the
+  # connections of all other users, also those of root.
+  proxy-user: ''
 
 http:
   # The time limit of a client request, including all retries inside the store. When the time limit

@@ -23,7 +23,7 @@ rather than numbers of different runs. The column "steal %" shows how much CPU t
 virtual machine withheld; on a quiet machine, it is near 0.
 
 The script starts the stores of this checkout in a temporary directory. It needs wrk, and the Debian
-packages etcd-server, etcd-client, postgresql, nginx, libnginx-mod-http-lua and caddy. It prefers a
+packages etcd-server, etcd-client, postgresql, nginx and caddy. It prefers a
 PostgreSQL on the path, and adds Valkey 9.1 or later if that is on the path. PostgreSQL refuses to
 run as root. If root runs the script, it starts PostgreSQL as user postgres.
 
@@ -193,7 +193,7 @@ def main():
         plan = dataclasses.replace(plan, only=tuple(phase for phase in plan.only if phase != "cores"))
     if missing:
         print(f"compare: not found: {', '.join(missing)}\n  try: apt-get install wrk etcd-server etcd-client "
-              "postgresql nginx libnginx-mod-http-lua caddy, put Valkey on the path, or name fewer --peers",
+              "postgresql nginx caddy, put Valkey on the path, or name fewer --peers",
               file=sys.stderr)
         if not short:
             return 2

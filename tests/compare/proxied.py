@@ -6,7 +6,9 @@ scans and a shop confirms beside it. Every second round reverses the order of th
 
 import contextlib
 import dataclasses
+import os
 import pathlib
+import pwd
 import statistics
 import tempfile
 from typing import Any
@@ -17,7 +19,7 @@ from load import Burst, percentile_of, wrk_burst
 from one_server import OneServerStore
 from opening import FEW, SECONDS, idle, reserve
 from processes import CompareError, progress, started
-from proxies import SITE, CaddyProxy, NginxProxy, Proxy
+from proxies import CaddyProxy, NginxProxy, Proxy
 from report import Results
 from store import PRODUCTS
 
@@ -26,9 +28,7 @@ PROXIES = (CaddyProxy, NginxProxy)
 
 
 class ProxiedStore(OneServerStore):
-    def create_settings(self) -> None:
-        super().create_settings()
-        self.toyctl("--config", self.settings, "certs", "issue", "frontend", "--host", SITE)
+    options = (f"--proxy-user={pwd.getpwuid(os.getuid()).pw_name}",)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -92,7 +92,7 @@ def figures(rushes: dict[Case, Rush]) -> dict[str, float]:
 
 def first_rush(plan: Any, work: pathlib.Path) -> Burst:
     with (tempfile.TemporaryDirectory(dir=work) as directory,
-          started(OneServerStore(pathlib.Path(directory))) as store,
+          started(ProxiedStore(pathlib.Path(directory))) as store,
           started(CaddyProxy(store)) as caddy):
         idle(store, plan.idle)
         return reserve_at(store, caddy.front_end, FEW)

@@ -1,4 +1,4 @@
-"""Caddy and nginx before a store, with the configurations that the manual prints.
+"""Caddy and nginx before a store, with the configurations in config/.
 
 Only the public side differs: it is plain HTTP on a loopback port.
 """
@@ -23,13 +23,13 @@ def from_manual(page: str, pattern: str) -> str:
     return found[1]
 
 
-def written_file(page: str, path: str, replacements: dict[str, str]) -> str:
-    """Returns what the commands of a page write to a file. Each pattern must occur in it."""
-    text = from_manual(page, rf"cat > {path} <<'END'\n(.*?\n)END\n")
+def shipped(name: str, replacements: dict[str, str]) -> str:
+    """Returns a file of config/ with changes. Each pattern must occur in it."""
+    text = (PROJECT / "config" / name).read_text(encoding="utf-8")
     for pattern, replacement in replacements.items():
         text, count = re.subn(pattern, replacement, text)
         if not count:
-            raise CompareError(f"{path} in {page} no longer contains {pattern}")
+            raise CompareError(f"config/{name} no longer contains {pattern}")
     return text
 
 
@@ -45,8 +45,7 @@ class Proxy(System):
         return f"http://127.0.0.1:{self.port}"
 
     def own_store(self) -> dict[str, str]:
-        return {":12503": f":{self.store.port}",
-                r"/etc/\w+/toystore-ca.pem": str(self.store.certificate("ca"))}
+        return {"/srv/toystore": str(self.store.settings.parent)}
 
     def configuration(self) -> str:
         raise NotImplementedError
@@ -82,7 +81,7 @@ class CaddyProxy(Proxy):
     programs = ("caddy",)
 
     def configuration(self) -> str:
-        return written_file("docs/operating/one-server.md", "/etc/caddy/Caddyfile", {
+        return shipped("Caddyfile", {
             **self.own_store(), SITE: self.front_end,
             r"\A\{": "{\nadmin off\ndefault_bind 127.0.0.1\ngrace_period 1s"})
 
@@ -96,16 +95,16 @@ class NginxProxy(Proxy):
     page = "docs/operating/reverse-proxy.md"
 
     def configuration(self) -> str:
-        site = written_file(self.page, "/etc/nginx/conf.d/toystore.conf", {
+        site = shipped("nginx.conf", {
             **self.own_store(), "listen 443 ssl": f"listen 127.0.0.1:{self.port}",
             r" +ssl_certificate.*\n": "", "/var/log/nginx": str(self.work)})
         files = from_manual(self.page, r"(worker_rlimit_nofile \d+;)")
         connections = from_manual(self.page, r"(worker_connections \d+;)")
         temporary = "".join(f"{kind}_temp_path {kind};\n"
                             for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-        modules = "".join(f"load_module /usr/lib/nginx/modules/{name}_module.so;\n"
-                          for name in ("ndk_http", "ngx_http_lua"))
-        return (f"{modules}daemon off;\npid nginx.pid;\nworker_processes auto;\n{files}\n"
+        # Only root can choose the user of the workers, who would otherwise be nobody.
+        user = "user root;\n" if os.getuid() == 0 else ""
+        return (f"{user}daemon off;\npid nginx.pid;\nworker_processes auto;\n{files}\n"
                 f"events {{ {connections} }}\nhttp {{\naccess_log off;\n{temporary}{site}}}\n")
 
     def command(self, file: pathlib.Path) -> list[str]:

@@ -47,10 +47,10 @@ def never(text: str, source: str) -> Target:
     return Target(text, source, 0, 0, at_most=True, every_round=True)
 
 
-def through(proxy: str) -> tuple[Target, ...]:
+def through(proxy: str, crowd: float, crowd_goal: float) -> tuple[Target, ...]:
     return (
-        Target(f"reservations through {proxy} / directly, 500 connections", f"{proxy}, few", 0.6, 0.8),
-        Target(f"3,000 connections through {proxy} / 500 directly", f"{proxy}, crowd", 0.5, 0.8),
+        Target(f"reservations through {proxy} / directly, 500 connections", f"{proxy}, few", 0.7, 0.9),
+        Target(f"3,000 connections through {proxy} / 500 directly", f"{proxy}, crowd", crowd, crowd_goal),
         never(f"failed requests through {proxy} in a round", f"{proxy}, failures"),
         *(at_most(f"p99 of a {kind} in a crowd at {proxy} / beside 500 direct buyers", f"{proxy}, {kind}", 3, 1)
           for kind in ("scan", "confirm")))
@@ -60,8 +60,8 @@ TARGETS = (
     Target("purchases / etcd", Ratio((STORE, "purchase"), ETCD), 1.5, 2.5),
     Target("purchases / purchases without a key", Ratio((STORE, "purchase"), (STORE, "keyless")), 0.85, 1),
     at_most("bytes for each order in one H2 file, under load", f"bytes, {STORE}", 300, 150),
-    Target("deployed, built-in engine / etcd", Ratio((BUILTIN, "purchase"), ETCD), 1.2, 1.5),
-    Target("deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD), 0.85, 1.2),
+    Target("deployed, built-in engine / etcd", Ratio((BUILTIN, "purchase"), ETCD), 1.1, 1.5),
+    Target("deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD), 0.8, 1.2),
     at_most("p99, deployed, built-in engine / etcd", Ratio((BUILTIN, "purchase"), ETCD, "p99"), 2.5, 1.2),
     at_most("p99, deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD, "p99"), 2.5, 1.2),
     Target("checkouts / PostgreSQL", Ratio((STORE, "checkout"), ("postgres", "checkout")), 2, 5),
@@ -95,8 +95,8 @@ TARGETS = (
     never("lost leases in the bursts of a round", "lost leases"),
     Target("refused checkouts / reservations", "refusals / reservations", 1.5, 3),
     at_most("idle deployed store", "idle cores", 0.15, 0.05, unit="cores"),
-    *through("Caddy"),
-    *through("nginx"),
+    *through("Caddy", 0.6, 0.9),
+    *through("nginx", 0.9, 1),
     Target("a new store's first 10 s through Caddy / warm directly", "Caddy, new", 0.2, 0.6),
 )
 

@@ -142,6 +142,7 @@ class DeployedStore(Store):
     scheme = "https"
     engine = ""
     layout = "--hosts=127.0.0.1,127.0.0.2,127.0.0.3"
+    options: tuple[str, ...] = ()
 
     @property
     def settings(self) -> pathlib.Path:
@@ -156,7 +157,8 @@ class DeployedStore(Store):
 
     def create_settings(self) -> None:
         self.settings.parent.mkdir()
-        self.toyctl("config", "init", self.settings, self.layout, "--restock=never", f"--engine={self.engine}")
+        self.toyctl("config", "init", self.settings, self.layout, "--restock=never", f"--engine={self.engine}",
+                    *self.options)
         self.toyctl("--config", self.settings, "certs", "init")
 
     def start(self) -> None:

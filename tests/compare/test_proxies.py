@@ -13,11 +13,10 @@ class ProxiesTest(unittest.TestCase):
     def test_configurations_lead_only_to_the_own_store(self):
         with tempfile.TemporaryDirectory() as directory:
             store = ProxiedStore(pathlib.Path(directory))
-            store.base = 9000
             for proxy in PROXIES:
                 text = proxy(store).configuration()
-                self.assertIn("127.0.0.1:9003", text)
-                self.assertNotRegex(text, r":12503|listen 443|/etc/|/var/log|example.com \{")
+                self.assertIn(f"{store.settings.parent}/proxy/frontend.sock", text)
+                self.assertNotRegex(text, r"/srv/|listen 443|/etc/|/var/log|example.com \{")
 
     def test_failed_scan_counts_for_its_proxy(self):
         def rush(done, scan, failed=0):

@@ -1,8 +1,12 @@
 package toystore.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static toystore.config.ConfigException.require;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * The settings in the section {@code security}.
@@ -14,9 +18,19 @@ import java.nio.file.Path;
  *     second, or 0 for no limit
  * @param connectionsPerClient the number of connections that a front end accepts from each client
  *     at a time, or 0 for no limit
+ * @param proxySockets the directory of the front ends' sockets for a proxy, or an empty string
+ * @param proxyUser the only user who may connect to these sockets
  */
 public record SecuritySettings(
-    String certificates, Anonymous anonymous, int requestsPerClient, int connectionsPerClient) {
+    String certificates,
+    Anonymous anonymous,
+    int requestsPerClient,
+    int connectionsPerClient,
+    String proxySockets,
+    String proxyUser) {
+  /** The longest path of a socket that works on Linux and macOS, in bytes. */
+  private static final int MAX_SOCKET_BYTES = 102;
+
   /** What a client may do that does not identify itself. */
   public enum Anonymous {
     /** Nothing. */
@@ -35,6 +49,58 @@ public record SecuritySettings(
         requestsPerClient >= 0 && requestsPerClient <= 1_000_000,
         "security.requests-per-client must be from 0 to 1000000");
     require(connectionsPerClient >= 0, "security.connections-per-client must not be negative");
+    require(
+        proxySockets.isEmpty() || (proxySockets.startsWith("/") && proxySockets.indexOf(0) < 0),
+        "security.proxy-sockets: '" + proxySockets + "' is not an absolute path");
+    require(
+        proxySockets.isEmpty() == proxyUser.isEmpty(),
+        "security.proxy-sockets and security.proxy-user go together; set both or neither");
+  }
+
+  /** Settings without a socket for a proxy. */
+  public SecuritySettings(
+      String certificates, Anonymous anonymous, int requestsPerClient, int connectionsPerClient) {
+    this(certificates, anonymous, requestsPerClient, connectionsPerClient, "", "");
+  }
+
+  /** Without certificates there is no socket, because every visitor would be an operator. */
+  public boolean hasProxySockets() {
+    return encrypted() && !proxySockets.isEmpty();
+  }
+
+  /**
+   * The socket of a front end. Only valid if the store {@link #hasProxySockets}.
+   *
+   * @throws ConfigException if the path is too long
+   */
+  public Path proxySocket(String frontEnd) {
+    Path socket = Path.of(proxySockets, frontEnd + ".sock");
+    require(
+        socket.toString().getBytes(UTF_8).length <= MAX_SOCKET_BYTES,
+        "security.proxy-sockets: the path %s has more than the %d bytes that a socket may have; choose a shorter directory"
+            .formatted(socket, MAX_SOCKET_BYTES));
+    return socket;
+  }
+
+  /**
+   * Returns the directory of the sockets. If it is missing, it is created so that the proxy can
+   * enter.
+   *
+   * @throws ConfigException if other users could put a socket of their own there
+   */
+  public Path createSocketDirectory() throws IOException {
+    Path directory = Path.of(proxySockets);
+    if (Files.notExists(directory)) {
+      Files.setPosixFilePermissions(
+          Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+    require(
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(directory))
+            .matches("....-..-."),
+        "security.proxy-sockets: other users may write to "
+            + directory
+            + ", so they could take the front end's place; choose a directory of its own, with the mode 755");
+    return directory;
   }
 
   SecuritySettings withoutCertificates() {

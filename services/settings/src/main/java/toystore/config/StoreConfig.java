@@ -70,6 +70,9 @@ public record StoreConfig(
         "zone: '"
             + zone
             + "' is not the name of an IANA time zone; give one such as Europe/Berlin or UTC, or '' for none");
+    if (security.hasProxySockets()) {
+      topology.nodes(Role.FRONTEND).forEach(frontEnd -> security.proxySocket(frontEnd.name()));
+    }
   }
 
   private static boolean isCurrency(String code) {
@@ -314,7 +317,7 @@ public record StoreConfig(
         .removeIf(
             key ->
                 key.matches(
-                    "(topology|jvm)[.].*|frontends|warnings|catalog.replicas|security.certificates"));
+                    "(topology|jvm)[.].*|frontends|warnings|catalog.replicas|security.(certificates|proxy-.*)"));
     return values;
   }
 

@@ -7,6 +7,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.Method;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
+import java.net.UnixDomainSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -131,7 +132,9 @@ public final class AccessControl {
   private void logRefusal(ServerRequest request, String why) {
     refusals.refused(
         why,
-        request.remotePeer().host(),
+        request.remotePeer().address() instanceof UnixDomainSocketAddress
+            ? "the proxy"
+            : request.remotePeer().host(),
         request.headers().value(HeaderNames.X_FORWARDED_FOR).orElse(""));
   }
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the number of connections of a listener. When the limit is exceeded, the listener closes
@@ -28,12 +29,16 @@ public final class LimitedConnections implements ServerConnectionSelector {
   /** A node that had to connect again would wait behind the crowd, so it may stay idle longer. */
   private static final int PATIENCE_WITH_NODES = 30;
 
-  private final int limit;
+  /** The room of the listeners that share a limit. Each connection takes a share of it. */
+  private static final long ROOM = 1L << 50;
+
+  private final long share;
+  private final AtomicLong taken;
   private final long patienceNanos;
   private final Entrance entrance;
-  private final AtomicInteger newcomers = new AtomicInteger();
+  private final AtomicInteger newcomers;
   private final ServerConnectionSelector selector;
-  private final Set<LimitedConnection> open = ConcurrentHashMap.newKeySet();
+  private final Set<LimitedConnection> open;
 
   /**
    * Creates a limit for one listener.
@@ -45,8 +50,27 @@ public final class LimitedConnections implements ServerConnectionSelector {
       int limit, Duration patience, Entrance entrance, ServerConnectionSelector selector) {
     this.patienceNanos = patience.toNanos();
     this.entrance = entrance;
-    this.limit = limit;
+    this.share = ROOM / limit;
     this.selector = selector;
+    this.taken = new AtomicLong();
+    this.newcomers = new AtomicInteger();
+    this.open = ConcurrentHashMap.newKeySet();
+  }
+
+  /**
+   * Creates a limit for a second listener, whose connections use the same heap and files.
+   *
+   * @param limit the number of its connections while the first listener has none
+   */
+  public LimitedConnections(
+      LimitedConnections first, int limit, ServerConnectionSelector selector) {
+    this.patienceNanos = first.patienceNanos;
+    this.entrance = first.entrance;
+    this.share = ROOM / limit;
+    this.selector = selector;
+    this.taken = first.taken;
+    this.newcomers = first.newcomers;
+    this.open = first.open;
   }
 
   @Override
@@ -74,7 +98,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
    * can choose the same victim, so one attempt is not enough.
    */
   private void makeRoom() throws InterruptedException {
-    while (open.size() >= limit) {
+    while (taken.get() + share > ROOM) {
       if (!closeLongestWait()) {
         newcomers.incrementAndGet();
         try {
@@ -98,7 +122,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
       }
     }
     if (longest != null
-        && open.remove(longest)
+        && longest.giveUpRoom()
         && longest.connection instanceof EndableWait slowest) {
       slowest.endWait();
     }
@@ -123,6 +147,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
     @Override
     public void handle(Limit requests) throws InterruptedException {
       makeRoom();
+      taken.addAndGet(share);
       open.add(this);
       try {
         var _ =
@@ -133,8 +158,17 @@ public final class LimitedConnections implements ServerConnectionSelector {
                       return visit;
                     });
       } finally {
-        open.remove(this);
+        var _ = giveUpRoom();
       }
+    }
+
+    /** Returns false if it has already done so. */
+    boolean giveUpRoom() {
+      boolean wasOpen = open.remove(this);
+      if (wasOpen) {
+        taken.addAndGet(-share);
+      }
+      return wasOpen;
     }
 
     @Override

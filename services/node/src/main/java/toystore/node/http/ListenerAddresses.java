@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
+import toystore.node.access.ProxySocket;
 import toystore.node.failure.StartRefusedException;
 
 /** Finds the addresses of a node's listeners, and checks whether their ports are free. */
@@ -15,13 +18,18 @@ public final class ListenerAddresses {
   private ListenerAddresses() {}
 
   /** The addresses at which this process can reach its own listeners. */
-  public static List<InetSocketAddress> of(StoreConfig config, Topology.Node node) {
+  public static List<SocketAddress> of(StoreConfig config, Topology.Node node) {
     InetAddress listening = resolve(node.host());
     InetAddress address =
         listening.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : listening;
-    return List.of(
-        new InetSocketAddress(address, config.httpPort(node)),
-        new InetSocketAddress(address, config.observePort(node)));
+    List<SocketAddress> all = new ArrayList<>();
+    all.add(new InetSocketAddress(address, config.httpPort(node)));
+    all.add(new InetSocketAddress(address, config.observePort(node)));
+    ProxySocket proxy = ProxySocket.of(config.security(), node);
+    if (proxy != null) {
+      all.add(proxy.address());
+    }
+    return all;
   }
 
   /**

@@ -13,6 +13,7 @@ import io.helidon.webserver.ListenerConfig;
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.HttpRouting;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.node.access.AccessControl;
 import toystore.node.access.ListenerEncryption;
+import toystore.node.access.ProxySocket;
 import toystore.node.admission.ClientConnections;
 import toystore.node.admission.ConnectionLimit;
 import toystore.node.admission.Entrance;
@@ -37,12 +39,13 @@ import toystore.protocol.api.ApiProblem;
 import toystore.protocol.message.NodeStatus;
 
 /**
- * The two listeners of a node. The API listener serves HTTP requests and the messages of other
- * nodes. The observe listener serves the health and the metrics of the node. The response to every
- * error is an {@link ApiProblem} in JSON.
+ * The listeners of a node. The API listener serves HTTP requests and the messages of other nodes.
+ * The observe listener serves the health and the metrics of the node. A front end can also serve
+ * HTTP at a {@link ProxySocket}. The response to every error is an {@link ApiProblem} in JSON.
  */
 public final class NodeServer implements AutoCloseable {
   private static final String OBSERVE = "observe";
+  private static final String PROXY = "proxy";
   private static final long MAX_BODY_BYTES = 16L << 20;
   private static final Duration GRACE = Duration.ofSeconds(2);
   private static final Duration TEMPORARY_GRACE = Duration.ofMillis(100);
@@ -68,7 +71,7 @@ public final class NodeServer implements AutoCloseable {
   }
 
   /**
-   * Starts both listeners.
+   * Starts the listeners.
    *
    * @param status supplies the status of this node for responses to {@code /status} and {@code
    *     /health}
@@ -84,7 +87,7 @@ public final class NodeServer implements AutoCloseable {
   }
 
   /**
-   * Starts both listeners.
+   * Starts the listeners.
    *
    * @param maxIdle the maximum time for which a connection waits for its client
    */
@@ -116,54 +119,76 @@ public final class NodeServer implements AutoCloseable {
     routes.messages().refuse(config.topology().changes().lost());
     boolean openToClients = node.role() == Role.FRONTEND;
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());
-    WebServer server =
+    CheckedHttpSelector http =
+        new CheckedHttpSelector(
+            new ClientConnections(openToClients ? security.connectionsPerClient() : 0));
+    LimitedConnections connections =
+        new LimitedConnections(
+            maxConnections,
+            openToClients ? PATIENCE_WHEN_FULL : Duration.ZERO,
+            routes.entrance(),
+            new MessageConnectionSelector(http, routes.messages()));
+    HttpRouting.Builder api = HttpRouting.builder();
+    routes.addFirstFilters(api);
+    if (openToClients && security.requestsPerClient() > 0) {
+      api.addFilter(new RateFilter(security.requestsPerClient()));
+    }
+    routes.addTo(api, access, new HttpMetrics(metrics));
+    WebServerConfig.Builder server =
         builder(config, node, openToClients)
-            .addConnectionSelector(
-                new LimitedConnections(
-                    maxConnections,
-                    openToClients ? PATIENCE_WHEN_FULL : Duration.ZERO,
-                    routes.entrance(),
-                    new MessageConnectionSelector(
-                        new CheckedHttpSelector(
-                            new ClientConnections(
-                                openToClients ? security.connectionsPerClient() : 0)),
-                        routes.messages())))
+            .addConnectionSelector(connections)
             .backlog(BACKLOG)
             .maxTcpConnections(maxConnections + LimitedConnections.MARGIN)
             .idleConnectionTimeout(maxIdle)
             .idleConnectionPeriod(maxIdle.dividedBy(4))
-            .routing(
-                routing -> {
-                  routes.addFirstFilters(routing);
-                  if (openToClients && security.requestsPerClient() > 0) {
-                    routing.addFilter(new RateFilter(security.requestsPerClient()));
-                  }
-                  routes.addTo(routing, access, new HttpMetrics(metrics));
-                })
+            .routing(api)
             .putSocket(
                 OBSERVE,
-                ListenerConfig.builder()
-                    .name(OBSERVE)
+                listener(OBSERVE, ConnectionLimit.OF_OBSERVE_LISTENER, maxIdle)
                     .address(address)
                     .port(config.observePort(node))
                     .tls(ListenerEncryption.of(config, node, false))
-                    .maxTcpConnections(
-                        ConnectionLimit.OF_OBSERVE_LISTENER + LimitedConnections.MARGIN)
-                    .idleConnectionTimeout(maxIdle)
-                    .idleConnectionPeriod(maxIdle.dividedBy(4))
-                    .protocolsDiscoverServices(false)
                     .addConnectionSelector(fewConnections())
-                    .maxPayloadSize(MAX_BODY_BYTES)
-                    .directHandlers(EarlyErrorResponses.handlers())
-                    .shutdownGracePeriod(GRACE)
                     .build())
             .routing(
                 OBSERVE,
                 routing ->
                     ObserveRoutes.of(routes.onObservePort(), metrics, status, config)
-                        .addTo(routing, access, null))
-            .build();
-    return started(server, config, node);
+                        .addTo(routing, access, null));
+    ProxySocket proxy = ProxySocket.of(security, node);
+    if (proxy == null) {
+      return started(server.build(), config, node);
+    }
+    proxy.prepare();
+    int maxPlain = ConnectionLimit.ofThisProcess(false);
+    server
+        .putSocket(
+            PROXY,
+            listener(PROXY, maxPlain, maxIdle)
+                .bindAddress(proxy.address())
+                .backlog(BACKLOG)
+                .connectionOptions(proxy.options())
+                // This selector knows only HTTP, so no message of a node can arrive here.
+                .addConnectionSelector(new LimitedConnections(connections, maxPlain, http))
+                .build())
+        .routing(PROXY, api);
+    NodeServer started = started(server.build(), config, node);
+    proxy.open();
+    return started;
+  }
+
+  /** Begins to build a listener beside the API listener. */
+  private static ListenerConfig.Builder listener(
+      String name, int maxConnections, Duration maxIdle) {
+    return ListenerConfig.builder()
+        .name(name)
+        .maxTcpConnections(maxConnections + LimitedConnections.MARGIN)
+        .idleConnectionTimeout(maxIdle)
+        .idleConnectionPeriod(maxIdle.dividedBy(4))
+        .protocolsDiscoverServices(false)
+        .maxPayloadSize(MAX_BODY_BYTES)
+        .directHandlers(EarlyErrorResponses.handlers())
+        .shutdownGracePeriod(GRACE);
   }
 
   /**

@@ -3,8 +3,10 @@ package toystore.node.http;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +32,9 @@ public final class PortMonitor implements AutoCloseable {
   /** After a refusal, the next check comes sooner by this factor. */
   private static final int SOONER = 5;
 
-  private final Map<InetSocketAddress, Integer> refusals = new HashMap<>();
+  private final Map<SocketAddress, Integer> refusals = new HashMap<>();
   private final Duration interval;
-  private final Consumer<InetSocketAddress> onClosed;
+  private final Consumer<SocketAddress> onClosed;
   private final Thread thread;
 
   /**
@@ -49,7 +51,7 @@ public final class PortMonitor implements AutoCloseable {
    *     times
    */
   public PortMonitor(
-      List<InetSocketAddress> addresses, Duration interval, Consumer<InetSocketAddress> onClosed) {
+      List<SocketAddress> addresses, Duration interval, Consumer<SocketAddress> onClosed) {
     addresses.forEach(address -> refusals.put(address, 0));
     this.interval = interval;
     this.onClosed = onClosed;
@@ -99,7 +101,11 @@ public final class PortMonitor implements AutoCloseable {
   }
 
   /** Whether a connection was refused, which shows that nothing listens at the address. */
-  private boolean refused(InetSocketAddress address) {
+  private boolean refused(SocketAddress address) {
+    if (address instanceof UnixDomainSocketAddress unix) {
+      // Helidon deletes the file of a listener that it closes, and without it nobody can connect.
+      return Files.notExists(unix.getPath());
+    }
     try (SocketChannel socket = reserve == null ? SocketChannel.open() : reserve) {
       reserve = null;
       socket.socket().connect(address, CONNECT_MS);

@@ -51,12 +51,16 @@ class LimitedConnectionsTest {
   }
 
   private void connect() {
+    connect(listener);
+  }
+
+  private void connect(LimitedConnections listener) {
     int before = handled.size();
-    arrive();
+    arrive(listener);
     await().until(() -> handled.size() > before);
   }
 
-  private void arrive() {
+  private void arrive(LimitedConnections listener) {
     ServerConnection connection = listener.connection(CONTEXT);
     threads.submit(
         () -> {
@@ -99,7 +103,7 @@ class LimitedConnectionsTest {
     buyer.begin("/orders");
     assertThat(buyer.shouldMakeRoom()).isFalse();
 
-    arrive();
+    arrive(listener);
 
     await().until(buyer::shouldMakeRoom);
     buyer.begin("/checkouts/1/confirm");
@@ -112,6 +116,25 @@ class LimitedConnectionsTest {
     assertThat(handled)
         .map(WaitingConnection::hasEnded)
         .containsExactly(true, false, false, false, false);
+  }
+
+  @Test
+  @DisplayName("Two listeners share the room, and a cheaper connection takes less of it")
+  void listenersShareTheRoom() {
+    LimitedConnections cheaper = new LimitedConnections(listener, 2 * LIMIT, new Selector());
+    fill();
+    for (int i = 0; i < LIMIT; i++) {
+      handled.get(i).waited = Duration.ofSeconds(100 - i);
+    }
+
+    connect(cheaper);
+    connect(cheaper);
+
+    assertThat(handled).filteredOn(WaitingConnection::hasEnded).containsExactly(handled.getFirst());
+
+    connect(cheaper);
+
+    assertThat(handled).filteredOn(WaitingConnection::hasEnded).isEqualTo(handled.subList(0, 2));
   }
 
   private final class WaitingConnection implements ServerConnection, EndableWait {

@@ -20,7 +20,8 @@ class PacedAcceptsTest {
     List<Long> pauses = new ArrayList<>();
     SocketOptions options = SocketOptions.builder().tcpNoDelay(true).build();
     try (SocketChannel accepted = SocketChannel.open()) {
-      new PacedAccepts(options, () -> waiting, pauses::add).configureSocket(accepted);
+      new AcceptHook(options, new PacedAccepts(() -> waiting, pauses::add))
+          .configureSocket(accepted);
 
       assertThat(accepted.getOption(StandardSocketOptions.TCP_NODELAY)).isTrue();
       assertThat(pauses).hasSize(expectedPauses);

@@ -101,6 +101,55 @@ class HostCommandsTest {
   }
 
   @Test
+  @DisplayName("config init and the service set up a socket for the user of a proxy")
+  void socketForAProxyIsSetUp() throws IOException {
+    assertThat(init("--proxy-user=daemon").err()).contains("needs --one-server or --hosts");
+    assertThat(init("--one-server", "--proxy-user=a'b").err()).contains("not the name of a user");
+    assertThat(directory).isEmptyDirectory();
+    assertThat(init("--one-server", "--proxy-user=caddy-not-installed").err())
+        .contains("has no user 'caddy-not-installed'");
+    assertThat(written().security().proxySocket("frontend"))
+        .isEqualTo(directory.resolve("proxy/frontend.sock"));
+
+    Files.createDirectory(directory.resolve("certificates"));
+    String[] options = {
+      "--user=root",
+      "--directory=" + directory,
+      "--data=" + directory.resolve("data"),
+      "--config=" + directory.resolve("store.yaml")
+    };
+    assertThat(service("install", options).err()).contains("keep the user caddy-not-installed");
+    Path sockets = directory.resolve("proxy").toRealPath();
+    assertThat(directory.resolve("toystore.service"))
+        .content()
+        .contains("\nReadWritePaths=" + sockets + "\n", sockets + " -ignore_readdir_race");
+    assertThat(service("install", options).err()).doesNotContain("no longer");
+
+    Files.createFile(sockets.resolve("notes.txt"));
+    assertThat(service("install", options).err()).contains("has other files");
+  }
+
+  @ParameterizedTest
+  @DisplayName("Settings that cannot give a proxy its socket say why")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "proxy-sockets: /a | go together",
+        "proxy-user: caddy | go together",
+        "proxy-sockets: a, proxy-user: caddy | not an absolute path",
+        "proxy-sockets: /a, proxy-user: caddy | no effect without security.certificates",
+        "proxy-sockets: /LONG, proxy-user: caddy, certificates: /c | choose a shorter directory"
+      })
+  void unsuitableSocketIsExplained(String security, String reason) throws IOException {
+    Path file = directory.resolve("store.yaml");
+    Files.writeString(file, "security: {" + security.replace("LONG", "a".repeat(90)) + "}");
+
+    CliHarness.Result result = CliHarness.plain("config", "validate", file.toString());
+
+    assertThat(result.err() + result.out()).contains(reason);
+  }
+
+  @Test
   @DisplayName("config init --one-server refuses several hosts")
   void oneServerHasOneHost() {
     CliHarness.Result result = init("--one-server", "--hosts=a,b,c");

@@ -43,6 +43,11 @@ public final class SettingsChecks {
           "raft.step-down-after is shorter than raft.election-timeout-max, so a leader without a"
               + " majority competes with the next leader");
     }
+    if (!config.security().proxySockets().isEmpty() && !config.security().hasProxySockets()) {
+      conflicts.add(
+          "security.proxy-sockets has no effect without security.certificates, because every visitor"
+              + " of the proxy would be an operator");
+    }
     for (Role role : List.of(Role.ORDER, Role.CATALOG)) {
       addSharedHost(config.nodes(role), conflicts);
     }

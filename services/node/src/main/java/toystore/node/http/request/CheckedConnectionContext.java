@@ -8,6 +8,7 @@ import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.ListenerContext;
 import io.helidon.webserver.ProxyProtocolData;
 import io.helidon.webserver.Router;
+import java.net.UnixDomainSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import toystore.node.heap.ConsumedBuffers;
@@ -18,12 +19,17 @@ final class CheckedConnectionContext implements ConnectionContext {
   private final DataReader reader;
   private final DataWriter writer;
   private final PeerInfo client;
+  private final boolean secure;
 
   CheckedConnectionContext(
       ConnectionContext connection, RequestSource requests, DataWriter writer) {
     this.connection = connection;
     this.writer = writer;
     this.client = new RememberedPeer(connection.remotePeer());
+    this.secure =
+        connection.isSecure()
+            || connection.listenerContext().config().bindAddress().orElse(null)
+                instanceof UnixDomainSocketAddress;
     ConsumedBuffers consumed = new ConsumedBuffers();
     this.reader =
         DataReader.create(
@@ -78,9 +84,13 @@ final class CheckedConnectionContext implements ConnectionContext {
     return connection.localPeer();
   }
 
+  /**
+   * Routes give more rights to a request that is not secure, because its store has no certificates.
+   * So one from the proxy's socket must count as a request with TLS and without a certificate.
+   */
   @Override
   public boolean isSecure() {
-    return connection.isSecure();
+    return secure;
   }
 
   @Override

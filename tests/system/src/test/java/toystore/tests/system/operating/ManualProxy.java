@@ -1,9 +1,12 @@
 package toystore.tests.system.operating;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -11,25 +14,39 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import toystore.tests.ports.TestPorts;
 import toystore.tests.system.SourceTree;
 
-/** Caddy or nginx with the configuration that the manual prints, at loopback addresses. */
+/** Caddy or nginx with a configuration of the manual, at loopback addresses. */
 final class ManualProxy implements AutoCloseable {
   static final String SITE = "store.example.com";
+  static final String NGINX = "/usr/sbin/nginx";
 
-  private static final String NGINX_PAGE = "docs/operating/reverse-proxy.md";
+  private static final String PAGE = "docs/operating/reverse-proxy.md";
   private static final Pattern CHANGED_LINE = Pattern.compile("(?m)^-(.*\n)((?:\\+.*\n)+)");
+  private static final String LUA_MODULES =
+      """
+      load_module /usr/lib/nginx/modules/ndk_http_module.so;
+      load_module /usr/lib/nginx/modules/ngx_http_lua_module.so;
+      """;
+
+  /** How the proxy reaches the store. */
+  enum Way {
+    /** The file in {@code config}. */
+    SOCKET,
+    /** That file with the changes for a proxy on another host. */
+    TLS,
+    /** The configuration that the manual of 1.3.0 prints. */
+    RELEASED
+  }
 
   /** Lets nginx run as any user, with all its files in one directory. */
   private static final String MAIN_FILE =
       """
-      load_module /usr/lib/nginx/modules/ndk_http_module.so;
-      load_module /usr/lib/nginx/modules/ngx_http_lua_module.so;
       daemon off; master_process off; pid nginx.pid; worker_rlimit_nofile 4000;
       events { worker_connections 4000; }
       http {
@@ -54,53 +71,76 @@ final class ManualProxy implements AutoCloseable {
   }
 
   static void assumeNginx() {
-    assumeTrue(
-        Files.exists(Path.of("/usr/lib/nginx/modules/ngx_http_lua_module.so")), "nginx with Lua");
+    assumeTrue(Files.exists(Path.of(NGINX)), "nginx");
   }
 
-  private static String page(String name) throws IOException {
-    return Files.readString(SourceTree.HOME.resolve(name));
-  }
-
-  private String writtenFile(String page, String path) throws IOException {
-    return page(page)
-        .split("cat > " + path + " <<'END'\n", 2)[1]
-        .split("(?m)^END$", 2)[0]
-        .replaceAll("/etc/\\w+/toystore-ca.pem", certificates + "/ca.pem");
-  }
-
-  void startCaddy(String program, String frontEnd) throws IOException {
+  /**
+   * Starts the proxy.
+   *
+   * @param frontEnds the path of one socket, or the addresses of one or two front ends
+   */
+  void start(String program, Way way, String... frontEnds) throws IOException {
+    if (program.equals(NGINX)) {
+      startNginx(site("nginx.conf", "nginx", way, frontEnds));
+      return;
+    }
     String configuration =
-        writtenFile("docs/operating/one-server.md", "/etc/caddy/Caddyfile")
+        site("Caddyfile", "Caddy", way, frontEnds)
             .replaceFirst("\\{", "{\nadmin off\ndefault_bind 127.0.0.1")
-            .replace(SITE, "http://127.0.0.1:" + plainPort)
-            .replace("127.0.0.1:12503", URI.create(frontEnd).getAuthority());
-    start(configuration, program, "run", "--adapter", "caddyfile", "--config");
+            .replace(SITE, "http://127.0.0.1:" + plainPort);
+    launch(configuration, program, "run", "--adapter", "caddyfile", "--config");
   }
 
-  /** With two front ends, all changes of the page apply, so the store is below its prefix. */
-  void startNginx(String... frontEnds) throws IOException {
-    assumeNginx();
-    String site = writtenFile(NGINX_PAGE, "/etc/nginx/conf.d/toystore.conf");
-    Matcher changes = CHANGED_LINE.matcher(frontEnds.length > 1 ? page(NGINX_PAGE) : "");
-    while (changes.find()) {
-      assertThat(site).containsOnlyOnce(changes.group(1));
-      site = site.replace(changes.group(1), changes.group(2).replaceAll("(?m)^\\+", ""));
+  void startNginxBelowPrefix(String... frontEnds) throws IOException {
+    startNginx(changed(site("nginx.conf", "nginx", Way.TLS, frontEnds), "Below a prefix"));
+  }
+
+  private String site(String file, String proxy, Way way, String... frontEnds) throws IOException {
+    String shipped = Files.readString(SourceTree.HOME.resolve("config").resolve(file));
+    if (way == Way.SOCKET) {
+      return shipped.replace("/srv/toystore/proxy/frontend.sock", frontEnds[0]);
     }
-    for (int i = 0; i < frontEnds.length; i++) {
-      site =
-          site.replaceAll(
-              "\\d+\\.0\\.0\\." + (i + 1) + ":12503", URI.create(frontEnds[i]).getAuthority());
+    return (way == Way.TLS ? changed(shipped, proxy + " on another host") : released(file))
+        .replaceAll("/etc/\\w+/toystore-ca.pem", certificates + "/ca.pem")
+        .replaceAll("\\d+\\.0\\.0\\.1:12503", URI.create(frontEnds[0]).getAuthority())
+        .replace("10.0.0.2:12503", URI.create(frontEnds[frontEnds.length - 1]).getAuthority());
+  }
+
+  private static String released(String file) throws IOException {
+    try (InputStream in = ManualProxy.class.getResourceAsStream("released-" + file)) {
+      return new String(requireNonNull(in).readAllBytes(), UTF_8);
     }
-    site =
+  }
+
+  /** Applies the changes that the page shows below a heading. */
+  private static String changed(String site, String heading) throws IOException {
+    String section =
+        Files.readString(SourceTree.HOME.resolve(PAGE))
+            .split("# " + heading + "\n", 2)[1]
+            .split("\n##", 2)[0];
+    String changed = site;
+    for (MatchResult change : CHANGED_LINE.matcher(section).results().toList()) {
+      assertThat(changed).containsOnlyOnce(change.group(1));
+      changed = changed.replace(change.group(1), change.group(2).replaceAll("(?m)^\\+", ""));
+    }
+    assertThat(changed).isNotEqualTo(site);
+    return changed;
+  }
+
+  private void startNginx(String site) throws IOException {
+    boolean lua = site.contains("_lua");
+    assumeTrue(
+        !lua || Files.exists(Path.of("/usr/lib/nginx/modules/ngx_http_lua_module.so")),
+        "nginx with Lua");
+    String local =
         site.replace(
                 "listen 443",
                 "listen 127.0.0.1:" + plainPort + "; listen 127.0.0.1:" + encryptedPort)
             .replace("/etc/nginx/store.pem", certificates + "/frontend.pem")
             .replace("/var/log/nginx", directory.toString());
-    start(
-        MAIN_FILE.replace("MANUAL", site),
-        "/usr/sbin/nginx",
+    launch(
+        (lua ? LUA_MODULES : "") + MAIN_FILE.replace("MANUAL", local),
+        NGINX,
         "-e",
         "stderr",
         "-p",
@@ -109,9 +149,9 @@ final class ManualProxy implements AutoCloseable {
   }
 
   /** The name of the configuration's file follows the command. */
-  private void start(String configuration, String... command) throws IOException {
+  private void launch(String configuration, String... command) throws IOException {
     assumeTrue(Files.isExecutable(Path.of(command[0])), command[0]);
-    assertThat(configuration).doesNotContain("10.0.0.", "/etc/", "listen 443");
+    assertThat(configuration).doesNotContain("10.0.0.", "/etc/", "/srv/", ":12503", "listen 443");
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)

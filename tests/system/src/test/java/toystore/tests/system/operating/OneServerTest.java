@@ -135,6 +135,18 @@ class OneServerTest {
             servers.run(
                 "one", "runuser -u caddy -- test -r certificates/operator.pem || echo closed"))
         .contains("closed");
+    for (String user : List.of("caddy", "nobody", "root")) {
+      assertThat(
+              servers.run(
+                  "one",
+                  "runuser -u %s -- curl -s -w ' %%{http_code}' --unix-socket proxy/frontend.sock http://store/products || true"
+                      .formatted(user)))
+          .as("what %s gets at the socket", user)
+          .endsWith(user.equals("caddy") ? " 401" : " 000");
+    }
+    assertThat(servers.run("one", "runuser -u nobody -- test -w proxy || echo closed"))
+        .contains("closed");
+    assertThat(servers.run("one", "bin/toyctl logs frontend")).contains("refuses the user nobody");
   }
 
   /** The job has run as root, and the node runs as the user of the service. */
@@ -207,10 +219,14 @@ class OneServerTest {
     String step =
         RentedServers.blocks("docs/operating/reverse-proxy.md", "nginx on one")
             .getFirst()
-            .replace("listen 443", "listen 127.0.0.1:443")
+            .replace(
+                "nginx -t",
+                "sed -i 's/listen 443/listen 127.0.0.1:443/' /etc/nginx/conf.d/toystore.conf; nginx -t")
             .replace("systemctl restart nginx", "nginx")
             // The front end's certificate also stands in for the public one.
-            .replace("nginx -t", "cp certificates/frontend.pem /etc/nginx/store.pem; nginx -t");
+            .replace(
+                "nginx -t",
+                "bin/toyctl --config store.yaml certs issue frontend --host store.example.com; cp certificates/frontend.pem /etc/nginx/store.pem; nginx -t");
     try (RentedServers servers = new RentedServers(temp)) {
       follow(servers, "one", "1.", "2.");
       var _ = servers.follow("one", RentedServers.blocks(PAGE, "3.").getFirst());

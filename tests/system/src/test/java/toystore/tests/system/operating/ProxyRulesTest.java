@@ -1,7 +1,9 @@
 package toystore.tests.system.operating;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -22,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -31,12 +35,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.codec.Json;
 import toystore.tests.ports.TestPorts;
 import toystore.tests.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
+import toystore.tests.system.operating.ManualProxy.Way;
 import toystore.tls.CertificateFiles;
 import toystore.tls.ProcessCertificate;
 
@@ -45,12 +52,18 @@ import toystore.tls.ProcessCertificate;
 @ResourceLock(ToyctlInTest.CERTIFICATE)
 class ProxyRulesTest {
   /** Debian's Caddy, and the newer one that {@code .ci/run long} installs. */
-  static final List<String> PROXIES = List.of("/usr/bin/caddy", "/opt/caddy/bin/caddy", "nginx");
+  static final List<String> PROXIES =
+      List.of("/usr/bin/caddy", "/opt/caddy/bin/caddy", ManualProxy.NGINX);
 
-  /** How many new buyers reach the store at a time. */
+  static final List<Arguments> SETUPS =
+      PROXIES.stream()
+          .flatMap(program -> Stream.of(Way.values()).map(way -> Arguments.of(program, way)))
+          .toList();
+
+  /** How many new buyers a released configuration lets reach the store at a time. */
   private static final int PLACES = 256;
 
-  /** More than a proxy opens for one kind of request. */
+  /** More than a released configuration opens for one kind of request. */
   private static final int MANY = 300;
 
   private static final String PURCHASE = "{\"name\":\"Tux\",\"quantity\":1}";
@@ -68,7 +81,8 @@ class ProxyRulesTest {
     certificates = store.directory().resolve("certificates");
     Files.writeString(
         store.directory().resolve("store.yaml"),
-        "security: {certificates: '" + certificates + "'}");
+        "security: {certificates: '%s', proxy-sockets: '%s', proxy-user: '%s'}"
+            .formatted(certificates, socket().getParent(), System.getProperty("user.name")));
     toyctl("certs init");
     toyctl("certs issue frontend --host " + ManualProxy.SITE);
     token = toyctl("token create shop --role sell").strip();
@@ -99,12 +113,19 @@ class ProxyRulesTest {
     return store.toyctl().run(words.toArray(String[]::new)).succeeded().out();
   }
 
-  private void start(String program, String frontEnd) throws IOException {
-    if (program.equals("nginx")) {
-      proxy.startNginx(frontEnd);
-    } else {
-      proxy.startCaddy(program, frontEnd);
-    }
+  private static Path socket() {
+    return store.directory().resolve("proxy/frontend.sock");
+  }
+
+  private void start(String program, Way way) throws IOException {
+    proxy.start(program, way, way == Way.SOCKET ? socket().toString() : store.frontEnd(1));
+  }
+
+  private void startWithoutStore(String program, Way way) throws IOException {
+    proxy.start(
+        program,
+        way,
+        way == Way.SOCKET ? socket() + "-gone" : "https://127.0.0.1:" + TestPorts.next());
   }
 
   private String origin() {
@@ -136,11 +157,11 @@ class ProxyRulesTest {
   }
 
   @ParameterizedTest
-  @FieldSource("PROXIES")
+  @FieldSource("SETUPS")
   @DisplayName(
       "A browser without Sec-Fetch-Site admits from the store's own page, and from no other")
-  void olderBrowserAdmits(String program) throws IOException {
-    start(program, store.frontEnd(1));
+  void olderBrowserAdmits(String program, Way way) throws IOException {
+    start(program, way);
 
     assertThat(store.send(scanOfNewTicket().header("Origin", origin())).status()).isEqualTo(200);
     assertThat(store.send(scanOfNewTicket().header("Origin", "https://other.example")).status())
@@ -148,10 +169,10 @@ class ProxyRulesTest {
   }
 
   @ParameterizedTest
-  @FieldSource("PROXIES")
+  @FieldSource("SETUPS")
   @DisplayName("Open pages and slow senders keep neither a buyer nor a scan out")
-  void nobodyTakesAllConnections(String program) throws IOException {
-    start(program, store.frontEnd(1));
+  void nobodyTakesAllConnections(String program, Way way) throws IOException {
+    start(program, way);
     for (int i = 0; i < MANY; i++) {
       assertThat(status(begin("GET /streams/products", 0))).endsWith("200");
     }
@@ -171,7 +192,7 @@ class ProxyRulesTest {
   @ParameterizedTest
   @FieldSource("PROXIES")
   @DisplayName(
-      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
+      "With 1.3.0's configuration, a crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
   void crowdWaitsInTheProxy(String program) throws Exception {
     Semaphore arrivals = new Semaphore(0);
     CountDownLatch failure = new CountDownLatch(1);
@@ -196,7 +217,7 @@ class ProxyRulesTest {
           });
       slow.start();
       try {
-        start(program, "https://127.0.0.1:" + slow.getAddress().getPort());
+        proxy.start(program, Way.RELEASED, "https://127.0.0.1:" + slow.getAddress().getPort());
         List<Socket> leaving = crowd(MANY);
         assertThat(arrivals.tryAcquire(PLACES, 1, TimeUnit.MINUTES)).isTrue();
         assertThat(store.send(post("/admissions", "{}")).status()).isEqualTo(200);
@@ -229,7 +250,7 @@ class ProxyRulesTest {
   }
 
   /** Sends only the head of a request. */
-  private Socket begin(String request, int length) throws IOException {
+  private Socket begin(String request, int length, String... headers) throws IOException {
     Socket socket = proxy.connect();
     sockets.add(socket);
     socket.setSoTimeout(60_000);
@@ -241,7 +262,7 @@ class ProxyRulesTest {
             "Authorization: Bearer " + token,
             "Content-Type: application/json",
             "Content-Length: " + length,
-            "\r\n");
+            Stream.of(headers).map(header -> header + "\r\n").collect(joining()) + "\r\n");
     socket.getOutputStream().write(head.getBytes(UTF_8));
     return socket;
   }
@@ -251,10 +272,10 @@ class ProxyRulesTest {
   }
 
   @ParameterizedTest
-  @FieldSource("PROXIES")
+  @FieldSource("SETUPS")
   @DisplayName("A buyer's text reaches the store unchanged, also if it looks like a variable")
-  void textStaysText(String program) throws IOException {
-    start(program, store.frontEnd(1));
+  void textStaysText(String program, Way way) throws IOException {
+    start(program, way);
     String customer = "{env.HOME} $host Bär";
 
     JsonNode checkout =
@@ -265,15 +286,15 @@ class ProxyRulesTest {
   }
 
   @ParameterizedTest
-  @FieldSource("PROXIES")
+  @FieldSource("SETUPS")
   @DisplayName("A failed request leaves no code of a ticket and no token in the proxy's logs")
-  void logsHaveNoSecrets(String program) throws IOException {
-    start(program, "https://127.0.0.1:" + TestPorts.next());
+  void logsHaveNoSecrets(String program, Way way) throws IOException {
+    startWithoutStore(program, way);
 
     assertThat(store.send(request("/tickets/THE-CODE")).status()).isEqualTo(502);
 
     // Caddy logs no error that a route has handled, and nginx writes its line later.
-    if (program.equals("nginx")) {
+    if (program.equals(ManualProxy.NGINX)) {
       Awaitility.await().untilAsserted(() -> assertThat(proxy.logs()).contains("GET /tickets 502"));
     }
     assertThat(proxy.logs()).doesNotContain("THE-CODE", token);
@@ -281,10 +302,53 @@ class ProxyRulesTest {
 
   @ParameterizedTest
   @FieldSource("PROXIES")
+  @DisplayName("Without a store, a stream is closed without a status, so that its page reconnects")
+  void streamGetsNoError(String program) throws IOException {
+    startWithoutStore(program, Way.SOCKET);
+
+    assertThat(status(begin("GET /streams/products", 0, "Accept: text/event-stream"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/usr/bin/caddy", "/opt/caddy/bin/caddy"})
+  @DisplayName("Caddy keeps a purchase with its body until the store's socket is back")
+  void purchaseOutlastsARestart(String program) throws IOException {
+    Path returning = Files.createTempDirectory(store.directory(), "restart").resolve("socket");
+    proxy.start(program, Way.SOCKET, returning.toString());
+    Socket buyer = crowd(1).getFirst();
+    buyer.setSoTimeout(1_000);
+    assertThatThrownBy(() -> status(buyer)).isInstanceOf(SocketTimeoutException.class);
+
+    Files.createSymbolicLink(returning, socket());
+
+    buyer.setSoTimeout(60_000);
+    assertThat(status(buyer)).endsWith("200");
+  }
+
+  @Test
+  @DisplayName("A key belongs to its token, whether a purchase comes by the socket or with TLS")
+  void keysBelongToTokens() throws IOException {
+    String other = toyctl("token create other --role buy").strip();
+    start(ManualProxy.NGINX, Way.SOCKET);
+    HttpRequest.Builder purchase = post("/orders", PURCHASE);
+    JsonNode order = data(purchase).path("order_number");
+
+    try (ManualProxy remote = new ManualProxy(certificates)) {
+      remote.start(ManualProxy.NGINX, Way.TLS, store.frontEnd(1));
+      URI encrypted = URI.create("http://127.0.0.1:" + remote.plainPort + "/orders");
+      assertThat(data(purchase.copy().uri(encrypted)).path("order_number")).isEqualTo(order);
+    }
+    purchase.setHeader("Authorization", "Bearer " + other);
+    Awaitility.await()
+        .untilAsserted(() -> assertThat(data(purchase).path("order_number")).isNotEqualTo(order));
+  }
+
+  @ParameterizedTest
+  @FieldSource("SETUPS")
   @DisplayName("A wrong token leaves a line with its sender in the store's log")
-  void wrongTokenIsLogged(String program) throws IOException {
-    start(program, store.frontEnd(1));
-    long before = loggedRefusals();
+  void wrongTokenIsLogged(String program, Way way) throws IOException {
+    start(program, way);
+    long before = loggedRefusals(way);
 
     assertThat(
             store
@@ -295,14 +359,14 @@ class ProxyRulesTest {
                 .status())
         .isEqualTo(401);
 
-    Awaitility.await().until(() -> loggedRefusals() == before + 1);
+    Awaitility.await().until(() -> loggedRefusals(way) == before + 1);
     assertThat(toyctl("logs frontend")).doesNotContain(token);
   }
 
   @Test
   @DisplayName("The newer Caddy logs an interrupted answer without the request's path and headers")
   void interruptedAnswerLeavesNoSecret() throws IOException {
-    start(PROXIES.get(1), store.frontEnd(1));
+    start(PROXIES.get(1), Way.SOCKET);
     try (Socket page = begin("GET /streams/products", 0)) {
       assertThat(status(page)).endsWith("200");
     }
@@ -311,12 +375,14 @@ class ProxyRulesTest {
     assertThat(proxy.logs()).doesNotContain("/streams/products", "Content-Type");
   }
 
-  private static long loggedRefusals() {
+  private static long loggedRefusals(Way way) {
+    String peer = way == Way.SOCKET ? "the proxy" : "127.0.0.1";
     return toyctl("logs frontend")
         .lines()
         .filter(
             line ->
-                line.contains("from 127.0.0.1 (forwarded for 127.0.0.1): its token is not valid"))
+                line.contains(
+                    "from " + peer + " (forwarded for 127.0.0.1): its token is not valid"))
         .count();
   }
 }

@@ -31,14 +31,13 @@ final class RentedServers implements AutoCloseable {
       export CURL_CA_BUNDLE=/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt
       """;
 
-  private static final String CADDY_OPTIONS = "Caddyfile <<'END'\n{\n";
+  private static final String CADDY_START = "systemctl restart caddy";
 
   /**
    * Caddy listens on loopback, asks no ACME server, and leaves the authorities of the system alone.
-   * The address is a name, because the steps for growing replace each 127.0.0.1 in the file.
    */
   private static final String LOCAL_CADDY =
-      "\tdefault_bind localhost\n\tlocal_certs\n\tskip_install_trust\n\tauto_https disable_redirects\n";
+      "sed -i '1a default_bind 127.0.0.1\\nlocal_certs\\nskip_install_trust\\nauto_https disable_redirects' /etc/caddy/Caddyfile\n";
 
   private final Path temp;
   private final TestHosts hosts;
@@ -93,8 +92,8 @@ final class RentedServers implements AutoCloseable {
           + hosts.run(target, copy.group(3), copied)
           + follow(host, copy.group(4));
     }
-    if (commands.contains("> /etc/caddy/Caddyfile")) {
-      assertThat(commands).as("the place for the options of a local Caddy").contains(CADDY_OPTIONS);
+    if (commands.contains("/etc/caddy/Caddyfile")) {
+      assertThat(commands).as("the place for the options of a local Caddy").contains(CADDY_START);
     }
     Path caches = SourceTree.HOME.resolve("toyctl/target/dist/aot");
     return run(
@@ -104,7 +103,7 @@ final class RentedServers implements AutoCloseable {
             .replace(
                 "bin/toyctl --config store.yaml train",
                 Files.exists(caches) ? "cp -a '" + caches + "' aot" : "")
-            .replace(CADDY_OPTIONS, CADDY_OPTIONS + LOCAL_CADDY)
+            .replace(CADDY_START, LOCAL_CADDY + CADDY_START)
             .replace(" up ", " up --wait-timeout 300 ")
             .replace("bin/toyctl ", "bin/toyctl --timeout 60 "));
   }

@@ -60,7 +60,7 @@ class ReverseProxyTest {
     toyctl("up --skip-cache");
 
     nginx = new ManualProxy(certificates);
-    nginx.startNginx(store.frontEnd(1), store.frontEnd(2));
+    nginx.startNginxBelowPrefix(store.frontEnd(1), store.frontEnd(2));
     encrypted = "https://127.0.0.1:" + nginx.encryptedPort + "/store/";
     plain = "http://127.0.0.1:" + nginx.plainPort + "/store/";
     Awaitility.await().atMost(LIMIT).until(() -> store.get(plain + "products").status() == 200);

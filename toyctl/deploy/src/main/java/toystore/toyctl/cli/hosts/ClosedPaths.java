@@ -1,10 +1,12 @@
 package toystore.toyctl.cli.hosts;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -20,6 +22,15 @@ final class ClosedPaths {
 
   ClosedPaths(String user) {
     this.user = user;
+  }
+
+  static boolean isUser(String name) throws IOException {
+    try {
+      var _ = FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name);
+      return true;
+    } catch (UserPrincipalNotFoundException _) {
+      return false;
+    }
   }
 
   /** The user must read this file or list this directory, if it exists. */

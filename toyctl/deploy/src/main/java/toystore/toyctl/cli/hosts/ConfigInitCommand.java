@@ -72,6 +72,14 @@ public final class ConfigInitCommand implements Callable<Integer> {
               + " alone, otherwise builtin).")
   private @Nullable String engine;
 
+  @Option(
+      names = "--proxy-user",
+      paramLabel = "NAME",
+      description =
+          "The user who runs a proxy on the host of a front end, such as caddy or www-data. This user"
+              + " can reach the front end without TLS, at a socket in the directory proxy beside the file.")
+  private @Nullable String proxyUser;
+
   /** When the catalog refills sold-out products. */
   enum Restock {
     AUTO,
@@ -101,6 +109,9 @@ public final class ConfigInitCommand implements Callable<Integer> {
     if (oneServer && hosts == null) {
       hosts = List.of("127.0.0.1");
     }
+    if (proxyUser != null) {
+      requireSuitableProxy(proxyUser);
+    }
     if (oneServer && restock == null) {
       restock = Restock.NEVER;
     }
@@ -122,7 +133,7 @@ public final class ConfigInitCommand implements Callable<Integer> {
     try {
       config = StoreConfig.loadOnly(path);
     } catch (ConfigException e) {
-      // A host is invalid. The exception says which one.
+      // A host or a path is invalid. The exception says which one.
       Files.delete(path);
       throw e;
     }
@@ -142,6 +153,26 @@ public final class ConfigInitCommand implements Callable<Integer> {
     String next = hosts == null ? " up" : " certs init";
     context.output().hint("toyctl --config " + ShellWord.quoted(file.toString()) + next);
     return ExitCode.OK;
+  }
+
+  private void requireSuitableProxy(String user) throws IOException {
+    if (hosts == null) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--proxy-user",
+          "needs --one-server or --hosts, because without certificates every visitor would be an operator",
+          "toyctl config init --help");
+    }
+    if (!user.matches("[A-Za-z_][\\w.@$-]*")) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--proxy-user",
+          "'" + user + "' is not the name of a user",
+          "toyctl config init --help");
+    }
+    if (!ClosedPaths.isUser(user)) {
+      context.output().warn("this host has no user '" + user + "' yet, so no proxy can connect");
+    }
   }
 
   private void requireSuitableHosts(List<String> hosts) {
@@ -222,6 +253,15 @@ public final class ConfigInitCommand implements Callable<Integer> {
         oneServer
             ? "jvm:\n  # frontend: -Xmx3g\n  one-process: true"
             : "# jvm:\n#   frontend: -Xmx3g";
+    String proxy =
+        proxyUser == null
+            ? ""
+            : """
+              # Only this user can connect to the socket of a front end in this directory.
+              proxy-sockets: '%s'
+              proxy-user: '%s'
+            """
+                .formatted(beside(path, "proxy"), proxyUser);
     return """
     %s
     nodes:
@@ -233,9 +273,13 @@ public final class ConfigInitCommand implements Callable<Integer> {
     security:
       # The directory has the same path on all hosts.
       certificates: '%s'
-    """
-        .formatted(
-            lease, nodes, jvm, path.resolveSibling("certificates").toString().replace("'", "''"));
+    %s"""
+        .formatted(lease, nodes, jvm, beside(path, "certificates"), proxy);
+  }
+
+  /** The path of a directory beside the settings, for single quotes in YAML. */
+  private static String beside(Path settings, String directory) {
+    return settings.resolveSibling(directory).toString().replace("'", "''");
   }
 
   private static String node(String role, int id, String suffix, String host, int portOffset) {

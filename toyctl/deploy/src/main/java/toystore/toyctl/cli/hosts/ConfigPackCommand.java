@@ -44,7 +44,7 @@ public final class ConfigPackCommand implements Callable<Integer> {
   /** The files in config/ that the distribution brings. The user's own ones may have secrets. */
   private static final Pattern SHIPPED =
       Pattern.compile(
-          "toystore[.]yaml|catalog[.]csv|logging.*[.]properties|prometheus-rules.*|profiles/.*");
+          "toystore[.]yaml|catalog[.]csv|logging.*[.]properties|prometheus-rules.*|Caddyfile|nginx[.]conf|profiles/.*");
 
   private final CommandContext context;
 

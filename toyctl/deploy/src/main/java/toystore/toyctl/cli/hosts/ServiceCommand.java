@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.config.RememberedSettings;
+import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
 import toystore.db.log.files.DurableFiles;
 import toystore.tls.CertificateFiles;
@@ -156,6 +156,10 @@ public final class ServiceCommand {
       if (config.security().encrypted()) {
         owned.add(config.security().certificateDirectory().toRealPath());
       }
+      Path sockets = socketDirectory(config.security());
+      if (sockets != null) {
+        owned.add(sockets);
+      }
       unit.warnOfOtherStore(context);
       Path used = settings == null ? RememberedSettings.file(data) : settings;
       warnOfClosedPaths(owned, used);
@@ -177,6 +181,7 @@ public final class ServiceCommand {
                   Path.of(System.getProperty("java.home")),
                   data,
                   owned,
+                  sockets,
                   used == null ? null : used.toAbsolutePath().normalize(),
                   user,
                   options,
@@ -212,6 +217,34 @@ public final class ServiceCommand {
                           : ""));
       context.output().hint("systemctl daemon-reload && systemctl enable --now toystore");
       return ExitCode.OK;
+    }
+
+    /** Creates the directory of the proxy's sockets, if any, which the confined nodes could not. */
+    private @Nullable Path socketDirectory(SecuritySettings security) throws IOException {
+      if (!security.hasProxySockets()) {
+        return null;
+      }
+      Path directory = security.createSocketDirectory().toRealPath();
+      try (Stream<Path> files = Files.list(directory)) {
+        if (!files.allMatch(file -> file.toString().endsWith(".sock"))) {
+          throw new ToyctlException(
+              ExitCode.USAGE,
+              "security.proxy-sockets",
+              directory
+                  + " has other files, which the service would take over; choose a directory of its own",
+              null);
+        }
+      }
+      ClosedPaths closed = new ClosedPaths(security.proxyUser());
+      closed.read(directory);
+      if (!closed.list().isEmpty()) {
+        context
+            .output()
+            .warn(
+                "the permissions of %s keep the user %s from the socket; allow it with chmod o+rX"
+                    .formatted(closed.list(), security.proxyUser()));
+      }
+      return directory;
     }
 
     /** The bucket of the options, which must answer, or null if they name none. */
@@ -313,19 +346,12 @@ public final class ServiceCommand {
     }
 
     private void requireUser() throws IOException {
-      try {
-        var _ =
-            Path.of("/")
-                .getFileSystem()
-                .getUserPrincipalLookupService()
-                .lookupPrincipalByName(user);
-      } catch (UserPrincipalNotFoundException e) {
+      if (!ClosedPaths.isUser(user)) {
         throw new ToyctlException(
             ExitCode.USAGE,
             "--user",
             "there is no user '" + user + "' on this host",
-            "useradd --system --user-group " + user,
-            e);
+            "useradd --system --user-group " + user);
       }
     }
   }

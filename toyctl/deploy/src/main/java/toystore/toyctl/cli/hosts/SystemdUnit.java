@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param javaHome the JDK
  * @param data the data directory of the store
  * @param owned the directories whose files the user of the service must be able to read
+ * @param sockets the directory in which front ends create their sockets for a proxy, or null
  * @param settings the settings file of the store, or null
  * @param user the user who runs the nodes
  * @param options the options of toyctl that select the store
@@ -31,6 +32,7 @@ record SystemdUnit(
     Path javaHome,
     Path data,
     List<Path> owned,
+    @Nullable Path sockets,
     @Nullable Path settings,
     String user,
     List<String> options,
@@ -208,7 +210,7 @@ record SystemdUnit(
     LimitNOFILE=65536
     UMask=0077
 
-    ReadWritePaths=%5$s
+    ReadWritePaths=%5$s%9$s
     ProtectSystem=strict
     ProtectHome=read-only
     PrivateTmp=yes
@@ -240,7 +242,8 @@ record SystemdUnit(
             word(data),
             wanted,
             needed,
-            empty ? " --empty" : "");
+            empty ? " --empty" : "",
+            sockets == null ? "" : "\n" + DATA + word(sockets));
   }
 
   /** The data directory in the text of a unit, as it is written there, unless it is this one. */
@@ -248,6 +251,7 @@ record SystemdUnit(
     return text.lines()
         .filter(line -> line.startsWith(DATA))
         .map(line -> line.substring(DATA.length()))
+        .limit(1)
         .filter(served -> !served.equals(word(data)))
         .findFirst();
   }

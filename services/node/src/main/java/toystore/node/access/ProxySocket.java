@@ -1,0 +1,131 @@
+package toystore.node.access;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.helidon.common.socket.SocketOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.AccessMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
+import toystore.config.ConfigException;
+import toystore.config.Role;
+import toystore.config.SecuritySettings;
+import toystore.config.Topology;
+import toystore.node.admission.AcceptHook;
+import toystore.node.failure.StartRefusedException;
+import toystore.protocol.api.FailureText;
+
+/**
+ * The Unix socket at which a front end serves a proxy of its host without TLS. Any local user could
+ * take a loopback port while the store is down, and read the tokens that the proxy passes on.
+ *
+ * <p>The kernel tells the user of each connection, and only that of the proxy is served. The file's
+ * permissions cannot do this, because a node may not give a file to another user or group.
+ */
+public final class ProxySocket {
+  private static final System.Logger LOG = System.getLogger(ProxySocket.class.getName());
+
+  private final Path file;
+  private final SecuritySettings security;
+  private final Set<String> refusedUsers = ConcurrentHashMap.newKeySet();
+
+  private ProxySocket(Path file, SecuritySettings security) {
+    this.file = file;
+    this.security = security;
+  }
+
+  /** Returns null if the node has no such socket. */
+  public static @Nullable ProxySocket of(SecuritySettings security, Topology.Node node) {
+    return node.role() == Role.FRONTEND && security.hasProxySockets()
+        ? new ProxySocket(security.proxySocket(node.name()), security)
+        : null;
+  }
+
+  public UnixDomainSocketAddress address() {
+    return UnixDomainSocketAddress.of(file);
+  }
+
+  /**
+   * Makes sure that the socket can be created, and deletes one that a killed node has left.
+   *
+   * @throws ConfigException if the directory is unsuitable
+   * @throws StartRefusedException if another process listens there
+   */
+  public void prepare() {
+    try {
+      Path directory = security.createSocketDirectory();
+      // Helidon would only log why it cannot listen.
+      directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
+      deleteLeftover();
+    } catch (IOException e) {
+      throw new ConfigException(
+          "security.proxy-sockets: cannot create %s (%s); if systemd runs the store, run 'toyctl service install' again"
+              .formatted(file, FailureText.reason(e)),
+          e);
+    }
+  }
+
+  private void deleteLeftover() throws IOException {
+    if (Files.notExists(file, NOFOLLOW_LINKS)) {
+      return;
+    }
+    if (!Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS).isOther()) {
+      throw new ConfigException("security.proxy-sockets: " + file + " is no socket; move it away");
+    }
+    try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+      // A blocking call would wait for ever if the other process accepts nothing.
+      probe.configureBlocking(false);
+      probe.connect(address());
+    } catch (ConnectException _) {
+      Files.delete(file);
+      return;
+    }
+    throw new StartRefusedException("the socket " + file + " is in use");
+  }
+
+  /** Lets the proxy reach the socket, which was created with the umask of this process. */
+  public void open() {
+    try {
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The options of a listener that closes the connections of other users without reading them. */
+  public SocketOptions options() {
+    return new AcceptHook(SocketOptions.create(), this::requireProxy);
+  }
+
+  private void requireProxy(SocketChannel accepted) {
+    String peer;
+    try {
+      peer = accepted.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (!peer.equals(security.proxyUser())) {
+      if (refusedUsers.add(peer)) {
+        LOG.log(
+            Level.WARNING,
+            "{0} refuses the user {1}, because security.proxy-user is {2}",
+            file,
+            peer,
+            security.proxyUser());
+      }
+      throw new SecurityException(peer + " is not the user of the proxy");
+    }
+  }
+}
