@@ -49,7 +49,7 @@ office:
 
 security:
   # The directory with the certificates of this store, as an absolute path. With certificates, all
-  # connections to the nodes and between them use TLS, and a node answers only who has a certificate
+  # connections to the nodes' ports use TLS, and a node answers only who has a certificate or a token
   # of the store. 'toyctl certs init' creates the directory; docs/operating/security.md explains it.
   # The value may be empty only if all nodes listen on the loopback interface.
   certificates: ''

@@ -3,10 +3,7 @@ package toystore.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static toystore.config.ConfigException.require;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * The settings in the section {@code security}.
@@ -55,6 +52,9 @@ public record SecuritySettings(
     require(
         proxySockets.isEmpty() == proxyUser.isEmpty(),
         "security.proxy-sockets and security.proxy-user go together; set both or neither");
+    require(
+        proxyUser.matches("([A-Za-z_][\\w.@$-]*)?"),
+        "security.proxy-user: '" + proxyUser + "' is not the name of a user, such as caddy");
   }
 
   /** Settings without a socket for a proxy. */
@@ -82,25 +82,9 @@ public record SecuritySettings(
     return socket;
   }
 
-  /**
-   * Returns the directory of the sockets. If it is missing, it is created so that the proxy can
-   * enter.
-   *
-   * @throws ConfigException if other users could put a socket of their own there
-   */
-  public Path createSocketDirectory() throws IOException {
-    Path directory = Path.of(proxySockets);
-    if (Files.notExists(directory)) {
-      Files.setPosixFilePermissions(
-          Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-    require(
-        PosixFilePermissions.toString(Files.getPosixFilePermissions(directory))
-            .matches("....-..-."),
-        "security.proxy-sockets: other users may write to "
-            + directory
-            + ", so they could take the front end's place; choose a directory of its own, with the mode 755");
-    return directory;
+  /** Only valid if the store {@link #hasProxySockets}. */
+  public SocketDirectory socketDirectory() {
+    return new SocketDirectory(Path.of(proxySockets));
   }
 
   SecuritySettings withoutCertificates() {

@@ -65,7 +65,7 @@ public final class ProxySocket {
    */
   public void prepare() {
     try {
-      Path directory = security.createSocketDirectory();
+      Path directory = security.socketDirectory().create();
       // Helidon would only log why it cannot listen.
       directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
       deleteLeftover();
@@ -92,7 +92,8 @@ public final class ProxySocket {
       Files.delete(file);
       return;
     }
-    throw new StartRefusedException("the socket " + file + " is in use");
+    throw new StartRefusedException(
+        "the socket " + file + " is in use; give each store its own security.proxy-sockets");
   }
 
   /** Lets the proxy reach the socket, which was created with the umask of this process. */

@@ -50,7 +50,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
       int limit, Duration patience, Entrance entrance, ServerConnectionSelector selector) {
     this.patienceNanos = patience.toNanos();
     this.entrance = entrance;
-    this.share = ROOM / limit;
+    this.share = Math.ceilDiv(ROOM, limit);
     this.selector = selector;
     this.taken = new AtomicLong();
     this.newcomers = new AtomicInteger();
@@ -66,7 +66,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
       LimitedConnections first, int limit, ServerConnectionSelector selector) {
     this.patienceNanos = first.patienceNanos;
     this.entrance = first.entrance;
-    this.share = ROOM / limit;
+    this.share = Math.ceilDiv(ROOM, limit);
     this.selector = selector;
     this.taken = first.taken;
     this.newcomers = first.newcomers;
@@ -98,7 +98,8 @@ public final class LimitedConnections implements ServerConnectionSelector {
    * can choose the same victim, so one attempt is not enough.
    */
   private void makeRoom() throws InterruptedException {
-    while (taken.get() + share > ROOM) {
+    // Any free room will do. Otherwise cheap connections would always take it before a costly one.
+    while (taken.get() >= ROOM) {
       if (!closeLongestWait()) {
         newcomers.incrementAndGet();
         try {

@@ -137,6 +137,20 @@ class LimitedConnectionsTest {
     assertThat(handled).filteredOn(WaitingConnection::hasEnded).isEqualTo(handled.subList(0, 2));
   }
 
+  @Test
+  @DisplayName("A costly connection gets in as soon as one cheap connection has made room")
+  void cheapConnectionsStarveNobody() {
+    LimitedConnections cheaper = new LimitedConnections(listener, 4 * LIMIT, new Selector());
+    for (int i = 0; i < 4 * LIMIT; i++) {
+      connect(cheaper);
+    }
+    handled.getFirst().endWait();
+
+    connect();
+
+    assertThat(handled).filteredOn(WaitingConnection::hasEnded).hasSize(1);
+  }
+
   private final class WaitingConnection implements ServerConnection, EndableWait {
     private final CountDownLatch end = new CountDownLatch(1);
     volatile Duration waited = Duration.ZERO;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.call.OwnCertificate;
 import toystore.config.ConfigException;
 import toystore.config.StoreConfig;
@@ -240,12 +240,12 @@ class ProxySocketTest {
   @DisplayName("A socket that is in use stays, and one that a killed node has left is replaced")
   void leftoverStopsNoStart() throws IOException {
     StoreConfig config = settings(ME);
-    var _ = config.security().createSocketDirectory();
+    var _ = config.security().socketDirectory().create();
     try (ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       other.bind(UnixDomainSocketAddress.of(socket()));
       assertThatThrownBy(() -> start(config))
           .isInstanceOf(StartRefusedException.class)
-          .hasMessageEndingWith(".sock is in use");
+          .hasMessageContaining(".sock is in use");
     }
     assertThat(socket()).exists();
 
@@ -258,23 +258,31 @@ class ProxySocketTest {
   @DisplayName("A file in the socket's place is kept, and the node says so")
   void otherFileIsKept() throws IOException {
     StoreConfig config = settings(ME);
-    var _ = config.security().createSocketDirectory();
+    var _ = config.security().socketDirectory().create();
     Files.writeString(socket(), "mine");
 
     assertThatThrownBy(() -> start(config)).hasMessageContaining("is no socket");
     assertThat(socket()).hasContent("mine");
   }
 
+  @Test
+  @DisplayName("A file in the place of the directory is named")
+  void fileIsNoDirectory() throws IOException {
+    Files.createFile(directory.resolve("proxy"));
+
+    assertThatThrownBy(() -> start(settings(ME))).hasMessageContaining("proxy is no directory");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"rwxrwxr-x", "rwxr-xrwx"})
+  @CsvSource({"proxy, rwxrwxr-x", "proxy, rwxr-xrwx", "., rwxr-xrwx"})
   @DisplayName("A directory in which another user could take the socket's place is refused")
-  void openDirectoryIsRefused(String mode) throws IOException {
+  void openDirectoryIsRefused(String which, String mode) throws IOException {
     StoreConfig config = settings(ME);
-    Files.setPosixFilePermissions(
-        config.security().createSocketDirectory(), PosixFilePermissions.fromString(mode));
+    var _ = config.security().socketDirectory().create();
+    Files.setPosixFilePermissions(directory.resolve(which), PosixFilePermissions.fromString(mode));
 
     assertThatThrownBy(() -> start(config))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("other users may write");
+        .hasMessageContaining("other users may write to " + directory.resolve(which).toRealPath());
   }
 }

@@ -125,6 +125,9 @@ class HostCommandsTest {
         .contains("\nReadWritePaths=" + sockets + "\n", sockets + " -ignore_readdir_race");
     assertThat(service("install", options).err()).doesNotContain("no longer");
 
+    assertThat(CliHarness.plain("doctor", options[2], options[3]).out())
+        .contains("has no user 'caddy-not-installed'");
+
     Files.createFile(sockets.resolve("notes.txt"));
     assertThat(service("install", options).err()).contains("has other files");
   }
@@ -136,6 +139,7 @@ class HostCommandsTest {
       value = {
         "proxy-sockets: /a | go together",
         "proxy-user: caddy | go together",
+        "proxy-sockets: /a, proxy-user: 999 | not the name of a user",
         "proxy-sockets: a, proxy-user: caddy | not an absolute path",
         "proxy-sockets: /a, proxy-user: caddy | no effect without security.certificates",
         "proxy-sockets: /LONG, proxy-user: caddy, certificates: /c | choose a shorter directory"

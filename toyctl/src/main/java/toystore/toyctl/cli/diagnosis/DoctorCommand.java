@@ -20,6 +20,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.HostChecks;
+import toystore.toyctl.cluster.doctor.ProxyChecks;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.process.AotCaches;
 import toystore.toyctl.cluster.status.BackupStatus;
@@ -31,7 +32,7 @@ import toystore.toyctl.cluster.status.StatusReader;
     description = {
       "Checks whether this host and the settings are suitable for the store.",
       "Checks Java, ports, disk space, the time of a sync, limits, time zones, clocks,"
-          + " certificates, start-up caches, backups, and settings that work against each other. The exit code is 1 if there is a problem."
+          + " certificates, the proxy's socket, start-up caches, backups, and settings that work against each other. The exit code is 1 if there is a problem."
     })
 public final class DoctorCommand implements Callable<Integer> {
   private static final String CACHES = "start-up caches";
@@ -54,6 +55,13 @@ public final class DoctorCommand implements Callable<Integer> {
             inspection.report().wrongClocks().lines().toList(),
             inspection.report().comparedClocks()));
     findings.add(settings(SettingsChecks.differences(config, inspection.running())));
+    if (config.security().hasProxySockets()) {
+      findings.add(
+          finding(
+              "proxy",
+              ProxyChecks.obstacles(config.security()),
+              "the user " + config.security().proxyUser() + " may use the socket"));
+    }
     findings.add(caches(config));
     findings.add(backups(inspection.report().backup()));
     inspection

@@ -22,6 +22,7 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.doctor.ProxyChecks;
 
 /** {@code toyctl config init} */
 @Command(
@@ -109,8 +110,12 @@ public final class ConfigInitCommand implements Callable<Integer> {
     if (oneServer && hosts == null) {
       hosts = List.of("127.0.0.1");
     }
-    if (proxyUser != null) {
-      requireSuitableProxy(proxyUser);
+    if (proxyUser != null && hosts == null) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--proxy-user",
+          "needs --one-server or --hosts, because without certificates every visitor would be an operator",
+          "toyctl config init --help");
     }
     if (oneServer && restock == null) {
       restock = Restock.NEVER;
@@ -133,10 +138,11 @@ public final class ConfigInitCommand implements Callable<Integer> {
     try {
       config = StoreConfig.loadOnly(path);
     } catch (ConfigException e) {
-      // A host or a path is invalid. The exception says which one.
+      // A host, a user or a path is invalid. The exception says which one.
       Files.delete(path);
       throw e;
     }
+    ProxyChecks.obstacles(config.security()).forEach(context.output()::warn);
     NewSettings written =
         new NewSettings(path.toString(), config.nodes().stream().map(Node::name).toList());
     String refills =
@@ -153,26 +159,6 @@ public final class ConfigInitCommand implements Callable<Integer> {
     String next = hosts == null ? " up" : " certs init";
     context.output().hint("toyctl --config " + ShellWord.quoted(file.toString()) + next);
     return ExitCode.OK;
-  }
-
-  private void requireSuitableProxy(String user) throws IOException {
-    if (hosts == null) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "--proxy-user",
-          "needs --one-server or --hosts, because without certificates every visitor would be an operator",
-          "toyctl config init --help");
-    }
-    if (!user.matches("[A-Za-z_][\\w.@$-]*")) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "--proxy-user",
-          "'" + user + "' is not the name of a user",
-          "toyctl config init --help");
-    }
-    if (!ClosedPaths.isUser(user)) {
-      context.output().warn("this host has no user '" + user + "' yet, so no proxy can connect");
-    }
   }
 
   private void requireSuitableHosts(List<String> hosts) {
@@ -261,13 +247,14 @@ public final class ConfigInitCommand implements Callable<Integer> {
               proxy-sockets: '%s'
               proxy-user: '%s'
             """
-                .formatted(beside(path, "proxy"), proxyUser);
+                .formatted(beside(path, "proxy"), proxyUser.replace("'", "''"));
     return """
     %s
     nodes:
     %s
     # Each connection of a buyer counts as 240 kB of the heap of a front end. The default heap has room
-    # for 2,000 to 4,000 connections, and the following one for 12,000.
+    # for 2,000 to 4,000 connections, and the following one for 12,000. At a proxy's socket, four
+    # times as many fit.
     %s
 
     security:

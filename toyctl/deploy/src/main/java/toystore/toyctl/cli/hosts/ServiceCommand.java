@@ -29,6 +29,8 @@ import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.backup.BackupNotes;
 import toystore.toyctl.cluster.backup.place.BackupTarget;
 import toystore.toyctl.cluster.datadir.StartObstacles;
+import toystore.toyctl.cluster.doctor.ClosedPaths;
+import toystore.toyctl.cluster.doctor.ProxyChecks;
 
 /** {@code toyctl service …} */
 @Command(
@@ -224,7 +226,7 @@ public final class ServiceCommand {
       if (!security.hasProxySockets()) {
         return null;
       }
-      Path directory = security.createSocketDirectory().toRealPath();
+      Path directory = security.socketDirectory().create().toRealPath();
       try (Stream<Path> files = Files.list(directory)) {
         if (!files.allMatch(file -> file.toString().endsWith(".sock"))) {
           throw new ToyctlException(
@@ -235,15 +237,7 @@ public final class ServiceCommand {
               null);
         }
       }
-      ClosedPaths closed = new ClosedPaths(security.proxyUser());
-      closed.read(directory);
-      if (!closed.list().isEmpty()) {
-        context
-            .output()
-            .warn(
-                "the permissions of %s keep the user %s from the socket; allow it with chmod o+rX"
-                    .formatted(closed.list(), security.proxyUser()));
-      }
+      ProxyChecks.obstacles(security).forEach(context.output()::warn);
       return directory;
     }
 

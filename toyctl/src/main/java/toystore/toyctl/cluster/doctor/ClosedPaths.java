@@ -1,4 +1,4 @@
-package toystore.toyctl.cli.hosts;
+package toystore.toyctl.cluster.doctor;
 
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -16,15 +16,15 @@ import toystore.toyctl.cluster.ShellWord;
  * Collects the files and directories whose permissions keep a user from the given paths. It knows
  * no access lists, and of the user's groups only the one with the same name.
  */
-final class ClosedPaths {
+public final class ClosedPaths {
   private final String user;
   private final Set<Path> closed = new TreeSet<>();
 
-  ClosedPaths(String user) {
+  public ClosedPaths(String user) {
     this.user = user;
   }
 
-  static boolean isUser(String name) throws IOException {
+  public static boolean isUser(String name) throws IOException {
     try {
       var _ = FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name);
       return true;
@@ -34,7 +34,7 @@ final class ClosedPaths {
   }
 
   /** The user must read this file or list this directory, if it exists. */
-  void read(Path path) throws IOException {
+  public void read(Path path) throws IOException {
     if (Files.exists(path)) {
       reach(path);
       require(path.toRealPath(), Files.isDirectory(path) ? "r.x" : "r..");
@@ -42,7 +42,7 @@ final class ClosedPaths {
   }
 
   /** The user must enter all directories above this path. */
-  void reach(Path path) throws IOException {
+  public void reach(Path path) throws IOException {
     for (Path above = path.toRealPath().getParent(); above != null; above = above.getParent()) {
       require(above, "..x");
     }
@@ -59,7 +59,7 @@ final class ClosedPaths {
   }
 
   /** The closed paths with blanks between them; empty if there is none. */
-  String list() {
+  public String list() {
     return closed.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
   }
 }

@@ -1,0 +1,47 @@
+package toystore.toyctl.cluster.doctor;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import toystore.config.SecuritySettings;
+import toystore.config.SocketDirectory;
+import toystore.protocol.api.FailureText;
+
+/** Finds what keeps a proxy from its socket. The store itself would look healthy meanwhile. */
+public final class ProxyChecks {
+  private ProxyChecks() {}
+
+  /** One sentence for each obstacle on this host. */
+  public static List<String> obstacles(SecuritySettings security) {
+    try {
+      return security.hasProxySockets() ? find(security) : List.of();
+    } catch (IOException e) {
+      return List.of("security.proxy-sockets: " + FailureText.reasonWithPath(e));
+    }
+  }
+
+  private static List<String> find(SecuritySettings security) throws IOException {
+    List<String> obstacles = new ArrayList<>();
+    String user = security.proxyUser();
+    SocketDirectory directory = security.socketDirectory();
+    directory.flaw().ifPresent(obstacles::add);
+    if (!ClosedPaths.isUser(user)) {
+      obstacles.add(
+          "security.proxy-user: this host has no user '%s', so no proxy can connect here"
+              .formatted(user));
+    }
+    ClosedPaths closed = new ClosedPaths(user);
+    closed.read(directory.path());
+    if (!closed.list().isEmpty()) {
+      obstacles.add(
+          "the permissions of %s keep the user %s from the socket; allow it with chmod o+rX"
+              .formatted(closed.list(), user));
+    }
+    if (directory.path().startsWith(Path.of("/run"))) {
+      obstacles.add(
+          "security.proxy-sockets: each boot empties /run, and the service cannot start without the directory; name one beside the settings");
+    }
+    return obstacles;
+  }
+}
