@@ -125,9 +125,6 @@ class HostCommandsTest {
         .contains("\nReadWritePaths=" + sockets + "\n", sockets + " -ignore_readdir_race");
     assertThat(service("install", options).err()).doesNotContain("no longer");
 
-    assertThat(CliHarness.plain("doctor", options[2], options[3]).out())
-        .contains("has no user 'caddy-not-installed'");
-
     Files.createFile(sockets.resolve("notes.txt"));
     assertThat(service("install", options).err()).contains("has other files");
   }

@@ -70,6 +70,7 @@ class OneServerTest {
     try (RentedServers servers = new RentedServers(temp)) {
       assertThat(follow(servers, "one", "1.", "2.", "3.", "4.", "5."))
           .contains("wrote store.yaml with 3 nodes", "is correct", "\"quantity\":300")
+          .contains("the user caddy may use the socket")
           .doesNotContain("keep the user", "disk of the store");
       visitorsHaveOnlyTheirTokens(servers);
       nodeUsesItsRenewedCertificate(servers);
