@@ -28,7 +28,7 @@ final class StockBudget {
 
   /** The products that can still be bought. */
   List<String> products() {
-    return spare.keySet().stream().filter(name -> spare.get(name) > 0).toList();
+    return spare.keySet().stream().filter(name -> spare.getOrDefault(name, 0L) > 0).toList();
   }
 
   /** A purchase of one unit of the first product that has any. */

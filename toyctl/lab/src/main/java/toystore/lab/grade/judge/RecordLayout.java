@@ -73,11 +73,11 @@ record RecordLayout(String number, String name, String quantity) {
 
   private static Map<String, String> fields(String line) {
     Map<String, String> row = new LinkedHashMap<>();
-    String[] cells = CELLS.split(line);
+    String[] cells = CELLS.split(line, 0);
     for (int i = 0; i < cells.length; i++) {
       row.put("cell " + i, AROUND.matcher(cells[i]).replaceAll(""));
     }
-    String[] words = WORDS.split(line.strip());
+    String[] words = WORDS.split(line.strip(), 0);
     for (int i = 0; i < words.length; i++) {
       row.put("word " + i, words[i]);
     }
