@@ -24,8 +24,9 @@ public record SocketDirectory(Path path) {
       throw new ConfigException(flaw.get());
     }
     if (Files.notExists(path)) {
+      // Another front end of this host can create it at the same moment.
       Files.setPosixFilePermissions(
-          Files.createDirectory(path), PosixFilePermissions.fromString("rwxr-xr-x"));
+          Files.createDirectories(path), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
     return path;
   }

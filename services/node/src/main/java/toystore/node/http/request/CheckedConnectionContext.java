@@ -85,8 +85,8 @@ final class CheckedConnectionContext implements ConnectionContext {
   }
 
   /**
-   * Routes give more rights to a request that is not secure, because its store has no certificates.
-   * So one from the proxy's socket must count as a request with TLS and without a certificate.
+   * Also true at the proxy's socket. Routes take a request that is not secure as the sign of a
+   * store without certificates, in which every client has all rights.
    */
   @Override
   public boolean isSecure() {
