@@ -24,14 +24,15 @@ import toystore.protocol.checkout.ByteBudget;
  * </ul>
  *
  * <p>Waiting up to 5 ms for the clients that were just answered gains a fifth with 16 connections.
- * Where batches are slow, the wait lasts up to 30 ms. A deployed Ratis store then sells about a
- * sixth more with 64 connections.
+ * Where batches are slow, the wait lasts up to 30 ms, and for purchases up to 90 ms. With a limit
+ * of 30 ms, a deployed Ratis store on two cores splits 64 clients into two batches, and sells a
+ * sixth less.
  */
 final class BatchQueue<I, O> {
   /** After a smaller batch, the sender is not busy, so larger batches would gain nothing. */
   private static final int BUSY_BATCH = 4;
 
-  /** The largest factor by which slow batches lengthen the maximum delay. */
+  /** The largest factor by which slow batches lengthen the maximum delay, without the patience. */
   private static final int MAX_STRETCH = 6;
 
   /** The factor by which both waits are longer after {@link #bePatientIfSlow}. */
@@ -128,8 +129,7 @@ final class BatchQueue<I, O> {
   }
 
   private long maxDelayNanos() {
-    return Math.clamp(
-        usualBatchNanos * (patient ? PATIENCE : 1), baseDelayNanos, MAX_STRETCH * baseDelayNanos);
+    return Math.max(usualBatchNanos * (patient ? PATIENCE : 1), baseDelayNanos);
   }
 
   /**

@@ -77,12 +77,24 @@ class BatchQueueTest {
     IntStream.range(0, 100).forEach(_ -> queue.batchTook(4 * DELAY));
     queue.bePatientIfSlow();
     queue.expectMore(4, 0, 4 * DELAY);
-    assertThat(queue.dueNanos()).isEqualTo(6 * DELAY);
+    assertThat(queue.dueNanos()).isBetween(11 * DELAY, 12 * DELAY);
     queue.expectMore(4, 0, DELAY);
     assertThat(queue.dueNanos()).isEqualTo(3 * DELAY);
     assertThat(queue.isDue(0)).isFalse();
     add(2, 0);
     assertThat(queue.isDue(0)).isTrue();
+  }
+
+  @Test
+  @DisplayName("A patient queue lets no second batch overlap one of the usual time, within a limit")
+  void slowBatchesAreNotSplit() {
+    IntStream.range(0, 100).forEach(_ -> queue.batchTook(1_000 * DELAY));
+    queue.bePatientIfSlow();
+    queue.batchStarted(10);
+    add(5, 0);
+
+    assertThat(queue.isDue(17 * DELAY)).isFalse();
+    assertThat(queue.isDue(18 * DELAY)).isTrue();
   }
 
   @Test
