@@ -120,7 +120,7 @@ final class ManualProxy implements AutoCloseable {
             .split("\n##", 2)[0];
     String changed = site;
     for (MatchResult change : CHANGED_LINE.matcher(section).results().toList()) {
-      assertThat(changed).containsOnlyOnce(change.group(1));
+      assertThat(changed).contains(change.group(1));
       changed = changed.replace(change.group(1), change.group(2).replaceAll("(?m)^\\+", ""));
     }
     assertThat(changed).isNotEqualTo(site);

@@ -60,10 +60,20 @@ class ProxyRulesTest {
           .flatMap(program -> Stream.of(Way.values()).map(way -> Arguments.of(program, way)))
           .toList();
 
-  /** How many new buyers a released configuration lets reach the store at a time. */
+  /** The setups that hold a crowd back, and reach a server that a test can play. */
+  static final List<Arguments> HOLDING_SETUPS =
+      PROXIES.stream()
+          .flatMap(
+              program ->
+                  Stream.of(Way.TLS, Way.RELEASED)
+                      .filter(way -> way == Way.RELEASED || !program.equals(ManualProxy.NGINX))
+                      .map(way -> Arguments.of(program, way)))
+          .toList();
+
+  /** How many new buyers such a proxy lets reach the store at a time. */
   private static final int PLACES = 256;
 
-  /** More than a released configuration opens for one kind of request. */
+  /** More than such a proxy opens for one kind of request. */
   private static final int MANY = 300;
 
   private static final String PURCHASE = "{\"name\":\"Tux\",\"quantity\":1}";
@@ -190,10 +200,10 @@ class ProxyRulesTest {
   }
 
   @ParameterizedTest
-  @FieldSource("PROXIES")
+  @FieldSource("HOLDING_SETUPS")
   @DisplayName(
-      "With 1.3.0's configuration, a crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
-  void crowdWaitsInTheProxy(String program) throws Exception {
+      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
+  void crowdWaitsInTheProxy(String program, Way way) throws Exception {
     Semaphore arrivals = new Semaphore(0);
     CountDownLatch failure = new CountDownLatch(1);
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -217,7 +227,7 @@ class ProxyRulesTest {
           });
       slow.start();
       try {
-        proxy.start(program, Way.RELEASED, "https://127.0.0.1:" + slow.getAddress().getPort());
+        proxy.start(program, way, "https://127.0.0.1:" + slow.getAddress().getPort());
         List<Socket> leaving = crowd(MANY);
         assertThat(arrivals.tryAcquire(PLACES, 1, TimeUnit.MINUTES)).isTrue();
         assertThat(store.send(post("/admissions", "{}")).status()).isEqualTo(200);
