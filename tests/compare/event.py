@@ -6,7 +6,7 @@
     event.py door [TICKETS]   scans beside confirms and buyers (default: 1,000,000; at least 4,000)
     event.py against DIR      purchases, checkouts and an order's bytes, beside the build in DIR
 
-docs/internals/performance.md describes the method.
+Comparisons run in alternating rounds after a warm-up. Every second round reverses the order.
 """
 
 import concurrent.futures
