@@ -99,7 +99,8 @@ def tickets():
 
 def refunds(order):
     call("cancel_order", order, t.CancelOrderRequest(quantity=1, restock=True, paid_by="cash"))
-    call("cancel_order", order, t.CancelOrderRequest(quantity=0, restock=False, amount=0.07))
+    small = t.CancelOrderRequest(quantity=0, restock=False, amount=0.07)
+    assert call("cancel_order", order, small).paid_by == "owed"
     inexact = t.CancelOrderRequest(quantity=0, restock=False, amount=0.1 + 0.2)
     assert refusal("cancel_order", order, inexact).code == 400
     request = t.CallOffPoolRequest(
@@ -107,7 +108,8 @@ def refunds(order):
     while not call("call_off_pool", "Hall", request).done:
         pass
     paid = call("pay_out_order", order, t.PayOutOrderRequest(paid_by="cash"))
-    assert str(paid.amount) == "59.9"
+    # Staff took the cash, so they owe the last three units, including the 0.07.
+    assert str(paid.amount) == "59.97", paid
     assert call("get_pool", "Hall").called_off == "done"
     for method in ("get_order", "get_order_origin", "get_payouts", "list_order_tickets"):
         call(method, order)
