@@ -41,8 +41,9 @@ export async function buy(purchase, onRetry) {
 export const isUndecided = ({status}) => status >= 500 || status === 408 || status === 429;
 
 /**
- * When the store answered, in milliseconds since 1970. The header has whole seconds. With the end of
- * that second, no order seems older than a restore that it followed.
+ * When the store answered, in milliseconds since 1970. This can be a second early or late, because
+ * the header has whole seconds and is renewed once a second. With the end of its second, no order
+ * seems older than a restore that it followed.
  */
 export const timeOf = ({headers}) => (Date.parse(headers.get('Date')) || 0) + 999;
 

@@ -194,7 +194,7 @@ function afterAnswer(before, {id, state, total, lines, expires_in: seconds, ahea
   if (state === 'reserved') {
     const ms = performance.now() + 1000 * seconds;
     if (id !== deadline.id || Math.abs(ms - deadline.ms) > MAX_DRIFT_MS) {
-      // `time` is the end of the second in which the store has answered.
+      // `time` is the end of the second that the Date header names.
       deadline = {id, ms, time: time + 1000 * (seconds - 1)};
     }
     return {key, lines, later, reservation: {id, total, turn: queued || reservation?.turn}};

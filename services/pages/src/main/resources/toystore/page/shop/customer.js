@@ -6,6 +6,8 @@ import {forget, load, loadAll, save} from '../common/saved.js';
 /** Each receipt is a value of its own, so that tabs which buy at the same time lose none. */
 const RECEIPT = 'receipt.';
 const MAX_RECEIPTS = 50;
+/** Times that are closer say nothing about the order of two receipts, because each can come from timeOf. */
+const CLOSE_MS = 3000;
 
 /**
  * @typedef {{name: string, quantity: number, unit_price?: number, order_number?: number, cancelled?: number}} Line
@@ -28,8 +30,17 @@ export function customer() {
   return String(load('customer'));
 }
 
+/**
+ * The numbers alone would not do, because they go back if the store is restored or wiped.
+ *
+ * @param {Receipt} a
+ * @param {Receipt} b
+ */
+const newestFirst = (a, b) =>
+  (Math.abs(b.time - a.time) < CLOSE_MS ? Number(b.lines[0].order_number) - Number(a.lines[0].order_number) : b.time - a.time);
+
 /** @return {Receipt[]} the newest first */
-export const receipts = () => /** @type {Receipt[]} */ (loadAll(RECEIPT)).sort((a, b) => b.time - a.time);
+export const receipts = () => /** @type {Receipt[]} */ (loadAll(RECEIPT)).sort(newestFirst);
 
 /** @param {Receipt} receipt replaces the one with the same id */
 export function keepReceipt(receipt) {

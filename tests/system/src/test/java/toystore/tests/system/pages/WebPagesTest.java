@@ -983,7 +983,7 @@ class WebPagesTest {
     assertThat(page.getByText("with the same key")).isVisible();
     store.startNode("frontend");
 
-    assertThat(page.locator(".receipts li").first()).containsText("attempts");
+    assertThat(page.locator(".receipts .facts")).containsText("attempts");
     assertThat(product(page, "Fox")).containsText("99 in stock");
   }
 
