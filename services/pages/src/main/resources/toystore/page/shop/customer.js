@@ -6,7 +6,7 @@ import {forget, load, loadAll, save} from '../common/saved.js';
 /** Each receipt is a value of its own, so that tabs which buy at the same time lose none. */
 const RECEIPT = 'receipt.';
 const MAX_RECEIPTS = 50;
-/** Times that are closer say nothing about the order of two receipts, because each can come from timeOf. */
+/** A time from a Date header can be a second wrong, so times this close do not say which receipt is newer. */
 const CLOSE_MS = 3000;
 
 /**
@@ -31,7 +31,8 @@ export function customer() {
 }
 
 /**
- * The numbers alone would not do, because they go back if the store is restored or wiped.
+ * Compares receipts by their times, or by their order numbers if the times are close. The numbers
+ * cannot always decide, because a restored or wiped store uses them again.
  *
  * @param {Receipt} a
  * @param {Receipt} b
