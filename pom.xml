@@ -15,18 +15,18 @@
     <module>db/storage</module>
     <module>db/raft</module>
     <module>db/ratis</module>
-    <module>services/protocol</module>
-    <module>services/client</module>
-    <module>services/settings</module>
-    <module>services/productfile</module>
-    <module>services/node</module>
-    <module>services/replica</module>
+    <module>services/lib/protocol</module>
+    <module>services/lib/client</module>
+    <module>services/lib/settings</module>
+    <module>services/lib/productfile</module>
+    <module>services/lib/node</module>
+    <module>services/lib/replica</module>
     <module>services/catalog</module>
     <module>services/order</module>
     <module>services/frontend</module>
-    <module>services/pages</module>
-    <module>services/sales</module>
-    <module>services/rehearsal</module>
+    <module>services/addons/pages</module>
+    <module>services/addons/sales</module>
+    <module>services/addons/rehearsal</module>
     <module>toyctl</module>
     <module>toyctl/sell</module>
     <module>toyctl/backup</module>

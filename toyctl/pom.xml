@@ -23,7 +23,7 @@
             <id>no-web-server</id>
             <goals><goal>enforce</goal></goals>
             <configuration><rules><bannedDependencies>
-              <message>toyctl needs no web server. What it shares with nodes belongs in services/settings.</message>
+              <message>toyctl needs no web server. What it shares with nodes belongs in services/lib/settings.</message>
               <excludes><exclude>toystore:toystore-node</exclude><exclude>io.helidon.*</exclude></excludes>
             </bannedDependencies></rules></configuration>
           </execution>

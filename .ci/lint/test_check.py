@@ -7,7 +7,7 @@ from pathlib import Path
 
 UNTYPED_JAVASCRIPT = "export function twice(n) {\n  return 2 * n;\n}\n"
 UNTYPED_PYTHON = "def twice(n):\n    return 2 * n\n"
-PAGE = "services/pages/src/main/resources/toystore/page/common/"
+PAGE = "services/addons/pages/src/main/resources/toystore/page/common/"
 
 
 def check(files):

@@ -18,7 +18,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-pages</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
-    <!-- LogMoveTest needs both engines. In services/replica, it would make that module wait for their tests. -->
+    <!-- LogMoveTest needs both engines. In services/lib/replica, it would make that module wait for their tests. -->
     <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>

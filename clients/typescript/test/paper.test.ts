@@ -13,7 +13,7 @@ import type { SoldTicket } from '../example/tickets.js';
 import { executablePath, pixelsOf, type Picture } from './browser.js';
 import { PACKAGE } from './support.js';
 
-const DOOR_READER = `${PACKAGE}../../services/pages/target/npm/node_modules/qr/decode.js`;
+const DOOR_READER = `${PACKAGE}../../services/addons/pages/target/npm/node_modules/qr/decode.js`;
 const PAPERS = { A4: [210, 297], A6: [105, 148], 'A6 across': [148, 105], roll: [80, 150] };
 const LONGEST = 'The Most Lamentable Comedy of Pyramus and Thisbe, '.repeat(4);
 const VENUE = 'The Old Barn';

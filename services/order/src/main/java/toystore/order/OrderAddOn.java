@@ -13,7 +13,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 
 /**
- * What an order replica needs of {@code services/sales}: checkouts, queues, tickets, call-offs,
+ * What an order replica needs of {@code services/addons/sales}: checkouts, queues, tickets, call-offs,
  * reports and the feed.
  */
 public interface OrderAddOn {

@@ -7,7 +7,7 @@ import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 
 /**
- * What a front end needs of {@code services/pages}: the web pages, the streams and {@code GET
+ * What a front end needs of {@code services/addons/pages}: the web pages, the streams and {@code GET
  * /cluster}.
  */
 public interface PagesAddOn {

@@ -5,7 +5,7 @@ import toystore.call.NodeCaller;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 
-/** What a front end needs of {@code services/rehearsal}, which warms up the nodes before a sale. */
+/** What a front end needs of {@code services/addons/rehearsal}, which warms up the nodes before a sale. */
 public interface RehearsalAddOn {
   /**
    * Adds the routes, and begins to wait for an occasion.

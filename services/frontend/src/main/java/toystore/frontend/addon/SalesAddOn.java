@@ -11,7 +11,7 @@ import toystore.node.http.NodeRoutes;
 import toystore.protocol.message.NodeDetails;
 
 /**
- * What a front end needs of {@code services/sales}: checkouts, tickets, call-offs, reports and the
+ * What a front end needs of {@code services/addons/sales}: checkouts, tickets, call-offs, reports and the
  * feed.
  */
 public interface SalesAddOn {

@@ -70,7 +70,7 @@ public final class PlantedFault {
   }
 
   private static Path find(String file) throws IOException {
-    for (String group : List.of("db", "services")) {
+    for (String group : List.of("db", "services", "services/addons", "services/lib")) {
       try (Stream<Path> modules = Files.list(Path.of(System.getProperty("toyctl.home"), group))) {
         for (Path module : modules.toList()) {
           Path path =

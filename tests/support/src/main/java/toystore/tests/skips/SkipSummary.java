@@ -17,8 +17,8 @@ final class SkipSummary {
   /** In each module, a line for each skipped test: time, name and reason, separated by tabs. */
   static final String FILE = "target/skipped-tests.tsv";
 
-  /** The depth of such a file below the repository, in a module like db/raft. */
-  private static final int DEPTH = 4;
+  /** The depth of such a file below the repository, in a module like services/lib/node. */
+  private static final int DEPTH = 5;
 
   private SkipSummary() {}
 

@@ -156,7 +156,11 @@ class LauncherTest {
     for (String module :
         List.of(
             "db/a",
-            "services/a",
+            "services/frontend",
+            "services/catalog",
+            "services/order",
+            "services/addons/a",
+            "services/lib/a",
             "toyctl",
             "toyctl/sell",
             "toyctl/backup",
@@ -205,7 +209,7 @@ class LauncherTest {
         case "edit" -> Files.writeString(home.resolve("db/a/src/main/A.java"), "b");
         case "settings" -> Files.writeString(home.resolve("config/toystore.yaml"), "b");
         case "add" -> Files.writeString(home.resolve("db/a/src/main/B.java"), "b");
-        case "delete" -> Files.delete(home.resolve("services/a/src/main/A.java"));
+        case "delete" -> Files.delete(home.resolve("services/lib/a/src/main/A.java"));
         default -> {}
       }
 
@@ -503,7 +507,7 @@ class LauncherTest {
     Files.move(home.resolve("toyctl/target"), earlier);
     setTimes(home.resolve("db"), Instant.now().plusSeconds(100));
     // Git leaves the build directory of a removed module behind.
-    Files.createDirectories(home.resolve("services/removed/target"));
+    Files.createDirectories(home.resolve("services/lib/removed/target"));
 
     Result before = run(temp, withEchoingJava(), toyctl, "status");
     Files.createFile(Files.createDirectories(home.resolve(LIB)).resolve("toyctl-1-cli.jar"));

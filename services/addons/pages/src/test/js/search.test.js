@@ -6,7 +6,7 @@ import {load} from './page.js';
 const {matcher, orderNumberIn} = await load('common/search');
 
 test('The browser finds the same names as the catalog', () => {
-  const cases = readFileSync(new URL('../../../../catalog/src/test/resources/toystore/catalog/product/searches.csv', import.meta.url), 'utf8')
+  const cases = readFileSync(new URL('../../../../../catalog/src/test/resources/toystore/catalog/product/searches.csv', import.meta.url), 'utf8')
     .match(/^[^#\n].*/gm).map((line) => line.split(','));
   assert.ok(cases.length > 10);
   for (const [typed, name, found] of cases) {

@@ -114,7 +114,7 @@ class SharedProcessTest {
             "-Xmx128m",
             "-D" + JvmProfile.FRONT_END_HEAP + "=" + (48 << 20),
             "-Dscene=" + scene,
-            "-Djava.util.logging.config.file=../../config/logging.properties",
+            "-Djava.util.logging.config.file=../../../config/logging.properties",
             "-Djava.util.logging.manager=" + ShutdownSafeLogManager.class.getName(),
             "-cp",
             System.getProperty("java.class.path"),

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.5.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.5.0</version><relativePath>../../../pom.xml</relativePath></parent>
   <artifactId>toystore-settings</artifactId>
   <description>What nodes and toyctl both need, without a web server: the settings, connections to nodes, and the state that nodes report.</description>
   <dependencies>
@@ -15,7 +15,7 @@
     <resources>
       <resource><directory>src/main/resources</directory></resource>
       <!-- The settings files of the distribution also contain the default values, so the JAR includes these files. -->
-      <resource><directory>${project.basedir}/../../config</directory><includes><include>toystore.yaml</include><include>profiles/*.yaml</include></includes><targetPath>toystore/config</targetPath></resource>
+      <resource><directory>${project.basedir}/../../../config</directory><includes><include>toystore.yaml</include><include>profiles/*.yaml</include></includes><targetPath>toystore/config</targetPath></resource>
     </resources>
   </build>
 </project>
