@@ -18,6 +18,7 @@
     <module>services/lib/protocol</module>
     <module>services/lib/client</module>
     <module>services/lib/settings</module>
+    <module>services/lib/runtime</module>
     <module>services/lib/productfile</module>
     <module>services/lib/node</module>
     <module>services/lib/replica</module>
@@ -131,6 +132,7 @@
       <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-productfile</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-replica</artifactId><version>${project.version}</version></dependency>

@@ -6,7 +6,7 @@
   <description>The core of toyctl: its commands (cli), and the library that runs a store (cluster).</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-runtime</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-productfile</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
@@ -23,7 +23,7 @@
             <id>no-web-server</id>
             <goals><goal>enforce</goal></goals>
             <configuration><rules><bannedDependencies>
-              <message>toyctl needs no web server. What it shares with nodes belongs in services/lib/settings.</message>
+              <message>toyctl needs no web server. What it shares with nodes belongs in services/lib/runtime.</message>
               <excludes><exclude>toystore:toystore-node</exclude><exclude>io.helidon.*</exclude></excludes>
             </bannedDependencies></rules></configuration>
           </execution>

@@ -11,6 +11,8 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId><scope>test</scope></dependency>
+    <!-- For the certificate authority. -->
+    <dependency><groupId>toystore</groupId><artifactId>toystore-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>

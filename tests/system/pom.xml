@@ -89,7 +89,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
                 <argument>${maven.multiModuleProjectDirectory}/tests/support/target/classes</argument>
-                <argument>toystore.tests.skips.SkipSummary</argument>
+                <argument>toystore.tests.support.skips.SkipSummary</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${maven.build.timestamp}</argument>
                 <argument>${train.skip}</argument>

@@ -10,7 +10,7 @@
     <test.jvm>-Xms1g -Xmx1g ${computing.jvm} --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm>
   </properties>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-runtime</artifactId></dependency>
     <!-- Only the front end needs Conscrypt. -->
     <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>

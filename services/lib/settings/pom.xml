@@ -3,10 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.5.0</version><relativePath>../../../pom.xml</relativePath></parent>
   <artifactId>toystore-settings</artifactId>
-  <description>What nodes and toyctl both need, without a web server: the settings, connections to nodes, and the state that nodes report.</description>
+  <description>The settings of a store, and the nodes of which it consists.</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
@@ -15,7 +14,7 @@
     <resources>
       <resource><directory>src/main/resources</directory></resource>
       <!-- The settings files of the distribution also contain the default values, so the JAR includes these files. -->
-      <resource><directory>${project.basedir}/../../../config</directory><includes><include>toystore.yaml</include><include>profiles/*.yaml</include></includes><targetPath>toystore/config</targetPath></resource>
+      <resource><directory>${project.basedir}/../../../config</directory><includes><include>toystore.yaml</include><include>profiles/*.yaml</include></includes><targetPath>toystore/settings</targetPath></resource>
     </resources>
   </build>
 </project>

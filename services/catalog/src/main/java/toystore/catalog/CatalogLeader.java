@@ -6,20 +6,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import toystore.cache.CacheSessions;
-import toystore.cache.ChangePublisher;
-import toystore.call.SocketNodeCaller;
 import toystore.catalog.state.CatalogState;
-import toystore.config.StoreConfig;
 import toystore.node.Node;
 import toystore.node.SharedProcess;
+import toystore.node.cache.CacheSessions;
+import toystore.node.cache.ChangePublisher;
 import toystore.node.http.NodeRoutes;
 import toystore.node.metrics.Meters;
-import toystore.node.replica.Replica;
 import toystore.node.requestlog.RequestLog;
 import toystore.node.rpc.LeaderClient;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.message.NodeStatus;
+import toystore.replica.Replica;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.settings.StoreConfig;
 
 /** The parts that change and publish the products while this catalog leads. */
 record CatalogLeader(

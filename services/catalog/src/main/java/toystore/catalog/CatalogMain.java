@@ -3,23 +3,23 @@ package toystore.catalog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import toystore.call.SocketNodeCaller;
 import toystore.catalog.recovery.CatalogBackup;
 import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.catalog.recovery.CatalogRecovery;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.OtherCatalogs;
-import toystore.config.Role;
 import toystore.db.raft.BuiltinLogEngine;
-import toystore.heap.HeapGrowthLimit;
 import toystore.node.Node;
-import toystore.node.engine.LogEngines;
-import toystore.node.replica.PeerReader;
-import toystore.node.replica.ReachabilityMonitor;
-import toystore.node.replica.Replica;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
+import toystore.replica.PeerReader;
+import toystore.replica.ReachabilityMonitor;
+import toystore.replica.Replica;
+import toystore.replica.engine.LogEngines;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.runtime.heap.HeapGrowthLimit;
+import toystore.settings.Role;
 
 /** The process of a catalog: {@code --node catalog --data DIR [--catalog FILE]}. */
 public final class CatalogMain {

@@ -9,10 +9,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogState;
 import toystore.client.Deadline;
-import toystore.config.CatalogSettings;
+import toystore.node.cache.ChangePublisher;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.timer.RestingTimer;
@@ -20,6 +19,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
+import toystore.settings.CatalogSettings;
 
 /**
  * The periodic tasks of the catalog leader: sale times, restocking, the resolution of doubtful

@@ -9,15 +9,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import toystore.cache.CacheSessions;
-import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
-import toystore.node.replica.LeadershipListener;
+import toystore.node.cache.CacheSessions;
+import toystore.node.cache.ChangePublisher;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.pool.TermsChange;
+import toystore.replica.LeadershipListener;
 
 /**
  * Decides when this catalog may publish products. A catalog that becomes leader opens after one

@@ -10,7 +10,7 @@ import toystore.catalog.state.CatalogState;
 import toystore.client.Deadline;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.node.replica.LeaderReadCheck;
+import toystore.replica.LeaderReadCheck;
 
 /** Proposes commands to the catalog's replicated log while this catalog leads. */
 final class CatalogProposer {

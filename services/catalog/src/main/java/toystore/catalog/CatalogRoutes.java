@@ -10,21 +10,17 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.cache.CacheSessions;
 import toystore.catalog.hold.EndedHoldKey;
 import toystore.catalog.product.RowFilter;
 import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.catalog.state.CatalogState;
-import toystore.config.CacheSettings;
-import toystore.config.StoreConfig;
 import toystore.db.log.NotLeaderException;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.access.Access;
+import toystore.node.cache.CacheSessions;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
-import toystore.node.replica.LeaderReadCheck;
-import toystore.node.replica.Replica;
-import toystore.node.replica.UpgradeGate;
 import toystore.node.requestlog.RequestLog;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -40,7 +36,11 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.message.Stock;
-import toystore.tls.PeerRole;
+import toystore.replica.LeaderReadCheck;
+import toystore.replica.Replica;
+import toystore.replica.UpgradeGate;
+import toystore.settings.CacheSettings;
+import toystore.settings.StoreConfig;
 
 /**
  * The HTTP endpoints of a catalog. Only the leader answers, and readers get the published state.

@@ -21,7 +21,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.cache.ChangePublisher;
 import toystore.catalog.hold.BasketRules;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogCommand;
@@ -30,8 +29,8 @@ import toystore.client.Deadline;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
+import toystore.node.cache.ChangePublisher;
 import toystore.node.metrics.Meters;
-import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
@@ -45,6 +44,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
+import toystore.replica.UpgradeGate;
 
 /**
  * The operations of a leading catalog. This class proposes holds, outcomes of holds, and restocks

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import toystore.config.CacheSettings;
+import toystore.settings.CacheSettings;
 
 /**
  * The latest time at which no other catalog had taken over. A successor waits for one lease from

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogState;
 import toystore.client.Deadline;
-import toystore.node.replica.LeadershipListener;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.CheckoutPaths;
@@ -17,6 +16,7 @@ import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrdersSince;
+import toystore.replica.LeadershipListener;
 
 /**
  * Compares the stock with the order log, and accounts for orders that the stock does not reflect.

@@ -10,19 +10,19 @@ import toystore.catalog.product.ProductRow;
 import toystore.catalog.product.RowFilter;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.times.NextOpening;
-import toystore.config.StoreConfig;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
-import toystore.node.replica.LeaderReadCheck;
-import toystore.node.replica.Replica;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.RehearsalCue;
-import toystore.tls.PeerRole;
+import toystore.replica.LeaderReadCheck;
+import toystore.replica.Replica;
+import toystore.settings.StoreConfig;
 
 /** The endpoints at which the catalog leader shows pools, to clients and to the order leader. */
 final class PoolRoutes {

@@ -4,10 +4,10 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import toystore.cache.CacheSessions;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
-import toystore.node.replica.LeadershipListener;
+import toystore.node.cache.CacheSessions;
+import toystore.replica.LeadershipListener;
 
 /**
  * Ends all cache leases before a planned transfer of leadership, and records this in the log. The

@@ -37,14 +37,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.cache.CacheSessions;
-import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.EmptyCatalogFile;
 import toystore.catalog.state.NoOtherCatalogs;
-import toystore.config.BatchSettings;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogListener;
@@ -57,6 +54,8 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
+import toystore.node.cache.CacheSessions;
+import toystore.node.cache.ChangePublisher;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Basket;
@@ -78,7 +77,8 @@ import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.pool.TermsChange;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.BatchSettings;
+import toystore.tests.support.ports.TestPorts;
 
 /**
  * Uses a log of one member, whose state applies commands only when the test permits it. The test

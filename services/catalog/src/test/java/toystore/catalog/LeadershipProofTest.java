@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.config.CacheSettings;
 import toystore.db.log.NotLeaderException;
+import toystore.settings.CacheSettings;
 
 class LeadershipProofTest {
   private static final CacheSettings LEASE = lease(400);

@@ -24,15 +24,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.cache.CacheSessions;
-import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.EmptyCatalogFile;
 import toystore.catalog.state.NoOtherCatalogs;
-import toystore.config.BatchSettings;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.db.log.GroupContact;
 import toystore.db.log.GroupMembership;
 import toystore.db.log.LogPosition;
@@ -40,6 +35,8 @@ import toystore.db.log.LogStatus;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
+import toystore.node.cache.CacheSessions;
+import toystore.node.cache.ChangePublisher;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.productfile.ProductCsv;
@@ -52,7 +49,10 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrdersSince;
-import toystore.tests.suites.LongSuite;
+import toystore.settings.BatchSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.suites.LongSuite;
 
 /** Uses a log that applies each command at once, and an order log that consists of a list. */
 @Timeout(90)

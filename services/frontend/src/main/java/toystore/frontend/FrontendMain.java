@@ -2,8 +2,6 @@ package toystore.frontend;
 
 import java.security.GeneralSecurityException;
 import java.util.Set;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.frontend.addon.PagesAddOn;
 import toystore.frontend.addon.RehearsalAddOn;
 import toystore.frontend.addon.SalesAddOn;
@@ -17,6 +15,8 @@ import toystore.node.admission.Entrance;
 import toystore.node.heap.RushHeap;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiPaths;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 /**
  * Starts a front end with the arguments {@code --node frontend --data DIR}. A front end stores

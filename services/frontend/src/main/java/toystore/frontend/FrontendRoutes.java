@@ -8,8 +8,7 @@ import static toystore.node.access.Access.READ;
 
 import java.security.GeneralSecurityException;
 import java.util.Set;
-import toystore.cache.ProductCache;
-import toystore.config.StoreConfig;
+import toystore.db.log.tls.PeerRole;
 import toystore.frontend.addon.PagesAddOn;
 import toystore.frontend.addon.SalesAddOn;
 import toystore.frontend.http.CrossOriginReads;
@@ -25,11 +24,12 @@ import toystore.frontend.purchase.PurchaseRoute;
 import toystore.frontend.purchase.PurchaseSender;
 import toystore.frontend.token.AccessRoute;
 import toystore.node.Node;
+import toystore.node.cache.ProductCache;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.CacheLeaseMessages;
-import toystore.tls.PeerRole;
+import toystore.settings.StoreConfig;
 
 /**
  * The routes of a front end, each with the permission that it requires. The add-ons have tables of

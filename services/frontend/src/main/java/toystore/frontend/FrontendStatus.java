@@ -2,11 +2,11 @@ package toystore.frontend;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.cache.ProductCache;
 import toystore.frontend.leader.Leaders;
 import toystore.frontend.purchase.PurchaseMetrics;
 import toystore.node.Node;
 import toystore.node.admission.Entrance;
+import toystore.node.cache.ProductCache;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;

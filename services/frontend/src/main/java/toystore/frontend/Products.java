@@ -2,15 +2,15 @@ package toystore.frontend;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import org.jspecify.annotations.Nullable;
-import toystore.cache.LeaseRenewer;
-import toystore.cache.ProductCache;
-import toystore.config.CacheSettings;
-import toystore.config.StoreConfig;
 import toystore.frontend.product.CatalogReader;
 import toystore.frontend.product.LastKnownProducts;
 import toystore.frontend.product.ProductReader;
 import toystore.node.Node;
+import toystore.node.cache.LeaseRenewer;
+import toystore.node.cache.ProductCache;
 import toystore.node.rpc.LeaderClient;
+import toystore.settings.CacheSettings;
+import toystore.settings.StoreConfig;
 
 /**
  * How a front end reads products: from its cache, or else from the catalog.

@@ -25,10 +25,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
-import toystore.config.StoreConfig;
-import toystore.config.TracingSettings;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiPaths;
+import toystore.settings.StoreConfig;
+import toystore.settings.TracingSettings;
 
 /**
  * Records an OpenTelemetry span for each request, as a child of the client's span (W3C Trace

@@ -3,10 +3,10 @@ package toystore.frontend;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import toystore.config.StoreConfig;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.Seller;
+import toystore.settings.StoreConfig;
 
 /** Tells pages and shops how to show money and times. */
 record SellerRoute(StoreConfig config) implements Handler {

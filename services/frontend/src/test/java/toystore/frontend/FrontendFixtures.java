@@ -13,13 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.call.NodeCaller;
-import toystore.config.BatchSettings;
-import toystore.config.CacheSettings;
-import toystore.config.HttpSettings;
-import toystore.config.Role;
-import toystore.config.SecuritySettings;
-import toystore.config.StoreConfig;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.node.rpc.LeaderClient;
@@ -28,8 +21,15 @@ import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
-import toystore.tests.http.EventReader;
-import toystore.tests.ports.TestPorts;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.BatchSettings;
+import toystore.settings.CacheSettings;
+import toystore.settings.HttpSettings;
+import toystore.settings.Role;
+import toystore.settings.SecuritySettings;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.http.EventReader;
+import toystore.tests.support.ports.TestPorts;
 
 /** Settings, replies of other nodes, and a server for the tests of all features. */
 public final class FrontendFixtures {

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import toystore.call.NodeCaller;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.db.log.patience.Patience;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 class PurchaseReadinessTest {
   private static final StoreConfig CONFIG = StoreConfig.load(null);

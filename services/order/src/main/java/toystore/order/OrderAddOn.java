@@ -4,17 +4,17 @@ import java.util.List;
 import toystore.client.Deadline;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
-import toystore.node.replica.Replica;
 import toystore.order.journal.Journal;
 import toystore.order.log.JournalReads;
 import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLog;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.replica.Replica;
 
 /**
- * What an order replica needs of {@code services/addons/sales}: checkouts, queues, tickets, call-offs,
- * reports and the feed.
+ * What an order replica needs of {@code services/addons/sales}: checkouts, queues, tickets,
+ * call-offs, reports and the feed.
  */
 public interface OrderAddOn {
   /** The features that have entries in the journal, in the order in which they see a command. */

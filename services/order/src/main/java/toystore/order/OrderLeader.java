@@ -4,14 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
-import toystore.call.SocketNodeCaller;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.node.Node;
-import toystore.node.replica.PeerReader;
-import toystore.node.replica.ReachabilityMonitor;
-import toystore.node.replica.Replica;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.order.log.OrderLog;
@@ -29,6 +22,13 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.PeerReader;
+import toystore.replica.ReachabilityMonitor;
+import toystore.replica.Replica;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /** The parts that all features use while this replica leads. */
 public record OrderLeader(

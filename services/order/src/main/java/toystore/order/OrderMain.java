@@ -1,17 +1,10 @@
 package toystore.order;
 
 import java.time.Duration;
-import toystore.call.SocketNodeCaller;
-import toystore.config.Role;
 import toystore.db.raft.BuiltinLogEngine;
-import toystore.heap.HeapGrowthLimit;
 import toystore.node.AddOns;
 import toystore.node.Node;
-import toystore.node.engine.LogEngines;
 import toystore.node.http.NodeRoutes;
-import toystore.node.replica.PeerReader;
-import toystore.node.replica.Replica;
-import toystore.node.replica.UpgradeGate;
 import toystore.order.archive.ArchiveRoutes;
 import toystore.order.compare.HashComparison;
 import toystore.order.log.JournalReads;
@@ -23,6 +16,13 @@ import toystore.order.read.OrderRoutes;
 import toystore.order.read.RestoreRoutes;
 import toystore.order.token.TokenRoutes;
 import toystore.order.token.TokenService;
+import toystore.replica.PeerReader;
+import toystore.replica.Replica;
+import toystore.replica.UpgradeGate;
+import toystore.replica.engine.LogEngines;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.runtime.heap.HeapGrowthLimit;
+import toystore.settings.Role;
 
 /** The process of an order replica: {@code --node order-3 --data DIR}. */
 public final class OrderMain {

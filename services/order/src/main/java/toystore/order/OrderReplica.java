@@ -6,13 +6,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import toystore.call.SocketNodeCaller;
 import toystore.node.Node;
-import toystore.node.engine.LogEngines;
 import toystore.node.metrics.Meters;
-import toystore.node.replica.MissedStateFetcher;
-import toystore.node.replica.PeerReader;
-import toystore.node.replica.Replica;
 import toystore.order.journal.Journal;
 import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLog;
@@ -27,6 +22,11 @@ import toystore.order.log.table.OrderTables;
 import toystore.order.read.OrderHistoryReader;
 import toystore.order.token.TokenFeature;
 import toystore.protocol.message.NodeStatus;
+import toystore.replica.MissedStateFetcher;
+import toystore.replica.PeerReader;
+import toystore.replica.Replica;
+import toystore.replica.engine.LogEngines;
+import toystore.runtime.call.SocketNodeCaller;
 
 /**
  * What every order replica has, whether it leads or not: the order log, its checks and its status.

@@ -29,7 +29,7 @@ import toystore.toyctl.cluster.process.Distribution;
  *
  * @param parts lists all commands
  */
-record CommandRunner(Function<CommandContext, List<ListedCommand>> parts) {
+public record CommandRunner(Function<CommandContext, List<ListedCommand>> parts) {
   /** The commands that describe all other commands. */
   private static final Set<String> DESCRIBING = Set.of("help", "completion", "manual");
 
@@ -117,7 +117,7 @@ record CommandRunner(Function<CommandContext, List<ListedCommand>> parts) {
   }
 
   /** Creates the command line with those commands whose names the predicate accepts. */
-  CommandLine commandLine(Invocation invocation, Predicate<String> wanted) {
+  public CommandLine commandLine(Invocation invocation, Predicate<String> wanted) {
     Root root = new Root();
     CommandContext context = new CommandContext(root.options, invocation);
     CommandLine commands = new CommandLine(root);

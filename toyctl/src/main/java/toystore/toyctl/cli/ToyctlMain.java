@@ -10,7 +10,7 @@ import toystore.toyctl.cluster.process.Distribution;
 
 /** The command line of the toy store. */
 public final class ToyctlMain {
-  static final CommandRunner RUNNER = new CommandRunner(ToyctlMain::parts);
+  public static final CommandRunner RUNNER = new CommandRunner(ToyctlMain::parts);
 
   private ToyctlMain() {}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import toystore.config.ReplicationSettings.Engine;
+import toystore.settings.ReplicationSettings.Engine;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ExitCode;

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.Stock;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
+import toystore.tests.support.ports.TestPorts;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.clock.TestClock;
@@ -42,7 +42,7 @@ class CatalogComparisonTest {
 
   @BeforeEach
   void openCatalogs() throws IOException {
-    for (Topology.Node node : config.nodes(toystore.config.Role.CATALOG)) {
+    for (Topology.Node node : config.nodes(toystore.settings.Role.CATALOG)) {
       states.put(node.name(), fenced(40, "abc"));
       servers.put(
           node.name(),

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeStatus;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.ports.TestPorts;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
 import toystore.toyctl.clock.TestClock;
@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.process.Distribution;
 public final class CliHarness {
   private static final StoreConfig SHIPPED = StoreConfig.load(null);
 
-  final Path data;
+  public final Path data;
   public final int portBase;
 
   public CliHarness(Path data, int portBase) {
@@ -62,7 +62,7 @@ public final class CliHarness {
   }
 
   /** Runs a command on this store. If the command fails, the test fails and shows its output. */
-  void succeeds(String... args) {
+  public void succeeds(String... args) {
     Result result = run(args);
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
   }
@@ -85,13 +85,13 @@ public final class CliHarness {
   }
 
   /** The system property with the home directory of the distribution. */
-  static final String HOME = "fake.home";
+  public static final String HOME = "fake.home";
 
   /** The system property with {@link FakeNodeHost#PORT} in a process that a test has started. */
   static final String HOST_PORT = "fake.host-port";
 
   /** A distribution in which every node is a {@link FakeNode}. */
-  static Distribution fakeNodes() {
+  public static Distribution fakeNodes() {
     Integer hostPort = Integer.getInteger(HOST_PORT);
     String main = FakeNode.class.getName();
     return new Distribution(
@@ -100,16 +100,16 @@ public final class CliHarness {
         Map.of(Role.CATALOG, main, Role.ORDER, main, Role.FRONTEND, main));
   }
 
-  StoreConfig config() {
+  public StoreConfig config() {
     return SHIPPED.withPortBase(portBase);
   }
 
   /** What a replica reports when it is ready and order-3 leads. */
-  NodeStatus statusUnderOrder3(String replica) {
+  public NodeStatus statusUnderOrder3(String replica) {
     return statusUnder("order-3", replica);
   }
 
-  NodeStatus statusUnder(String leader, String replica) {
+  public NodeStatus statusUnder(String leader, String replica) {
     return new NodeStatus(
         replica,
         replica.equals(leader) ? "leader" : "follower",
@@ -128,7 +128,7 @@ public final class CliHarness {
         1);
   }
 
-  RunFiles runs() {
+  public RunFiles runs() {
     return new RunFiles(data);
   }
 }

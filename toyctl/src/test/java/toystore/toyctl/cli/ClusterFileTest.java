@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.config.NodeChanges;
-import toystore.config.RecordedSettings;
-import toystore.config.ReplicationSettings;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.ReplicationSettings;
+import toystore.tests.support.ports.TestPorts;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Deadline;
-import toystore.config.RecordedSettings;
+import toystore.settings.RecordedSettings;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.DataWipe;

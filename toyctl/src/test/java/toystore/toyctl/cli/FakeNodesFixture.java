@@ -15,10 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives each test a store whose processes are {@link FakeNode}s, and kills them afterwards. */
-abstract class FakeNodesFixture {
-  @TempDir Path directory = Path.of("");
+public abstract class FakeNodesFixture {
+  @TempDir public Path directory = Path.of("");
 
-  CliHarness cli = new CliHarness(directory, 1);
+  public CliHarness cli = new CliHarness(directory, 1);
 
   @BeforeEach
   void chooseFreePorts() {
@@ -32,23 +32,23 @@ abstract class FakeNodesFixture {
     }
   }
 
-  Path config(String text) throws IOException {
+  public Path config(String text) throws IOException {
     return Files.writeString(directory.resolve("mine.yaml"), text);
   }
 
-  void kill(String node) throws Exception {
+  public void kill(String node) throws Exception {
     ProcessHandle process = cli.runs().process(node).orElseThrow();
     assertThat(process.destroyForcibly()).isTrue();
     assertThat(process.onExit().get(Duration.ofSeconds(60).toMillis(), TimeUnit.MILLISECONDS))
         .isNotNull();
   }
 
-  Map<String, Long> pids() throws IOException {
+  public Map<String, Long> pids() throws IOException {
     return cli.runs().nodes().stream()
         .collect(Collectors.toMap(node -> node, node -> cli.runs().read(node).orElseThrow().pid()));
   }
 
-  static Map<String, String> states(CliHarness.Result status) {
+  public static Map<String, String> states(CliHarness.Result status) {
     return StreamSupport.stream(status.json().get("nodes").spliterator(), false)
         .collect(
             Collectors.toMap(

@@ -22,20 +22,20 @@ import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 
 /** A fake front end that keeps its data in a map and fails on demand. */
-final class FakeStore implements FakeServer.Handler {
-  final Map<String, Long> stock = new LinkedHashMap<>();
-  final List<Order> orders = new ArrayList<>();
-  final List<String> keys = new ArrayList<>();
+public final class FakeStore implements FakeServer.Handler {
+  public final Map<String, Long> stock = new LinkedHashMap<>();
+  public final List<Order> orders = new ArrayList<>();
+  public final List<String> keys = new ArrayList<>();
   private final Map<String, Long> numbers = new HashMap<>();
 
   /** How many of the next purchases the store records but answers with status 503. */
-  int undecided;
+  public int undecided;
 
   /** Whether every order is shown with a quantity that is too large by one. */
-  boolean showsWrongQuantity;
+  public boolean showsWrongQuantity;
 
   /** The number of purchase requests so far, repetitions included. */
-  synchronized int purchaseRequests() {
+  public synchronized int purchaseRequests() {
     return keys.size();
   }
 

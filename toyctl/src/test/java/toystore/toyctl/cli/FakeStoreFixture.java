@@ -12,13 +12,13 @@ import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 
 /** Serves a {@link FakeStore} with two products to each test. */
-abstract class FakeStoreFixture {
-  @RegisterExtension final TestClock clock = new TestClock();
-  @TempDir Path directory = Path.of("");
+public abstract class FakeStoreFixture {
+  @RegisterExtension public final TestClock clock = new TestClock();
+  @TempDir public Path directory = Path.of("");
 
-  final FakeStore store = new FakeStore();
-  CliHarness cli = new CliHarness(directory, 1);
-  @org.jspecify.annotations.Nullable FakeServer server;
+  public final FakeStore store = new FakeStore();
+  public CliHarness cli = new CliHarness(directory, 1);
+  public @org.jspecify.annotations.Nullable FakeServer server;
   private @org.jspecify.annotations.Nullable FakeServer firstServer;
 
   @BeforeEach
@@ -39,7 +39,7 @@ abstract class FakeStoreFixture {
   }
 
   /** Serves a store that takes 50 ms for each answer. */
-  void serveSlowly() throws IOException {
+  public void serveSlowly() throws IOException {
     serve(
         request -> {
           clock.advance(Duration.ofMillis(50));
@@ -47,7 +47,7 @@ abstract class FakeStoreFixture {
         });
   }
 
-  void serve(FakeServer.Handler handler) throws IOException {
+  public void serve(FakeServer.Handler handler) throws IOException {
     closeStore();
     server = new FakeServer(0, handler);
     // The port of the front end is three above the port base.
@@ -55,7 +55,7 @@ abstract class FakeStoreFixture {
   }
 
   /** Starts two front ends. If the first handler is null, only the second front end runs. */
-  CliHarness twoFrontEnds(FakeServer.@org.jspecify.annotations.Nullable Handler first)
+  public CliHarness twoFrontEnds(FakeServer.@org.jspecify.annotations.Nullable Handler first)
       throws IOException {
     closeStore();
     cli = CliHarness.onFreePorts(directory);

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.JvmProfile;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
+import toystore.settings.JvmProfile;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cluster.process.Distribution;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.TestDistribution;
@@ -136,9 +136,9 @@ class NodeLauncherTest {
             home,
             jars(),
             java.util.Map.of(
-                toystore.config.Role.CATALOG, "catalog.Main",
-                toystore.config.Role.ORDER, "order.Main",
-                toystore.config.Role.FRONTEND, "frontend.Main"));
+                toystore.settings.Role.CATALOG, "catalog.Main",
+                toystore.settings.Role.ORDER, "order.Main",
+                toystore.settings.Role.FRONTEND, "frontend.Main"));
     return new NodeLauncher(distribution, config, null, Path.of("data"));
   }
 }

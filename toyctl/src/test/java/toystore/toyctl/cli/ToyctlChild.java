@@ -31,7 +31,7 @@ public final class ToyctlChild implements AutoCloseable {
   }
 
   /** The command line that runs a toyctl command in a separate process. */
-  static List<String> command(String... args) {
+  public static List<String> command(String... args) {
     List<String> command = java(ToyctlChild.class);
     command.addAll(List.of(args));
     return command;
@@ -53,7 +53,7 @@ public final class ToyctlChild implements AutoCloseable {
    *
    * @param directory the directory for the files with the output of the process
    */
-  static ToyctlChild start(Path directory, List<String> command) throws IOException {
+  public static ToyctlChild start(Path directory, List<String> command) throws IOException {
     Path out = Files.createTempFile(directory, "child", ".out");
     Path err = Files.createTempFile(directory, "child", ".err");
     Process process =
@@ -65,27 +65,27 @@ public final class ToyctlChild implements AutoCloseable {
     return new ToyctlChild(process, out, err);
   }
 
-  static CliHarness.Result run(Path directory, List<String> command)
+  public static CliHarness.Result run(Path directory, List<String> command)
       throws IOException, InterruptedException {
     return start(directory, command).result();
   }
 
   /** Sends the signal TERM. */
-  void interrupt() {
+  public void interrupt() {
     process.destroy();
   }
 
-  Process process() {
+  public Process process() {
     return process;
   }
 
   /** Everything that the process has printed so far. */
-  String output() throws IOException {
+  public String output() throws IOException {
     return Files.readString(out, UTF_8) + Files.readString(err, UTF_8);
   }
 
   /** Waits until the process ends. */
-  CliHarness.Result result() throws IOException, InterruptedException {
+  public CliHarness.Result result() throws IOException, InterruptedException {
     if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       process.destroyForcibly();
       throw new AssertionError("toyctl does not end; it printed: " + output());

@@ -46,7 +46,7 @@ public final class UnprivilegedToyctl implements AutoCloseable {
     }
   }
 
-  static UnprivilegedToyctl start() throws IOException {
+  public static UnprivilegedToyctl start() throws IOException {
     List<String> command = new ArrayList<>();
     if (System.getProperty("user.name").equals("root")) {
       assumeTrue(Files.isExecutable(Path.of("/usr/bin/setpriv")), "setpriv is missing");
@@ -59,7 +59,7 @@ public final class UnprivilegedToyctl implements AutoCloseable {
   }
 
   /** Runs a command whose words are separated by single spaces. */
-  CliHarness.Result run(String line) throws Exception {
+  public CliHarness.Result run(String line) throws Exception {
     process.outputWriter(UTF_8).append(line).append('\n').flush();
     String result = reader.submit(results::readLine).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     if (result == null) {

@@ -36,10 +36,10 @@ public final class ClockInstaller implements LauncherSessionListener {
       define("toystore.client.Deadline", TIME);
       define(
           "toystore.client.ApiHttpClient", Set.of("CompletableFuture.get", "CountDownLatch.await"));
-      define("toystore.cluster.StatusClient", Set.of("Deadline.in"));
+      define("toystore.runtime.cluster.StatusClient", Set.of("Deadline.in"));
       define("toystore.toyctl.cluster.nodes.NodeClient", Set.of("Patience.stretch"));
-      if (isPresent("toystore.toyctl.cluster.change")) {
-        define("toystore.toyctl.cluster.change.RollingRestart", TIME);
+      if (isPresent("toystore.deploy.change")) {
+        define("toystore.deploy.change.RollingRestart", TIME);
       }
       if (!isPresent("toystore.lab.check")) {
         return;

@@ -3,7 +3,7 @@ package toystore.db.log;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.patience.Patience;
-import toystore.tls.ProcessCertificate;
+import toystore.db.log.tls.ProcessCertificate;
 
 /**
  * Settings of a replicated log.

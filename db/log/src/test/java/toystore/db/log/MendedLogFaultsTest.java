@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.tests.simulation.PlantedFault;
+import toystore.tests.support.simulation.PlantedFault;
 
 /** Plants the faults that this module had once again, and runs the tests that must find them. */
 @Tag("slow")

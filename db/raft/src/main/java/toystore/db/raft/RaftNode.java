@@ -16,6 +16,7 @@ import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.db.log.watch.HungDiskDetector;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.PersistentState;
@@ -25,7 +26,6 @@ import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
 import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftServer;
-import toystore.tls.ProcessCertificate;
 
 /** Assembles the parts of a running member, starts them and closes them. */
 final class RaftNode implements Closeable {

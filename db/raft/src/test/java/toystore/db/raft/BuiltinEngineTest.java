@@ -1,8 +1,8 @@
 package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.conformance.TestGroup.await;
-import static toystore.tests.conformance.TestGroup.get;
+import static toystore.tests.support.conformance.TestGroup.await;
+import static toystore.tests.support.conformance.TestGroup.get;
 
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -18,19 +18,19 @@ import toystore.db.log.CheckedLogFiles;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.conformance.DamagedLogSuite;
-import toystore.tests.conformance.FixedState;
-import toystore.tests.conformance.GroupSuite;
-import toystore.tests.conformance.LeaderLossSuite;
-import toystore.tests.conformance.LogSizeSuite;
-import toystore.tests.conformance.MemberRejoinSuite;
-import toystore.tests.conformance.MembershipSuite;
-import toystore.tests.conformance.MissedEntriesSuite;
-import toystore.tests.conformance.NetworkSuite;
-import toystore.tests.conformance.RecordedEvents;
-import toystore.tests.conformance.SteadyGroupSuite;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.conformance.TestLedger;
+import toystore.tests.support.conformance.DamagedLogSuite;
+import toystore.tests.support.conformance.FixedState;
+import toystore.tests.support.conformance.GroupSuite;
+import toystore.tests.support.conformance.LeaderLossSuite;
+import toystore.tests.support.conformance.LogSizeSuite;
+import toystore.tests.support.conformance.MemberRejoinSuite;
+import toystore.tests.support.conformance.MembershipSuite;
+import toystore.tests.support.conformance.MissedEntriesSuite;
+import toystore.tests.support.conformance.NetworkSuite;
+import toystore.tests.support.conformance.RecordedEvents;
+import toystore.tests.support.conformance.SteadyGroupSuite;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.conformance.TestLedger;
 
 /**
  * Runs the tests that every engine must pass with the built-in engine, and tests what only this

@@ -2,7 +2,7 @@ package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static toystore.tests.conformance.TestGroup.await;
+import static toystore.tests.support.conformance.TestGroup.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogStorageException;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.polling.RepeatedAfterPause;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.polling.RepeatedAfterPause;
 
 /**
  * The settings of some members name other members than before. Two groups without a common member

@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /** Counts how often a simulated member wakes the thread of its election timer. */
 public final class CountedWakeUps {

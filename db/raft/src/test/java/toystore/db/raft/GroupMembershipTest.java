@@ -2,7 +2,7 @@ package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static toystore.tests.conformance.TestGroup.await;
+import static toystore.tests.support.conformance.TestGroup.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.GroupMembership;
-import toystore.tests.conformance.TestGroup;
+import toystore.tests.support.conformance.TestGroup;
 
 /** Overlapping changes of the members. {@code MembershipSuite} has the tests for all engines. */
 @Timeout(180)

@@ -1,7 +1,7 @@
 package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.conformance.TestGroup.await;
+import static toystore.tests.support.conformance.TestGroup.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,10 +22,10 @@ import toystore.db.log.Member;
 import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
 import toystore.db.raft.recovery.RaftDirectory;
-import toystore.tests.conformance.FixedState;
-import toystore.tests.conformance.RecordedEvents;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.conformance.FixedState;
+import toystore.tests.support.conformance.RecordedEvents;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.ports.TestPorts;
 
 @Timeout(180)
 class HungDiskDetectorTest {

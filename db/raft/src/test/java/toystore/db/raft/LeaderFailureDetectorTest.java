@@ -1,7 +1,7 @@
 package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.conformance.TestGroup.await;
+import static toystore.tests.support.conformance.TestGroup.await;
 
 import java.io.IOException;
 import java.net.InetAddress;

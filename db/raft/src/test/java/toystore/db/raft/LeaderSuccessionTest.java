@@ -1,7 +1,7 @@
 package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.conformance.TestGroup.await;
+import static toystore.tests.support.conformance.TestGroup.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
-import toystore.tests.conformance.TestGroup;
+import toystore.tests.support.conformance.TestGroup;
 
 @Timeout(180)
 class LeaderSuccessionTest {

@@ -24,11 +24,11 @@ import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
-import toystore.tests.conformance.FixedState;
-import toystore.tests.conformance.RecordedEvents;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.conformance.FixedState;
+import toystore.tests.support.conformance.RecordedEvents;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.ports.TestPorts;
 
 /** A leader that has begun to transfer leadership accepts commands again if the transfer fails. */
 @Timeout(180)

@@ -18,9 +18,9 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedState;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.ports.TestPorts;
 
 /** A member deletes log entries only if its state machine has made their changes durable. */
 @Timeout(180)

@@ -28,10 +28,10 @@ import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
-import toystore.tests.conformance.FixedState;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.conformance.FixedState;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.ports.TestPorts;
 
 /** A real leader changes the members of its group, and the other members follow a script. */
 @Timeout(180)

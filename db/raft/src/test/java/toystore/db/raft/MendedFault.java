@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import toystore.tests.simulation.PlantedFault;
+import toystore.tests.support.simulation.PlantedFault;
 
 /**
  * A fault that this engine had once, or that other implementations of Raft had. {@link

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 
 /**
  * Plants each {@link MendedFault} again, and runs the test that must find it. This takes some

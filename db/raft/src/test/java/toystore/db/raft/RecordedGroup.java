@@ -26,9 +26,9 @@ import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
 import toystore.db.raft.recovery.RaftDirectory;
 import toystore.db.raft.spec.RecordedDecisions;
-import toystore.tests.conformance.FixedState;
-import toystore.tests.conformance.RecordedEvents;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.conformance.FixedState;
+import toystore.tests.support.conformance.RecordedEvents;
+import toystore.tests.support.ports.TestPorts;
 
 /**
  * A group of three real members, with threads, connections and files. The members elect a leader,

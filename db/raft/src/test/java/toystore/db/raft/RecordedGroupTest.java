@@ -15,9 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.raft.core.Raft;
 import toystore.db.raft.spec.RecordedDecisions;
 import toystore.db.raft.spec.TraceChecker;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.simulation.ReplacingLoader;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.simulation.ReplacingLoader;
+import toystore.tests.support.suites.LongSuite;
 
 /**
  * Checks the decisions of a {@link RecordedGroup} against the specification.

@@ -10,7 +10,7 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
 import toystore.db.raft.recovery.RaftDirectory;
-import toystore.tests.conformance.RecordedEvents;
+import toystore.tests.support.conformance.RecordedEvents;
 
 /** Starts single members for tests that need more than the interfaces of {@code db/log}. */
 final class StartedNode {

@@ -34,9 +34,9 @@ import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftConnection;
 import toystore.db.raft.transport.RaftMessageCodec;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.ports.TestPorts;
 
 /** Forces the threads of a leader into orders that seldom occur by chance. */
 @Timeout(180)

@@ -33,7 +33,7 @@ import toystore.db.log.LogListener;
 import toystore.db.log.LogSettings;
 import toystore.db.log.patience.MessageGaps;
 import toystore.db.log.patience.Patience;
-import toystore.tls.ProcessCertificate;
+import toystore.db.log.tls.ProcessCertificate;
 
 /**
  * The gRPC transport of Ratis, corrected by {@link EntryAppender}, {@link EntryReceiver}, {@link

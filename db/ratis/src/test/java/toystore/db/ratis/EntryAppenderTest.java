@@ -1,7 +1,7 @@
 package toystore.db.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.conformance.TestGroup.await;
+import static toystore.tests.support.conformance.TestGroup.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,9 +23,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.polling.RepeatedAfterPause;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.polling.RepeatedAfterPause;
+import toystore.tests.support.suites.LongSuite;
 
 /** How a leader of Ratis recovers from failures while it sends entries to a follower. */
 @Timeout(180)

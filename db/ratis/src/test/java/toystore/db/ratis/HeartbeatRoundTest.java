@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.conformance.TestNetwork;
-import toystore.tests.polling.RepeatedAfterPause;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.conformance.TestNetwork;
+import toystore.tests.support.polling.RepeatedAfterPause;
 
 @Timeout(180)
 class HeartbeatRoundTest {

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.conformance.TestNetwork;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.conformance.TestNetwork;
 
 @Tag("slow")
 @Timeout(180)

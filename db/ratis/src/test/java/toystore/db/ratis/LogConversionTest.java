@@ -24,8 +24,8 @@ import toystore.db.log.LogEngine;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogStorageException;
 import toystore.db.raft.BuiltinLogEngine;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.conformance.TestLedger;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.conformance.TestLedger;
 
 /** Moves logs between the built-in engine and Apache Ratis. */
 @Timeout(180)

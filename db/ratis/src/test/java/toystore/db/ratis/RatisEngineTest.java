@@ -4,16 +4,16 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import toystore.tests.conformance.DamagedLogSuite;
-import toystore.tests.conformance.GroupSuite;
-import toystore.tests.conformance.LeaderLossSuite;
-import toystore.tests.conformance.LogSizeSuite;
-import toystore.tests.conformance.MemberRejoinSuite;
-import toystore.tests.conformance.MembershipSuite;
-import toystore.tests.conformance.MissedEntriesSuite;
-import toystore.tests.conformance.NetworkSuite;
-import toystore.tests.conformance.SteadyGroupSuite;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.conformance.DamagedLogSuite;
+import toystore.tests.support.conformance.GroupSuite;
+import toystore.tests.support.conformance.LeaderLossSuite;
+import toystore.tests.support.conformance.LogSizeSuite;
+import toystore.tests.support.conformance.MemberRejoinSuite;
+import toystore.tests.support.conformance.MembershipSuite;
+import toystore.tests.support.conformance.MissedEntriesSuite;
+import toystore.tests.support.conformance.NetworkSuite;
+import toystore.tests.support.conformance.SteadyGroupSuite;
+import toystore.tests.support.suites.LongSuite;
 
 /** Runs the tests that every engine must pass with Apache Ratis. */
 @Tag("slow")

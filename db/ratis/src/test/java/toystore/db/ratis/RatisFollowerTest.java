@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.tests.conformance.TestGroup;
+import toystore.tests.support.conformance.TestGroup;
 
 /** Plays the leader for one follower of Ratis. */
 @Timeout(180)

@@ -7,12 +7,12 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.memory.SmallHeap;
-import toystore.tests.suites.LongSuite;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
-import toystore.tls.PeerRole;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.PeerRole;
+import toystore.runtime.authority.CertificateAuthority;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.memory.SmallHeap;
+import toystore.tests.support.suites.LongSuite;
 
 class RatisTransportTest {
   @Test

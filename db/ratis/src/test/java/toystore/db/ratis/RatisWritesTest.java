@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.db.log.patience.Patience;
 import toystore.db.log.watch.HungDiskDetector;
-import toystore.tests.conformance.TestGroup;
+import toystore.tests.support.conformance.TestGroup;
 
 @Timeout(30)
 class RatisWritesTest {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import toystore.db.log.patience.Patience;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.suites.LongSuite;
 
 @LongSuite.Faults
 @Isolated("it delays the votes of all groups in this JVM")

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.tests.disk.FileNameLocale;
+import toystore.tests.support.disk.FileNameLocale;
 
 class DatabasePathTest {
   @TempDir private Path temp = Path.of("");

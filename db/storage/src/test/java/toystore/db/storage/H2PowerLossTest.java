@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /**
  * Runs H2 on a disk in memory, which loses power at any write or sync. Some rows imitate the

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.files.UninterruptibleFile;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /** Tests which commit a file has after a crash. {@link H2PowerLossTest} tests power losses. */
 @Timeout(90)

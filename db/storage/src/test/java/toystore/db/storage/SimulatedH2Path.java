@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.h2.store.fs.FilePath;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /** Makes H2 use a {@link SimulatedDisk}. Each disk needs a scheme of its own. */
 final class SimulatedH2Path extends FilePath {

@@ -1,4 +1,4 @@
-/** The buyers with which a store prepares its code for an opening. */
+/** Decides when a front end rehearses a sale, and keeps the rehearsal out of the store's way. */
 @NullMarked
 package toystore.rehearsal;
 

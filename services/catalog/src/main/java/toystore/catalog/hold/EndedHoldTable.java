@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.node.replica.RecordTable;
+import toystore.replica.RecordTable;
 
 /** The SQL of the holds that were settled or released. */
 public final class EndedHoldTable {

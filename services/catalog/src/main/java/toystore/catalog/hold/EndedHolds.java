@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
-import toystore.node.replica.NewIdFilter;
+import toystore.replica.NewIdFilter;
 
 /**
  * The holds that were settled or released. H2 contains nearly all of these holds, and memory

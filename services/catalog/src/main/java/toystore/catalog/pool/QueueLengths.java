@@ -7,12 +7,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import toystore.catalog.product.ProductRow;
-import toystore.node.replica.LeadershipListener;
 import toystore.protocol.api.Pool;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.pool.SaleTimes;
+import toystore.replica.LeadershipListener;
 
 /** The lengths of the queues, as the order leader has last told them. Thread-safe. */
 public final class QueueLengths implements LeadershipListener {

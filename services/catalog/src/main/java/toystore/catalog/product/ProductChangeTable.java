@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import toystore.db.storage.Database;
-import toystore.node.replica.RecordTable;
 import toystore.protocol.message.ProductChanges;
+import toystore.replica.RecordTable;
 
 /** The SQL of the record of all changes of products. */
 public final class ProductChangeTable {

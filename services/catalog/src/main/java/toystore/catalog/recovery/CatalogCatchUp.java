@@ -7,10 +7,10 @@ import toystore.catalog.product.ProductChangeRow;
 import toystore.catalog.state.CatalogPage;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.OtherCatalogs;
-import toystore.node.replica.MissedStateFetcher;
-import toystore.node.replica.PeerReader;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.MessageCodec;
+import toystore.replica.MissedStateFetcher;
+import toystore.replica.PeerReader;
 
 /**
  * Requests from another member the state that this catalog missed. A catalog does this if the

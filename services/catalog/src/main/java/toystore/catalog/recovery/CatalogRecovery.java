@@ -17,13 +17,13 @@ import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.times.Terms;
-import toystore.config.RecoveryFiles;
-import toystore.config.RecoveryFiles.Units;
-import toystore.config.Rescues;
 import toystore.db.storage.StorageException;
-import toystore.node.replica.ReplicaRecovery;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
+import toystore.replica.ReplicaRecovery;
+import toystore.runtime.notes.Rescues;
+import toystore.settings.RecoveryFiles;
+import toystore.settings.RecoveryFiles.Units;
 
 /**
  * The part of a catalog in a recovery from the last host, or in a heal of the only replicas. Its

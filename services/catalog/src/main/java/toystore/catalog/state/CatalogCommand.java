@@ -40,7 +40,7 @@ import toystore.protocol.pool.SaleTerms;
 public sealed interface CatalogCommand extends CborRecord {
   /**
    * The time of the log when the leader proposed the command, as the leader estimated it, in
-   * milliseconds since 1970 ({@link toystore.node.replica.LogClock}).
+   * milliseconds since 1970 ({@link toystore.replica.LogClock}).
    */
   long timeMs();
 

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.catalog.hold.EndedHold;
 import toystore.catalog.hold.EndedHoldKey;
 import toystore.db.log.LogPosition;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.codec.Added;
+import toystore.replica.MissedStateFetcher;
 
 /**
  * One page of the state that a catalog missed, from another catalog. The page contains ended holds

@@ -27,8 +27,6 @@ import toystore.db.storage.Database;
 import toystore.db.storage.LogPositionTable;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.LogClock;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.node.requestlog.RequestLog;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.BasketHold;
@@ -41,11 +39,13 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.Stock;
+import toystore.replica.LogClock;
+import toystore.replica.MissedStateFetcher;
 
 /**
  * The products and holds of one catalog as its log determines them. Commands are applied in memory
  * and written to H2 later. This is the <em>applied</em> state; clients read the published state of
- * {@link toystore.cache.ChangePublisher}.
+ * {@link toystore.node.cache.ChangePublisher}.
  */
 public final class CatalogState implements ReplicatedState {
   private static final System.Logger LOG = System.getLogger(CatalogState.class.getName());

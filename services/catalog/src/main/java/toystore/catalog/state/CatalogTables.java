@@ -17,8 +17,8 @@ import toystore.catalog.product.ProductChangeRow;
 import toystore.catalog.product.ProductChangeTable;
 import toystore.catalog.product.ProductRow;
 import toystore.db.storage.Migrations;
-import toystore.node.replica.RecordTable;
 import toystore.protocol.api.Uuids;
+import toystore.replica.RecordTable;
 
 /** The SQL of the catalog's products, open holds and times. */
 public final class CatalogTables {

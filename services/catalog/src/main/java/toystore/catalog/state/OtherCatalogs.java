@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import toystore.catalog.hold.EndedHoldKey;
 import toystore.catalog.product.ProductChangeRow;
-import toystore.node.replica.MissedStateFetcher;
+import toystore.replica.MissedStateFetcher;
 
 /** The other members of the group, from which a catalog fetches the state that it has missed. */
 public interface OtherCatalogs extends MissedStateFetcher.Source<EndedHoldKey, CatalogPage> {

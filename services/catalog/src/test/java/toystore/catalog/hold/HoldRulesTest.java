@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.catalog.product.ProductRow;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.Hold;
-import toystore.tests.models.ModelCatalog;
+import toystore.tests.support.models.ModelCatalog;
 
 class HoldRulesTest {
   private static final int HOLDS = 3;

@@ -12,13 +12,13 @@ import toystore.catalog.product.ProductRow;
 import toystore.catalog.recovery.CatalogBackup;
 import toystore.catalog.recovery.CatalogRecovery;
 import toystore.catalog.times.Terms;
-import toystore.config.RecoveryFiles;
-import toystore.config.RecoveryFiles.Units;
 import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.pool.SaleTerms;
+import toystore.settings.RecoveryFiles;
+import toystore.settings.RecoveryFiles.Units;
 
 class CatalogRecoveryTest {
   private static final long LATER = CatalogBackup.VERSIONS_AFTER_BACKUP;

@@ -36,7 +36,6 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
@@ -51,6 +50,7 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 import toystore.protocol.message.Stock;
+import toystore.replica.MissedStateFetcher;
 
 class CatalogStateTest {
   private static final WriteBehind.FlushPolicy FLUSH_POLICY =

@@ -1,7 +1,7 @@
 package toystore.catalog.state;
 
 import toystore.db.storage.Database;
-import toystore.tests.disk.FileTemplate;
+import toystore.tests.support.disk.FileTemplate;
 
 /** Spares each test the scripts of the schema, in which every statement commits. */
 public final class EmptyCatalogFile {

@@ -1,11 +1,14 @@
 package toystore.frontend.addon;
 
 import java.util.function.BooleanSupplier;
-import toystore.call.NodeCaller;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
+import toystore.runtime.call.NodeCaller;
 
-/** What a front end needs of {@code services/addons/rehearsal}, which warms up the nodes before a sale. */
+/**
+ * What a front end needs of {@code services/addons/rehearsal}, which warms up the nodes before a
+ * sale.
+ */
 public interface RehearsalAddOn {
   /**
    * Adds the routes, and begins to wait for an occasion.

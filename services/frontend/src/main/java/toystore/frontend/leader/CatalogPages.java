@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
 import toystore.node.failure.OverloadedException;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.NodeReply;
+import toystore.settings.StoreConfig;
 
 /**
  * Reads JSON from the catalog leader, with a bounded number of calls at a time. Equal queries that

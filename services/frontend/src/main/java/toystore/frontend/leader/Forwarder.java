@@ -7,13 +7,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.config.BatchSettings;
 import toystore.node.failure.OverloadedException;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.FailureText;
+import toystore.settings.BatchSettings;
 
 /**
  * Sends requests to a leader in batches, and repeats each until it is decided or its deadline has

@@ -6,11 +6,11 @@ import io.micrometer.core.instrument.Timer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Supplier;
-import toystore.config.StoreConfig;
 import toystore.node.metrics.Meters;
 import toystore.node.metrics.TimerBuckets;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
+import toystore.settings.StoreConfig;
 
 /**
  * Metrics and log messages about the leader of the order replicas: which replica leads, how often

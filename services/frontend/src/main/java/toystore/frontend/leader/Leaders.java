@@ -1,11 +1,11 @@
 package toystore.frontend.leader;
 
 import java.time.Duration;
-import toystore.call.SocketNodeCaller;
-import toystore.config.Role;
 import toystore.node.Node;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.settings.Role;
 
 /** The connections of a front end to the other nodes, and its clients of the two leaders. */
 public record Leaders(SocketNodeCaller caller, LeaderClient orders, LeaderClient catalog) {

@@ -62,7 +62,7 @@ public final class NodeErrors {
   }
 
   /** The error for a request that an older node cannot execute. */
-  static ApiException olderNode() {
+  public static ApiException olderNode() {
     return notUpgraded("one runs an older version");
   }
 

@@ -2,13 +2,13 @@ package toystore.frontend.leader;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
-import toystore.cluster.ClusterReader;
-import toystore.cluster.StatusClient;
-import toystore.config.StoreConfig;
 import toystore.node.Node;
 import toystore.protocol.api.ApiPaths;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.cluster.ClusterReader;
+import toystore.runtime.cluster.StatusClient;
+import toystore.settings.StoreConfig;
 
 /**
  * What a front end reads without a leader: the status of each node, and orders from any replica.

@@ -15,11 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.call.NodeCaller;
 import toystore.client.Deadline;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
 import toystore.node.admission.Bulkhead;
 import toystore.node.admission.Cost;
 import toystore.node.failure.ErrorResponses;
@@ -27,6 +23,10 @@ import toystore.node.http.CheapRead;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 /**
  * Reads orders from any order replica that answers. Any replica can answer, because orders never

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
 import toystore.frontend.leader.CatalogPages;
 import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
@@ -24,6 +23,7 @@ import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.settings.StoreConfig;
 
 /**
  * Reads published products from the catalog leader. Queries that wait at the same time share one

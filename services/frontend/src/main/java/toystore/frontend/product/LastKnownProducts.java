@@ -10,11 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import toystore.cache.ProductCache;
 import toystore.client.Deadline;
-import toystore.config.CacheSettings;
+import toystore.node.cache.ProductCache;
 import toystore.node.metrics.Meters;
 import toystore.protocol.api.Product;
+import toystore.settings.CacheSettings;
 
 /**
  * Remembers the last known states of products. With the setting {@code cache.serve-stale}, the

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import toystore.client.Deadline;
-import toystore.config.HttpSettings;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.leader.KeyOrder;
 import toystore.frontend.leader.NodeErrors;
@@ -28,6 +27,7 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
+import toystore.settings.HttpSettings;
 
 /**
  * Changes products ({@code POST /product-changes}), and lists all changes ({@code GET

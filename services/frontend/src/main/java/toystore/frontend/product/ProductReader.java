@@ -4,14 +4,14 @@ import com.github.benmanes.caffeine.cache.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import toystore.cache.ProductCache;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
 import toystore.frontend.leader.CatalogPages;
+import toystore.node.cache.ProductCache;
 import toystore.node.http.CacheStatus;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.settings.StoreConfig;
 
 /**
  * Answers product queries from the cache, if the cache contains the product and has a valid lease.

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
 import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
 import toystore.node.admission.Visit;
@@ -24,6 +23,7 @@ import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.settings.StoreConfig;
 
 /** Lets the order leader decide purchases without a customer. */
 public final class PurchaseSender implements AutoCloseable {

@@ -6,13 +6,13 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import toystore.config.SecuritySettings;
 import toystore.node.access.Access;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.codec.Added;
-import toystore.tls.TokenRole;
+import toystore.runtime.authority.TokenRole;
+import toystore.settings.SecuritySettings;
 
 /** Tells a client who it is, so that a page can offer only what the client may do. */
 public record AccessRoute(SecuritySettings settings) implements Handler {

@@ -3,9 +3,7 @@ package toystore.frontend.token;
 import com.github.benmanes.caffeine.cache.Ticker;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import toystore.call.SocketNodeCaller;
-import toystore.config.Role;
-import toystore.config.SecuritySettings;
+import toystore.db.log.tls.CertificateFiles;
 import toystore.node.Node;
 import toystore.node.Understudy;
 import toystore.node.access.TokenRegistry;
@@ -13,8 +11,10 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.message.FeatureLevel;
-import toystore.tls.CertificateFiles;
-import toystore.tls.TokenFile;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.settings.Role;
+import toystore.settings.SecuritySettings;
 
 /**
  * The access tokens of a front end.

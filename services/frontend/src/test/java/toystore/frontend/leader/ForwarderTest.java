@@ -19,9 +19,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.Deadline;
-import toystore.config.BatchSettings;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
+import toystore.settings.BatchSettings;
 
 class ForwarderTest {
   private static final UUID KEY = new UUID(0, 1);

@@ -17,11 +17,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.call.NodeCaller;
-import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;
 import toystore.node.http.CheapRead;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.StoreConfig;
 
 class OrderReaderTest {
   private final StoreConfig config = StoreConfig.load(null);

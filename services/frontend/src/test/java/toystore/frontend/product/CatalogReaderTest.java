@@ -16,9 +16,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.call.NodeCaller;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;
 import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
@@ -29,6 +26,9 @@ import toystore.protocol.api.Product;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 class CatalogReaderTest {
   private final List<List<String>> batches = new CopyOnWriteArrayList<>();

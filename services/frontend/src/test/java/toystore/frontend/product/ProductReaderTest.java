@@ -24,13 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.cache.LeaseRenewer;
-import toystore.cache.ProductCache;
 import toystore.client.Deadline;
-import toystore.config.CacheSettings;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;
+import toystore.node.cache.LeaseRenewer;
+import toystore.node.cache.ProductCache;
 import toystore.node.http.CacheStatus;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
@@ -43,6 +40,9 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.settings.CacheSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 /** Product queries to a catalog that each test controls. */
 class ProductReaderTest {

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.config.BatchSettings;
-import toystore.config.StoreConfig;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.settings.BatchSettings;
+import toystore.settings.StoreConfig;
 
 class PurchaseSenderTest {
   private static final PurchaseRequest TUX = new PurchaseRequest(Uuids.fresh(), "Tux", 10);

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.call.NodeCaller;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.db.log.patience.Patience;
 import toystore.node.access.TokenRegistry;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.token.TokenMessages;
-import toystore.tls.TokenFile;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 class TokenPollerTest {
   @Test

@@ -19,7 +19,7 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.codec.Json;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.ports.TestPorts;
 
 @Execution(ExecutionMode.CONCURRENT)
 class StoreClientTest {

@@ -4,10 +4,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import toystore.config.BackupState;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.metrics.Meters;
+import toystore.runtime.notes.BackupState;
 
 /** Tells Prometheus and the other hosts what this host knows about backups. */
 final class BackupMonitor {

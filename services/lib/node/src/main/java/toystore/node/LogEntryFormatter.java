@@ -5,8 +5,8 @@ import java.io.StringWriter;
 import java.util.logging.Formatter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
-import toystore.config.logs.LogTime;
 import toystore.protocol.api.ApiException;
+import toystore.runtime.logs.LogTime;
 
 /**
  * Formats a log entry as its time, level, logger and message, for example {@code 2026-12-24

@@ -18,17 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.call.OwnCertificate;
-import toystore.call.SocketNodeCaller;
-import toystore.cluster.ReleaseCheck;
-import toystore.config.ConfigException;
-import toystore.config.NodeChanges;
-import toystore.config.RecordedSettings;
-import toystore.config.RememberedSettings;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
-import toystore.heap.HeapGrowthLimit;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.node.access.ListenerEncryption;
 import toystore.node.failure.StartRefusedException;
 import toystore.node.http.ListenerAddresses;
@@ -38,7 +28,17 @@ import toystore.node.http.PortMonitor;
 import toystore.node.http.RealRequests;
 import toystore.node.requestlog.RequestLog;
 import toystore.protocol.message.NodeStatus;
-import toystore.tls.ProcessCertificate;
+import toystore.runtime.call.OwnCertificate;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.runtime.cluster.ReleaseCheck;
+import toystore.runtime.heap.HeapGrowthLimit;
+import toystore.settings.ConfigException;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.RememberedSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /**
  * Runs the process of a node. Reads the settings, claims the node's directory, and closes the parts

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.ConfigException;
+import toystore.settings.ConfigException;
 
 /** The command line arguments of a node's process: pairs of a name and a value. */
 final class NodeArguments {

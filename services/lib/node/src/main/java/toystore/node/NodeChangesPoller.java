@@ -16,18 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import toystore.call.NodeCaller;
-import toystore.call.SocketNodeCaller;
-import toystore.cluster.MemberGroup;
-import toystore.config.ConfigException;
-import toystore.config.Founding;
-import toystore.config.NodeChanges;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.db.log.LogStorageException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.runtime.cluster.MemberGroup;
+import toystore.settings.ConfigException;
+import toystore.settings.Founding;
+import toystore.settings.NodeChanges;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /**
  * Asks the replicas of other hosts for their {@link NodeChanges}. In this way a host learns of

@@ -10,8 +10,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
-import toystore.config.Rescues;
 import toystore.node.failure.StartRefusedException;
+import toystore.runtime.notes.Rescues;
 
 /**
  * The exclusive lock of one process on the directory of its node. The directory belongs to one node

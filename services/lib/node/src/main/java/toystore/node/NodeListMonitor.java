@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import toystore.config.ConfigException;
-import toystore.config.NodeChanges;
-import toystore.config.RecordedSettings;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
+import toystore.settings.ConfigException;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /**
  * Notices when {@code toyctl member} has added nodes to the store or removed some, so that this

@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import toystore.config.logs.LogFileSettings;
-import toystore.config.logs.OutputRotation;
-import toystore.config.logs.RotatedLog;
+import toystore.runtime.logs.OutputRotation;
+import toystore.runtime.logs.RotatedLog;
+import toystore.settings.LogFileSettings;
 
 /**
  * Where a node writes its log. That is standard error, except for the further nodes of a {@link

@@ -23,8 +23,8 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.node.metrics.Meters;
-import toystore.tls.ProcessCertificate;
 
 /**
  * The metrics of a node's process: Micrometer's standard ones, and those with the names of

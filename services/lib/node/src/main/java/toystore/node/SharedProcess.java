@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import toystore.config.Role;
+import toystore.settings.Role;
 
 /**
  * Runs several nodes in one JVM, for the setting {@code jvm.one-process}. The nodes still reach

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.logging.ErrorManager;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
-import toystore.config.logs.RepeatedWarnings;
+import toystore.runtime.logs.RepeatedWarnings;
 
 /**
  * Writes the log of a node to its {@link NodeOutput}. {@code config/logging.properties} names this

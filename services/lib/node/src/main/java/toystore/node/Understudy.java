@@ -11,15 +11,15 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.db.log.files.DurableFiles;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RealRequests;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.RehearsalCheck;
 import toystore.protocol.message.RehearsalCue;
-import toystore.tls.PeerRole;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 /**
  * Runs a second, throwaway copy of a node inside its process, so that the JVM compiles the code of

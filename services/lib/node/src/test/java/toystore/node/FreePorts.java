@@ -1,7 +1,7 @@
 package toystore.node;
 
-import toystore.config.StoreConfig;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.ports.TestPorts;
 
 /** Settings with free ports for a test. */
 public final class FreePorts {

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.NodeChanges;
-import toystore.config.RecordedSettings;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 class NodeListMonitorTest {
   private static final FileTime CHANGED = FileTime.fromMillis(1_000_000_000_000L);

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.JvmProfile;
-import toystore.config.NodeChanges;
-import toystore.config.StoreConfig;
-import toystore.config.logs.OutputRotation;
 import toystore.node.admission.HeapShare;
 import toystore.node.admission.MemoryBudget;
+import toystore.runtime.logs.OutputRotation;
+import toystore.settings.JvmProfile;
+import toystore.settings.NodeChanges;
+import toystore.settings.StoreConfig;
 
 /** A real process whose three nodes have no listeners and no data. */
 @Timeout(300)

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.ObjIntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import toystore.config.BadRows;
 import toystore.protocol.api.ProductName;
+import toystore.settings.BadRows;
 
 /**
  * The table in a file that a spreadsheet has saved. The table begins with its header, the row with

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import toystore.config.BadRows;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.pool.SaleTimes;
 import toystore.protocol.pool.TermsChange;
+import toystore.settings.BadRows;
 
 /** Combines and checks the pools, sale times and queues that the rows of a file describe. */
 public final class ItemTerms {

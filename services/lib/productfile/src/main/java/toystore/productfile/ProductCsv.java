@@ -12,14 +12,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.ConfigException;
-import toystore.config.UnicodeText;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.TermsChange;
+import toystore.settings.ConfigException;
+import toystore.settings.UnicodeText;
 
 /** Reads and writes product files, which docs/reference/product-files.md describes. */
 public final class ProductCsv {

@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.BadRows;
-import toystore.config.ConfigException;
-import toystore.config.UnicodeText;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Price;
@@ -26,6 +23,9 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.Spelling;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.TermsChange;
+import toystore.settings.BadRows;
+import toystore.settings.ConfigException;
+import toystore.settings.UnicodeText;
 
 /** Turns the rows of one file into products, and refuses those that might be misread. */
 final class ProductRows {

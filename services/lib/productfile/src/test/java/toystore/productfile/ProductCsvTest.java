@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.config.ConfigException;
 import toystore.protocol.api.Price;
+import toystore.settings.ConfigException;
 
 class ProductCsvTest {
   @TempDir private Path directory = Path.of("");

@@ -9,7 +9,6 @@ import toystore.client.Deadline;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
-import toystore.node.replica.Replica;
 import toystore.node.rpc.LeaderClient;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.LevelUpgrade;
@@ -21,6 +20,7 @@ import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeReply;
+import toystore.replica.Replica;
 
 /**
  * The endpoints with which an operator drops archived orders. The leader checks a request before it

@@ -7,16 +7,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.cluster.ReleaseCheck;
-import toystore.config.Role;
-import toystore.config.Topology;
 import toystore.node.Node;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.metrics.Meters;
-import toystore.node.replica.PeerReader;
-import toystore.node.replica.Replica;
 import toystore.order.compare.HashVote.Position;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiException;
@@ -26,6 +21,11 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.ReplicaHashes;
+import toystore.replica.PeerReader;
+import toystore.replica.Replica;
+import toystore.runtime.cluster.ReleaseCheck;
+import toystore.settings.Role;
+import toystore.settings.Topology;
 
 /** Tells the running hashes of this replica, and repeats its {@link HashVote}. */
 public final class HashComparison implements AutoCloseable {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.Database;
 import toystore.db.storage.IdIndex;
 import toystore.db.storage.ObsoleteIndex;
-import toystore.node.replica.RecordTable;
+import toystore.replica.RecordTable;
 
 /**
  * The written lists of the journal: the records of each key, customer and reference, and the

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import toystore.db.storage.DamagedFileException;
-import toystore.node.replica.RecordTable;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
+import toystore.replica.RecordTable;
 
 /** The SQL of the journal and of the tables that all features share. */
 public final class JournalTables {

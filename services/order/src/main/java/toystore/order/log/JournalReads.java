@@ -9,12 +9,12 @@ import toystore.node.admission.Bulkhead;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
-import toystore.node.replica.ReadGuard;
-import toystore.node.replica.Replica;
 import toystore.order.journal.Journal;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.journal.JournalRecord;
+import toystore.replica.ReadGuard;
+import toystore.replica.Replica;
 
 /** Answers the queries of all features that read pages of the journal. */
 public final class JournalReads {

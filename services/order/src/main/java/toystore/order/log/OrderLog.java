@@ -17,9 +17,6 @@ import toystore.db.storage.Database;
 import toystore.db.storage.DatabaseWork;
 import toystore.db.storage.IdIndex;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.LeadershipListener;
-import toystore.node.replica.LogClock;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.node.requestlog.RequestLog;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalWriter;
@@ -44,6 +41,9 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
+import toystore.replica.LeadershipListener;
+import toystore.replica.LogClock;
+import toystore.replica.MissedStateFetcher;
 
 /**
  * The order log of one replica: consecutively numbered orders, and tombstones of holds to which no

@@ -34,7 +34,7 @@ import toystore.protocol.token.TokenChange;
 public sealed interface OrderLogCommand extends CborRecord {
   /**
    * The time of the log when the leader proposed the command, as the leader estimated it, in
-   * milliseconds since 1970 ({@link toystore.node.replica.LogClock}).
+   * milliseconds since 1970 ({@link toystore.replica.LogClock}).
    */
   long timeMs();
 
@@ -70,7 +70,7 @@ public sealed interface OrderLogCommand extends CborRecord {
      *
      * @param before the running hash of the previous order
      */
-    LoggedOrder order(
+    public LoggedOrder order(
         RunningHash hasher, long number, String before, long placedAtMs, long logIndex) {
       Function<String, LoggedOrder> withHash =
           hash ->

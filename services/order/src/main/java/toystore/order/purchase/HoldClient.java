@@ -8,8 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import toystore.client.Deadline;
-import toystore.config.BatchSettings;
-import toystore.node.replica.LogClock;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
@@ -20,6 +18,8 @@ import toystore.protocol.api.TimeOrderedIds;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
+import toystore.replica.LogClock;
+import toystore.settings.BatchSettings;
 
 /**
  * Asks the catalog for holds, and reports their outcomes: a hold is settled if an order refers to

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.http.NodeRoutes;
-import toystore.node.replica.Replica;
 import toystore.node.rpc.RecentRefusals;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
@@ -16,7 +16,7 @@ import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.tls.PeerRole;
+import toystore.replica.Replica;
 
 /** The endpoints of the order leader for purchases and their doubtful holds. */
 public record PurchaseRoutes(

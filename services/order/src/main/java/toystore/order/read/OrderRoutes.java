@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongToIntFunction;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.access.Access;
 import toystore.node.admission.Bulkhead;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
-import toystore.node.replica.Replica;
 import toystore.node.requestlog.RequestLog;
 import toystore.order.log.FullOrders;
 import toystore.order.log.OrderLog;
@@ -32,7 +32,7 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.OrdersSince;
-import toystore.tls.PeerRole;
+import toystore.replica.Replica;
 
 /** The endpoints with which clients and other nodes read the orders of a replica. */
 public final class OrderRoutes {

@@ -3,7 +3,6 @@ package toystore.order.read;
 import java.time.Duration;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.replica.Replica;
 import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiException;
@@ -11,6 +10,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.LostPeriod;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.Replica;
 
 /** The endpoints with which an order replica tells of the restores in its history. */
 public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.node.replica.UpgradeGate;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.BatchDecider;
 import toystore.protocol.checkout.CheckoutAnswer;
@@ -14,6 +13,7 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.protocol.token.TokenTable;
+import toystore.replica.UpgradeGate;
 
 /**
  * Gives each client its own keys for purchases, after the takeover

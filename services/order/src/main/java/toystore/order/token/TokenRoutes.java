@@ -7,16 +7,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import toystore.client.Deadline;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestBody;
-import toystore.node.replica.ReadGuard;
-import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.codec.Json;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
-import toystore.tls.PeerRole;
+import toystore.replica.ReadGuard;
+import toystore.replica.UpgradeGate;
 
 /** The endpoints of an order replica for access tokens. */
 public final class TokenRoutes {

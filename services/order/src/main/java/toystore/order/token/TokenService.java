@@ -81,7 +81,7 @@ public final class TokenService {
     this.nanos = nanos;
   }
 
-  TokenTable table() {
+  public TokenTable table() {
     return tokens.table().at(System.currentTimeMillis());
   }
 
@@ -95,7 +95,7 @@ public final class TokenService {
     return heard;
   }
 
-  TokenMessages.Answer answer(TokenMessages.Poll poll) throws Exception {
+  public TokenMessages.Answer answer(TokenMessages.Poll poll) throws Exception {
     synchronized (this) {
       heard().put(poll.frontEnd(), new Heard(poll, nanos.getAsLong()));
     }
@@ -218,7 +218,7 @@ public final class TokenService {
    *
    * @throws ApiException with status 409 if the name to create exists, or the one to end does not
    */
-  void change(TokenChange change) throws Exception {
+  public void change(TokenChange change) throws Exception {
     changing.lockInterruptibly();
     try {
       String ended = change.ended();
@@ -237,7 +237,7 @@ public final class TokenService {
   }
 
   /** The front ends that have not reported the present tokens, and whose lease may still last. */
-  synchronized List<String> behind() {
+  public synchronized List<String> behind() {
     Set<String> names = new TreeSet<>(frontEnds.get());
     names.addAll(heard().keySet());
     long now = nanos.getAsLong();

@@ -2,7 +2,7 @@ package toystore.order.log;
 
 import toystore.db.storage.Database;
 import toystore.order.log.table.OrderTables;
-import toystore.tests.disk.FileTemplate;
+import toystore.tests.support.disk.FileTemplate;
 
 /** Spares each test the scripts of the schema, in which every statement commits. */
 public final class EmptyOrderFile {

@@ -30,13 +30,13 @@ import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.order.journal.Journal;
 import toystore.order.log.catchup.OrderBackup;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
 import toystore.order.log.leader.OrderProposer;
 import toystore.order.log.table.OrderTables;
+import toystore.replica.MissedStateFetcher;
 
 /** An order log in a real file, whose leader commits each entry at once. */
 public final class InstantLog implements ReplicatedLog {
@@ -149,7 +149,7 @@ public final class InstantLog implements ReplicatedLog {
     return state;
   }
 
-  Database database() {
+  public Database database() {
     return database;
   }
 
@@ -158,7 +158,7 @@ public final class InstantLog implements ReplicatedLog {
   }
 
   /** The entries between two indexes, as the files of a stopped member. */
-  CheckedLogFiles.Intact files(long first, long last) {
+  public CheckedLogFiles.Intact files(long first, long last) {
     return new Entries(1, null, first, Math.min(last, entries.lastKey()), entries);
   }
 

@@ -25,7 +25,6 @@ import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.order.log.catchup.OrderPage;
@@ -40,6 +39,7 @@ import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderProof;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.replica.MissedStateFetcher;
 
 /** Drops archived orders from real files. The test itself is the replicated log. */
 @Timeout(60)

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.order.log.catchup.OrderBackup;
 import toystore.order.log.table.LogPrefix;
 import toystore.order.log.table.OrderTables;
@@ -23,6 +22,7 @@ import toystore.protocol.api.Restore;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.MissedStateFetcher;
 
 /** Restores the order log of a replica from a backup. */
 class OrderBackupTest {

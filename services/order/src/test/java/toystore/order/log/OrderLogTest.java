@@ -36,7 +36,6 @@ import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.node.requestlog.RequestLog;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
@@ -59,7 +58,8 @@ import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.HeldOrders;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
-import toystore.tests.suites.LongSuite;
+import toystore.replica.MissedStateFetcher;
+import toystore.tests.support.suites.LongSuite;
 
 class OrderLogTest {
   private static final long NOW = 1_800_000_000_000L;

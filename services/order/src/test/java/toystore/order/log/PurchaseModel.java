@@ -15,8 +15,8 @@ import toystore.order.log.OrderNumbering.Refuse;
 import toystore.order.log.OrderNumbering.Repeat;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
-import toystore.tests.models.ModelCatalog;
-import toystore.tests.models.ModelState;
+import toystore.tests.support.models.ModelCatalog;
+import toystore.tests.support.models.ModelState;
 
 /**
  * One state of the purchase protocol for one order id, and all states that can follow it. The model

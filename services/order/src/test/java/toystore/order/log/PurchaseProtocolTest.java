@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import toystore.order.log.PurchaseModel.Fault;
 import toystore.order.log.PurchaseModel.Setup;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.models.LongHashSet;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.models.LongHashSet;
+import toystore.tests.support.suites.LongSuite;
 
 /**
  * Explores every sequence of messages, crashes, delays, repetitions and losses of a purchase,

@@ -48,7 +48,7 @@ import toystore.protocol.pool.SaleTerms;
  * The classes of release 1.1.0 wrote {@code released-pools.txt} from these values, which have the
  * kinds and fields that it has added. Each line begins with what it shows.
  */
-class ReleasedPoolBytesTest {
+public class ReleasedPoolBytesTest {
   private static final UUID A = UUID.fromString("01a216e7-597e-7001-8203-040506070809");
   private static final UUID B = UUID.fromString("f1a216e7-597e-7001-8203-0405060708ff");
   private static final String NAME = "Bär, \"🧸\"";
@@ -177,7 +177,7 @@ class ReleasedPoolBytesTest {
   }
 
   /** Also fails unless each value is read as it was written. */
-  static List<String> lines(
+  public static List<String> lines(
       List<OrderLogCommand> commands, List<JournalEntry> entries, List<Object> messages)
       throws IOException {
     HexFormat hex = HexFormat.of();

@@ -9,14 +9,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 /** A catalog that records the batches that it receives, and answers as the test specifies. */
 final class FakeCatalog {

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.Deadline;
-import toystore.config.BatchSettings;
 import toystore.node.failure.OverloadedException;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeReply;
+import toystore.settings.BatchSettings;
 
 @Timeout(180)
 class HoldClientTest {

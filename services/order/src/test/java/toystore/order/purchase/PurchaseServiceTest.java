@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Deadline;
-import toystore.config.BatchSettings;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogListener;
 import toystore.db.log.LogPosition;
@@ -43,7 +42,8 @@ import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.BatchSettings;
+import toystore.tests.support.ports.TestPorts;
 
 /** Uses a log of one member, whose state applies commands only when the test permits it. */
 @Timeout(90)

@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import static toystore.tests.interleavings.RaceScenario.check;
+import static toystore.tests.system.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.util.List;
@@ -12,8 +12,8 @@ import toystore.db.log.LogSettings;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.Raft;
-import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.RaceScenario;
+import toystore.tests.system.interleavings.Actors;
+import toystore.tests.system.interleavings.RaceScenario;
 
 /**
  * Two threads commit entries on a follower and call its {@link Applier}. A third thread waits for

@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import static toystore.tests.interleavings.RaceScenario.check;
+import static toystore.tests.system.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -15,8 +15,8 @@ import toystore.db.log.IndeterminateException;
 import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.RaceScenario;
+import toystore.tests.system.interleavings.Actors;
+import toystore.tests.system.interleavings.RaceScenario;
 
 /**
  * Three {@link RaftNode}s elect a leader. Then two threads submit a command each, and read on the

@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import static toystore.tests.interleavings.RaceScenario.check;
+import static toystore.tests.system.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,8 +21,8 @@ import toystore.db.raft.core.PersistentState;
 import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
 import toystore.db.raft.recovery.RaftDirectory;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.interleavings.Actors;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.system.interleavings.Actors;
 
 /**
  * The files, the state machine and the listener of one of three members. The state machine checks

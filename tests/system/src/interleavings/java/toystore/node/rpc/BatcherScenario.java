@@ -1,6 +1,6 @@
 package toystore.node.rpc;
 
-import static toystore.tests.interleavings.RaceScenario.check;
+import static toystore.tests.system.interleavings.RaceScenario.check;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.node.failure.OverloadedException;
-import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.RaceScenario;
+import toystore.tests.system.interleavings.Actors;
+import toystore.tests.system.interleavings.RaceScenario;
 
 /**
  * Three threads give items to a {@link Batcher} with one or two lanes. In some variants, a fourth

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import toystore.protocol.codec.Json;
-import toystore.tests.http.EventReader;
+import toystore.tests.support.http.EventReader;
 
 /**
  * The description of the API that a running front end sends, and a check of responses against it.

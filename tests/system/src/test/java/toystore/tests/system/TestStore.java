@@ -23,8 +23,8 @@ import toystore.client.StoreResult;
 import toystore.protocol.api.Product;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ReplicaHashes;
-import toystore.tests.files.KeptAfterFailure;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.files.KeptAfterFailure;
+import toystore.tests.support.ports.TestPorts;
 import toystore.toyctl.cluster.datadir.NodeLog;
 
 /**

@@ -14,8 +14,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import toystore.tls.CertificateFiles;
-import toystore.tls.ProcessCertificate;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.ProcessCertificate;
 
 /** Sends bytes to a port of this computer, with or without encryption and certificate. */
 public final class TlsProbe {

@@ -1,7 +1,7 @@
 package toystore.tests.system;
 
 import java.util.stream.Stream;
-import toystore.config.ReplicationSettings.Engine;
+import toystore.settings.ReplicationSettings.Engine;
 import toystore.toyctl.cli.ToyctlMain;
 import toystore.toyctl.cluster.process.Distribution;
 

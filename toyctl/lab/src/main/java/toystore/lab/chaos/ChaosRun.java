@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import toystore.client.Deadline;
-import toystore.config.Role;
 import toystore.lab.check.AcknowledgementTimes;
 import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.CheckoutLedger;
@@ -21,6 +20,7 @@ import toystore.lab.check.WorkloadProfile;
 import toystore.lab.report.ChartScale;
 import toystore.lab.report.PurchaseChart;
 import toystore.lab.store.ThrowawayStore;
+import toystore.settings.Role;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ToyctlException;
 

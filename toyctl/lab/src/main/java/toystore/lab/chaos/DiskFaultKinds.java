@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-import toystore.config.Role;
 import toystore.lab.faults.DiskFault;
 import toystore.lab.faults.DiskFaultShim;
 import toystore.lab.faults.DroppedSyncFault;
@@ -15,6 +14,7 @@ import toystore.lab.faults.FullDiskFault;
 import toystore.lab.faults.LoopDisk;
 import toystore.lab.faults.PowerLossFault;
 import toystore.lab.store.ThrowawayStore;
+import toystore.settings.Role;
 
 /** The kinds of faults that affect disks. */
 final class DiskFaultKinds {

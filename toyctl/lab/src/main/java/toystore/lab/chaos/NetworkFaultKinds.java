@@ -2,10 +2,10 @@ package toystore.lab.chaos;
 
 import java.time.Duration;
 import java.util.List;
-import toystore.config.Role;
 import toystore.lab.faults.FaultyNetwork;
 import toystore.lab.faults.LinkConditions;
 import toystore.lab.faults.NetworkFault;
+import toystore.settings.Role;
 
 /** The kinds of faults that affect the network: partitions, delays and packet loss. */
 final class NetworkFaultKinds {

@@ -1,11 +1,11 @@
 package toystore.lab.chaos;
 
 import java.util.List;
-import toystore.config.Role;
 import toystore.lab.faults.KillFault;
 import toystore.lab.faults.PauseFault;
 import toystore.lab.faults.ResourceLimitFault;
 import toystore.lab.store.ThrowawayStore;
+import toystore.settings.Role;
 
 /** The kinds of faults that affect processes: kills, pauses and resource limits. */
 final class ProcessFaultKinds {

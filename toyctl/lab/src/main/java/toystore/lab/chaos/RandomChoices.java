@@ -3,8 +3,8 @@ package toystore.lab.chaos;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import toystore.config.Role;
 import toystore.lab.store.ThrowawayStore;
+import toystore.settings.Role;
 
 /** Draws the random nodes, durations and numbers of one fault. */
 final class RandomChoices {

@@ -11,7 +11,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import toystore.client.Deadline;
-import toystore.config.Role;
 import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.CheckoutLedger;
 import toystore.lab.check.Evening;
@@ -23,7 +22,8 @@ import toystore.lab.check.Violations;
 import toystore.lab.check.WorkloadMonitor;
 import toystore.lab.store.ThrowawayStore;
 import toystore.protocol.api.FeedEvent;
-import toystore.toyctl.cluster.draw.DrawCheck;
+import toystore.sell.draw.DrawCheck;
+import toystore.settings.Role;
 
 /**
  * Lets buyers queue for a tenth as many places, and then come to the doors, while the leaders of

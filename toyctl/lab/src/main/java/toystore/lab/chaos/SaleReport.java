@@ -12,7 +12,7 @@ import toystore.lab.check.CheckoutLedger;
 import toystore.lab.report.LineChart;
 import toystore.lab.report.ReportPage;
 import toystore.protocol.api.Draw;
-import toystore.toyctl.cluster.draw.DrawCheck;
+import toystore.sell.draw.DrawCheck;
 
 /**
  * The result of a {@link SaleDemo}.

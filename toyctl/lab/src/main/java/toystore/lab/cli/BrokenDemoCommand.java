@@ -14,7 +14,6 @@ import toystore.lab.missing.MissingPartDemo;
 import toystore.lab.missing.MissingPartReport;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Interruption;
-import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 
 /** {@code toyctl demo broken} */

@@ -27,7 +27,6 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.DurationConverter;
-import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;

@@ -12,15 +12,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
 import toystore.lab.load.LoadReport;
 import toystore.lab.load.LoadRun;
 import toystore.lab.load.LoadStatistics;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
-import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 

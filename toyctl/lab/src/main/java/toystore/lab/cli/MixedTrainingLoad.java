@@ -10,7 +10,7 @@ import toystore.lab.load.BenchRequest;
 import toystore.lab.load.BenchRun;
 import toystore.lab.load.LoadRun;
 import toystore.lab.load.LoadStatistics;
-import toystore.rehearsal.Crowd;
+import toystore.rehearsal.crowd.Crowd;
 import toystore.toyctl.cli.extension.TrainingLoad;
 
 /** Sends all kinds of requests. Failed ones are ignored, because only the AOT caches matter. */

@@ -8,7 +8,6 @@ import picocli.CommandLine.Option;
 import toystore.lab.chaos.SaleDemo;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import toystore.config.Role;
 import toystore.lab.faults.FaultyNetwork;
 import toystore.lab.faults.LinkConditions;
 import toystore.lab.faults.NetworkFault;
 import toystore.lab.recorded.RecordedRun;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
+import toystore.settings.Role;
 
 /**
  * A throwaway store with load, whose nodes a person can kill, pause, cut off and restart in the

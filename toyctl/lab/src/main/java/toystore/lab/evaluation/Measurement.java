@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import toystore.client.ApiHttpClient;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.lab.load.LoadReport;
 import toystore.lab.load.LoadStatistics;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 /** Adds up the rounds of one scenario with one purchase probability. */
 final class Measurement {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 /**
  * A network of TCP proxies between the nodes of a store on one host. An experiment can set the

@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import toystore.call.HttpConnection;
-import toystore.call.NodeAddress;
-import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.HttpConnection;
+import toystore.runtime.call.NodeAddress;
+import toystore.runtime.call.SilentNodePolicy;
 
 /**
  * One client of a benchmark. The client uses one connection at a time.

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import toystore.call.NodeAddress;
 import toystore.protocol.api.ApiPaths;
+import toystore.runtime.call.NodeAddress;
 
 /**
  * Clients that listen to live streams during a benchmark, as open pages do. They read everything

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import toystore.config.Role;
 import toystore.lab.missing.ChangedFile.Method;
 import toystore.lab.missing.ChangedFile.Result;
+import toystore.settings.Role;
 
 /** A part of the store without which the store breaks a promise. */
 public enum MissingPart {
@@ -45,7 +45,7 @@ public enum MissingPart {
       "front ends answer from their caches even after their leases have ended",
       "P5 fresh reads: no reader sees an older state than anyone has seen before",
       "stale read of .*",
-      new Method("toystore.cache.ProductCache", "isLeaseValid", Result.TRUE));
+      new Method("toystore.node.cache.ProductCache", "isLeaseValid", Result.TRUE));
 
   private final Role role;
   private final String effect;

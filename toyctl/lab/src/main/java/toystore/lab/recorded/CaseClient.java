@@ -11,14 +11,14 @@ import java.util.List;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 /** Sends the requests of the recorded test cases, to the front end and directly to other nodes. */
 public final class CaseClient {

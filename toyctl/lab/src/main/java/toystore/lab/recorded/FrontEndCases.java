@@ -5,8 +5,8 @@ import static toystore.lab.recorded.CaseFailedException.expectThat;
 
 import java.io.IOException;
 import java.util.List;
-import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
+import toystore.settings.Topology.Node;
 
 /** The recorded cases of the front end. */
 final class FrontEndCases {

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import toystore.client.Deadline;
-import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.settings.Topology.Node;
 
 /** The recorded cases of the order replicas. */
 final class OrderReplicaCases {

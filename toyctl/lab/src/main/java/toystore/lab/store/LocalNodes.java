@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
 import toystore.lab.faults.StoreProcesses;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Cluster;
 

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.config.Role;
+import toystore.settings.Role;
 
 /**
  * Describes a {@link ThrowawayStore}.

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.tests.support.ports.TestPorts;
 
 class FaultyNetworkTest {
   private final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());

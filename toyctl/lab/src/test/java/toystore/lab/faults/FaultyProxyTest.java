@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.ports.TestPorts;
 
 class FaultyProxyTest {
   private static final int SOON_MS = 150;

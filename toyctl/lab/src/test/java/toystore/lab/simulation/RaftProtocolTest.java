@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.raft.core.Raft;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 
 /**
  * Runs {@link Raft} in random simulations with network faults and crashes. The system property

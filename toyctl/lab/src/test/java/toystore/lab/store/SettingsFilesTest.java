@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 class SettingsFilesTest {
   @TempDir private Path temp = Path.of("");

@@ -3,7 +3,7 @@ package toystore.toyctl.cli.context;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
-import toystore.config.Durations;
+import toystore.settings.Durations;
 
 /** Parses durations that have a unit, such as 500ms, 30s, 5m, 1h and 7d. */
 public final class DurationConverter implements ITypeConverter<Duration> {

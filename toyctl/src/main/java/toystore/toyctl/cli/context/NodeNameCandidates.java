@@ -2,9 +2,9 @@ package toystore.toyctl.cli.context;
 
 import java.util.Iterator;
 import java.util.stream.Stream;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** The names of the nodes of a store with the shipped settings, which shells complete. */

@@ -3,7 +3,7 @@ package toystore.toyctl.cli.context;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
-import toystore.config.Durations;
+import toystore.settings.Durations;
 
 /**
  * Parses time limits that are numbers of seconds, such as 10 and 0.5, or have a unit, as 2m has.

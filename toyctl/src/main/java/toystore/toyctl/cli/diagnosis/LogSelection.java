@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
-import toystore.config.Durations;
+import toystore.settings.Durations;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.logs.LogLine;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import toystore.config.StoreConfig;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.QuitKey;
 import toystore.toyctl.cluster.ExitCode;

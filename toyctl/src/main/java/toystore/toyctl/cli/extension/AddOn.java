@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.ColumnsOption;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.usage.ListedCommand;

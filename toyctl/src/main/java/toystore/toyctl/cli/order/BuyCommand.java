@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
-import toystore.config.StoreConfig;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 

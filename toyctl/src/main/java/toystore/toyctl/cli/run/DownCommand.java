@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.client.Deadline;
-import toystore.config.StoreConfig;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cluster.ExitCode;

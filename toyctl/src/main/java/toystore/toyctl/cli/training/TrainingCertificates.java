@@ -5,12 +5,12 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import toystore.call.OwnCertificate;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
-import toystore.tls.PeerRole;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.PeerRole;
+import toystore.runtime.authority.CertificateAuthority;
+import toystore.runtime.call.OwnCertificate;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 /**
  * The certificates of a store that runs only to create AOT caches. Until this object is closed, new

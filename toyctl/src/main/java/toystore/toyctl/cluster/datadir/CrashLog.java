@@ -7,7 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import toystore.config.logs.LogTime;
+import toystore.runtime.logs.LogTime;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**

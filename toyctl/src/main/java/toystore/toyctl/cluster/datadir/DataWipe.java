@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import toystore.config.BackupState;
-import toystore.config.EngineChange;
-import toystore.config.NodeChanges;
-import toystore.config.RecordedSettings;
-import toystore.config.RecoveryFiles;
-import toystore.config.RememberedSettings;
-import toystore.config.StoreConfig;
-import toystore.config.logs.RotatedLog;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.message.RehearsalCue;
+import toystore.runtime.logs.RotatedLog;
+import toystore.runtime.notes.BackupState;
+import toystore.settings.EngineChange;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.RecoveryFiles;
+import toystore.settings.RememberedSettings;
+import toystore.settings.StoreConfig;
 
 /** Deletes the files that a store has created in its data directory, and no others. */
 public final class DataWipe {

@@ -3,8 +3,8 @@ package toystore.toyctl.cluster.datadir;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import toystore.config.logs.LogFileSettings;
-import toystore.config.logs.RotatedLog;
+import toystore.runtime.logs.RotatedLog;
+import toystore.settings.LogFileSettings;
 
 /** Where Prometheus and Grafana keep their files, below the data directory of the store. */
 public final class MonitoringData {

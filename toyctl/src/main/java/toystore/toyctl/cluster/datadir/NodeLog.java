@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import toystore.config.logs.RotatedLog;
+import toystore.runtime.logs.RotatedLog;
 
 /**
  * The log files with the text output of nodes and of the supervisor. The files are in the directory

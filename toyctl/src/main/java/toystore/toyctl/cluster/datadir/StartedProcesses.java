@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.RecordedSettings;
-import toystore.config.RememberedSettings;
-import toystore.config.StoreConfig;
+import toystore.settings.RecordedSettings;
+import toystore.settings.RememberedSettings;
+import toystore.settings.StoreConfig;
 
 /**
  * The processes of nodes that toyctl has started with the path of a data directory. The operating

@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import toystore.cluster.NodeSettings;
-import toystore.cluster.ProbeResult;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.PemFile;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.protocol.api.FailureText;
-import toystore.tls.CertificateFiles;
-import toystore.tls.CertificateSummary;
-import toystore.tls.PemFile;
-import toystore.tls.ProcessCertificate;
+import toystore.runtime.authority.CertificateSummary;
+import toystore.runtime.cluster.NodeSettings;
+import toystore.runtime.cluster.ProbeResult;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /** Finds certificates that open no connection, or soon will not. */

@@ -3,8 +3,8 @@ package toystore.toyctl.cluster.doctor;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
-import toystore.config.JvmProfile;
-import toystore.config.Topology.Node;
+import toystore.settings.JvmProfile;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.doctor.Finding.Result;
 
 /** Checks that the nodes of this host fit into its memory, also when their heaps are full. */

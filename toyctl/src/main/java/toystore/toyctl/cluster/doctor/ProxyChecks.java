@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import toystore.config.SecuritySettings;
-import toystore.config.SocketDirectory;
 import toystore.protocol.api.FailureText;
+import toystore.settings.SecuritySettings;
+import toystore.settings.SocketDirectory;
 
 /** Finds what keeps a proxy from its socket. The store itself would look healthy meanwhile. */
 public final class ProxyChecks {

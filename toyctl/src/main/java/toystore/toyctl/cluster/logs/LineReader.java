@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import toystore.config.logs.RotatedLog;
+import toystore.runtime.logs.RotatedLog;
 
 /** Reads the log of one node line by line, also while the node writes it. */
 final class LineReader {

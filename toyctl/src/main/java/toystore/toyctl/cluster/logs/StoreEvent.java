@@ -25,14 +25,18 @@ public record StoreEvent(
   public static final Set<String> SOURCES =
       Set.of(
           "toystore.node.Node",
-          "toystore.node.replica.ReplicaEvents",
+          "toystore.replica.ReplicaEvents",
           "toystore.order.log.recovery.CatchUpReport",
           "toystore.catalog.CatalogOpening",
-          "toystore.frontend.rehearsal.RehearsalAgenda",
+          "toystore.rehearsal.RehearsalAgenda",
           "toystore.frontend.PurchaseReadiness");
 
   /** Names that such classes have in the logs of earlier releases. */
-  private static final Set<String> EARLIER_SOURCES = Set.of("toystore.order.log.CatchUpReport");
+  private static final Set<String> EARLIER_SOURCES =
+      Set.of(
+          "toystore.order.log.CatchUpReport",
+          "toystore.node.replica.ReplicaEvents",
+          "toystore.frontend.rehearsal.RehearsalAgenda");
 
   static @Nullable StoreEvent of(LogLine line, String level, String source, String text) {
     return !level.equals(INFO)

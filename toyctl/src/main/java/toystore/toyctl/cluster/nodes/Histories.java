@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import toystore.cluster.MemberGroup;
-import toystore.cluster.StatusClient;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.runtime.cluster.MemberGroup;
+import toystore.runtime.cluster.StatusClient;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**

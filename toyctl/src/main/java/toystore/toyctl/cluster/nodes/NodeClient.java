@@ -5,14 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
 import toystore.client.ApiHttpClient;
-import toystore.cluster.ProbeResult;
-import toystore.cluster.StatusClient;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
 import toystore.db.log.patience.Patience;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.CheckoutPaths;
@@ -21,6 +14,13 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.cluster.ProbeResult;
+import toystore.runtime.cluster.StatusClient;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Sends requests to individual nodes, over the HTTP interface that nodes use internally. */

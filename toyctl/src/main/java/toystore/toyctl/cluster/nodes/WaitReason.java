@@ -3,10 +3,10 @@ package toystore.toyctl.cluster.nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 /**
  * What a node that is not ready waits for.

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
-import toystore.config.logs.LogTime;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Price;
@@ -20,6 +19,7 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
+import toystore.runtime.logs.LogTime;
 import toystore.toyctl.cluster.TextTable;
 
 /**

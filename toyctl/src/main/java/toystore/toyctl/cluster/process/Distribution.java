@@ -15,10 +15,10 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import toystore.config.ReplicationSettings;
-import toystore.config.Role;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
+import toystore.settings.ReplicationSettings;
+import toystore.settings.Role;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 

@@ -2,7 +2,7 @@ package toystore.toyctl.cluster.process;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import toystore.config.Topology.Node;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.NodeLog;

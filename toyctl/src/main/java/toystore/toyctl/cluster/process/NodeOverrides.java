@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.config.EngineChange;
-import toystore.config.ReplicationSettings.Engine;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.settings.EngineChange;
+import toystore.settings.ReplicationSettings.Engine;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 /** The settings file, environment variables and classes of each node, which can differ. */
 public interface NodeOverrides {

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.config.Topology.Node;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ExitReason;
 

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.JvmProfile;
-import toystore.config.ReplicationSettings;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.settings.JvmProfile;
+import toystore.settings.ReplicationSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.datadir.NodeLog;
 
 /** Builds the command lines that start nodes and the supervisor. */

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.BackupState;
-import toystore.config.FollowerNote;
-import toystore.config.LossNote;
+import toystore.runtime.notes.BackupState;
+import toystore.runtime.notes.FollowerNote;
+import toystore.runtime.notes.LossNote;
 
 /**
  * What all hosts together know about the store's backups.

@@ -2,10 +2,10 @@ package toystore.toyctl.cluster.status;
 
 import java.time.Duration;
 import java.util.List;
-import toystore.cluster.StatusClient;
-import toystore.config.Role;
-import toystore.config.Topology.Node;
 import toystore.protocol.message.ReplicaHashes;
+import toystore.runtime.cluster.StatusClient;
+import toystore.settings.Role;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Asks the order replicas what their comparison of hashes has found. */

@@ -1,10 +1,10 @@
 package toystore.toyctl.cluster.status;
 
 import org.jspecify.annotations.Nullable;
-import toystore.cluster.NodeAnswer;
-import toystore.cluster.ProbeResult;
-import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.cluster.NodeAnswer;
+import toystore.runtime.cluster.ProbeResult;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.datadir.RunFile;
 
 /**

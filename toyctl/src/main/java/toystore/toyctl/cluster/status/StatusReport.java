@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import toystore.cluster.ClusterState;
-import toystore.config.StoreConfig;
 import toystore.protocol.message.RehearsalState;
+import toystore.runtime.cluster.ClusterState;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 

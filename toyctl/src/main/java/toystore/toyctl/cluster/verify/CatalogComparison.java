@@ -10,12 +10,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Stock;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.config.Topology.Node;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
 

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
-import toystore.config.Topology.Node;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeStatus;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
 

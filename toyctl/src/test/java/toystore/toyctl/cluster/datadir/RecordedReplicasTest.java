@@ -16,12 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.config.RecordedSettings;
-import toystore.config.ReplicationSettings;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.protocol.codec.Json;
+import toystore.settings.RecordedSettings;
+import toystore.settings.ReplicationSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** Starts a store of an early version, whose cluster file does not list the nodes. */

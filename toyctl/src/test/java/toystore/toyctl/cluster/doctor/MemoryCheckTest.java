@@ -6,9 +6,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.config.JvmProfile;
-import toystore.config.JvmSettings;
-import toystore.config.StoreConfig;
+import toystore.settings.JvmProfile;
+import toystore.settings.JvmSettings;
+import toystore.settings.StoreConfig;
 
 class MemoryCheckTest {
   private static Finding check(String profile, String added, long limitMb) {

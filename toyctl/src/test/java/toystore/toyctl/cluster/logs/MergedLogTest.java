@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.config.logs.LogTime;
+import toystore.runtime.logs.LogTime;
 
 class MergedLogTest {
   @TempDir private Path data = Path.of("");

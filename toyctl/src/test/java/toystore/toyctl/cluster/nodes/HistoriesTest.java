@@ -10,10 +10,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.cluster.MemberGroup;
-import toystore.config.Founding;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
+import toystore.runtime.cluster.MemberGroup;
+import toystore.settings.Founding;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
 
 class HistoriesTest {
   private static final StoreConfig CONFIG = StoreConfig.load(null);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.ReplicationSettings.Engine;
+import toystore.settings.ReplicationSettings.Engine;
 
 class AotCachesTest {
   @TempDir private Path home = Path.of("");

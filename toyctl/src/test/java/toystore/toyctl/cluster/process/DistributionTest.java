@@ -9,8 +9,8 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.ReplicationSettings.Engine;
-import toystore.config.Role;
+import toystore.settings.ReplicationSettings.Engine;
+import toystore.settings.Role;
 
 class DistributionTest {
   @Test

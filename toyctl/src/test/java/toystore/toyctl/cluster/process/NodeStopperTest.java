@@ -11,8 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.Role;
-import toystore.config.Topology.Node;
+import toystore.settings.Role;
+import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.message.LoggedOrder;
-import toystore.tests.memory.SmallHeap;
+import toystore.tests.support.memory.SmallHeap;
 
 class OrderLogCheckTest {
   @Test

@@ -9,10 +9,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogGroup;
 import toystore.db.log.Member;
+import toystore.db.log.tls.PeerIdentity;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.MemberList;
 import toystore.db.raft.core.MemberListCodec;
-import toystore.tls.PeerIdentity;
 
 /**
  * What a member sends first on each connection that it opens. The receiver closes the connection if

@@ -20,12 +20,12 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 import toystore.db.log.patience.Patience;
+import toystore.db.log.tls.EncryptedSockets;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.core.RequestVoteResponse;
 import toystore.db.raft.transport.RaftConnection.Frame;
 import toystore.db.raft.transport.RaftConnection.Kind;
-import toystore.tls.EncryptedSockets;
 
 /**
  * Calls other members. A leader sends its entries and heartbeats to each follower over a separate

@@ -16,10 +16,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
-import toystore.db.framing.LengthPrefix;
 import toystore.db.log.LogGroup;
+import toystore.db.log.framing.LengthPrefix;
+import toystore.db.log.tls.EncryptedSockets;
 import toystore.db.raft.core.MemberHistory;
-import toystore.tls.EncryptedSockets;
 
 /**
  * One connection between two members. The member that opens it sends a {@link Greeting}. Then both

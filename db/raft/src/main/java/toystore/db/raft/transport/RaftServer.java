@@ -24,12 +24,12 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogGroup;
 import toystore.db.log.Member;
+import toystore.db.log.tls.EncryptedSockets;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftConnection.Frame;
 import toystore.db.raft.transport.RaftConnection.Kind;
-import toystore.tls.EncryptedSockets;
 
 /**
  * Accepts the connections of other members, and serves each connection on a separate thread. The

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogPosition;
 import toystore.db.raft.core.LogEntry;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /**
  * Stores commands that contain records of a segment with right checksums, as a buyer's text can.

@@ -25,7 +25,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /** Tests the log of one member with real files, and on a simulated disk that fails. */
 @Timeout(60)

@@ -19,7 +19,7 @@ import toystore.db.log.files.DurableFiles;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.SegmentName;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /** The only member of a group continues with the best part of its damaged log. */
 class LogSalvageTest {

@@ -15,7 +15,7 @@ import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.PersistentState;
 import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /**
  * Writes the vote and the log of one member to a {@link SimulatedDisk}, and knows what the member

@@ -8,7 +8,7 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import toystore.tests.disk.SimulatedDisk;
+import toystore.tests.support.disk.SimulatedDisk;
 
 /**
  * Tests the vote and the log of a member on a simulated disk that loses power and fails. The system

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.CheckedLogFiles;
 import toystore.db.log.LogPosition;
 import toystore.db.raft.BuiltinLogEngine;
-import toystore.tests.conformance.LogSummary;
-import toystore.tests.conformance.TestGroup;
+import toystore.tests.support.conformance.LogSummary;
+import toystore.tests.support.conformance.TestGroup;
 
 /** Tests the checks of a Raft directory that run before the member starts. */
 @Timeout(60)

@@ -29,8 +29,8 @@ import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.Segment;
 import toystore.db.raft.log.SegmentName;
 import toystore.db.raft.log.VoteFile;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.fuzz.FuzzTarget;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.fuzz.FuzzTarget;
 
 /**
  * A Raft directory with any content is either intact or damaged, and can always be replaced.

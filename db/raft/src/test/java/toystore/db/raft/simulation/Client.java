@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * A thread of a member's service, which submits commands or runs barriers one after another. These

@@ -2,8 +2,8 @@ package toystore.db.raft.simulation;
 
 import java.util.List;
 import java.util.Random;
-import toystore.tests.simulation.SimulatedProcess;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.SimulatedProcess;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * Causes faults at random times. Each world draws which kinds of faults occur and how often, so

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import toystore.db.log.LogPosition;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * What all members have applied, and what callers were told. Throws an {@link AssertionError} if

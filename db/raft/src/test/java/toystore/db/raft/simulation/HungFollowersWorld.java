@@ -2,7 +2,7 @@ package toystore.db.raft.simulation;
 
 import java.util.List;
 import java.util.Random;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /** The disks of both followers hang. The followers halt, and the leader must not. */
 public final class HungFollowersWorld extends World {

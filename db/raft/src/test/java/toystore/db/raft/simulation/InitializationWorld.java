@@ -1,7 +1,7 @@
 package toystore.db.raft.simulation;
 
 import java.util.function.LongFunction;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /** A world in which a simulated thread initializes a class that accesses shared data many times. */
 public final class InitializationWorld implements LongFunction<Simulation> {

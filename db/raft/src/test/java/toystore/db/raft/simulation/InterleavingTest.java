@@ -2,7 +2,7 @@ package toystore.db.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
+import static toystore.tests.support.simulation.ReplacingLoader.UNCHANGED;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.simulation.Simulation;
-import toystore.tests.simulation.SimulationLoader;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.simulation.Simulation;
+import toystore.tests.support.simulation.SimulationLoader;
 
 /**
  * Runs {@link PromptWorld}s in which threads also switch at accesses to fields, and at calls of
@@ -32,7 +32,7 @@ import toystore.tests.simulation.SimulationLoader;
 @Tag("slow")
 class InterleavingTest {
   private static final List<String> PACKAGES =
-      List.of("toystore.db.", "toystore.tests.conformance.");
+      List.of("toystore.db.", "toystore.tests.support.conformance.");
 
   /** The planted fault is found in a much earlier world. */
   private static final int MAX_WORLDS = 200;

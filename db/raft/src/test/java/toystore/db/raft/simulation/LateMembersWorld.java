@@ -2,7 +2,7 @@ package toystore.db.raft.simulation;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * The member with the highest id starts before the others. It must become the leader soon after

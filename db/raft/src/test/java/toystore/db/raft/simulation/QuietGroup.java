@@ -20,11 +20,11 @@ import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.raft.BuiltinLogEngine;
-import toystore.tests.conformance.FixedState;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.simulation.SimulatedConnections;
-import toystore.tests.simulation.SimulatedProcess;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.conformance.FixedState;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.simulation.SimulatedConnections;
+import toystore.tests.support.simulation.SimulatedProcess;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * Three simulated members with the ids 1 to 3. Member 3 becomes the leader. It sends a heartbeat

@@ -3,7 +3,7 @@ package toystore.db.raft.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
-import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
+import static toystore.tests.support.simulation.ReplacingLoader.UNCHANGED;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,9 +18,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.simulation.Simulation;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.simulation.Simulation;
+import toystore.tests.support.suites.LongSuite;
 
 /**
  * Runs {@link World}s. These system properties change what the test with random worlds does:

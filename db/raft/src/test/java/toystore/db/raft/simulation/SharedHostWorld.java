@@ -3,7 +3,7 @@ package toystore.db.raft.simulation;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /** Three members on one host. A follower that stops or dies delays no commit. */
 public final class SharedHostWorld implements LongFunction<Simulation> {

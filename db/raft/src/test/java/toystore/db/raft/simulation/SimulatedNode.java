@@ -12,9 +12,9 @@ import toystore.db.log.LogStorageException;
 import toystore.db.log.MemberRejoin;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.raft.BuiltinLogEngine;
-import toystore.tests.disk.SimulatedDisk;
-import toystore.tests.simulation.SimulatedProcess;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.simulation.SimulatedProcess;
+import toystore.tests.support.simulation.Simulation;
 
 /** A machine with its disk, and the process of the member that runs on it. */
 final class SimulatedNode {

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeoutException;
 import toystore.db.log.LogStatus;
 import toystore.db.log.MemberRejoin;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.simulation.SimulatedProcess;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.SimulatedProcess;
+import toystore.tests.support.simulation.Simulation;
 
 /** Sends the requests of a member that rejoins to the other members. */
 record SimulatedPeers(World world, SimulatedNode member) implements MemberRejoin.Peers {

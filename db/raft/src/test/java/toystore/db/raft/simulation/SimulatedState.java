@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * The state machine of a member. Its content is a prefix of the {@link History}, so its position

@@ -1,7 +1,7 @@
 package toystore.db.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
+import static toystore.tests.support.simulation.ReplacingLoader.UNCHANGED;
 
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.db.raft.CountedWakeUps;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 @ResourceLock(Simulation.LOCK)
 @Tag("slow")

@@ -2,7 +2,7 @@ package toystore.db.raft.simulation;
 
 import java.util.Random;
 import toystore.db.raft.CountedWakeUps;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * A leader commits commands without any fault. Its decisions must not wake the threads of the

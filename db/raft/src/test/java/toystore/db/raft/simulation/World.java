@@ -13,9 +13,9 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.simulation.SimulatedConnections;
-import toystore.tests.simulation.SimulatedProcess;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.SimulatedConnections;
+import toystore.tests.support.simulation.SimulatedProcess;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * A group of members with clients and faults. The seed decides everything that happens. A world

@@ -1,13 +1,13 @@
 package toystore.db.raft.simulation;
 
-import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
+import static toystore.tests.support.simulation.ReplacingLoader.UNCHANGED;
 
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import toystore.tests.simulation.Simulation;
-import toystore.tests.simulation.SimulationLoader;
+import toystore.tests.support.simulation.Simulation;
+import toystore.tests.support.simulation.SimulationLoader;
 
 /** Runs worlds one after another and adds up what has happened in them. */
 final class Worlds {

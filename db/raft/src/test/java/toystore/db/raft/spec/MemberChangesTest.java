@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 
 /**
  * Checks the rules for changes of the members with the model checker TLC. With {@code

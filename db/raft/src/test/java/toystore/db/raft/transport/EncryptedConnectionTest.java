@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogGroup;
 import toystore.db.log.Member;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.PeerRole;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftConnection.Kind;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
-import toystore.tls.PeerRole;
-import toystore.tls.ProcessCertificate;
+import toystore.runtime.authority.CertificateAuthority;
 
 /** Connections between members that have certificates. */
 @Tag("slow")

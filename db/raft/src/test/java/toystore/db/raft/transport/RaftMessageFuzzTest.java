@@ -14,10 +14,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.db.framing.LengthPrefix;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
+import toystore.db.log.framing.LengthPrefix;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.LogEntry;
@@ -27,7 +27,7 @@ import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.core.RequestVoteResponse;
 import toystore.db.raft.transport.RaftConnection.Frame;
 import toystore.db.raft.transport.RaftConnection.Kind;
-import toystore.tests.fuzz.FuzzTarget;
+import toystore.tests.support.fuzz.FuzzTarget;
 
 /**
  * Everything that arrives over a connection of another member is read or rejected.

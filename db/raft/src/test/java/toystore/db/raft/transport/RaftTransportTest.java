@@ -2,7 +2,7 @@ package toystore.db.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static toystore.tests.conformance.TestGroup.get;
+import static toystore.tests.support.conformance.TestGroup.get;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,9 +34,9 @@ import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftConnection.Kind;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.conformance.TestLedger;
-import toystore.tests.polling.RepeatedAfterPause;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.conformance.TestLedger;
+import toystore.tests.support.polling.RepeatedAfterPause;
 
 /**
  * Tests one real member together with a {@link ScriptedMember}, which simulates network faults and

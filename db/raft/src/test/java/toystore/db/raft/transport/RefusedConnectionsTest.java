@@ -1,7 +1,7 @@
 package toystore.db.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.conformance.TestGroup.get;
+import static toystore.tests.support.conformance.TestGroup.get;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.db.framing.LengthPrefix;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.framing.LengthPrefix;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.db.raft.ScriptedMember;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
-import toystore.tests.conformance.TestGroup;
-import toystore.tests.conformance.TestLedger;
+import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.conformance.TestLedger;
 
 /** Processes that are not members connect to a leader. The leader continues to lead. */
 @Timeout(180)

@@ -2,8 +2,8 @@ package toystore.node.access;
 
 import java.util.EnumSet;
 import java.util.Set;
-import toystore.tls.PeerRole;
-import toystore.tls.TokenRole;
+import toystore.db.log.tls.PeerRole;
+import toystore.runtime.authority.TokenRole;
 
 /** What a client needs permission for. Each route of a node requires one of these. */
 public enum Access {

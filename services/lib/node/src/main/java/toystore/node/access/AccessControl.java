@@ -15,12 +15,12 @@ import java.util.Base64;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.config.SecuritySettings;
+import toystore.db.log.tls.PeerIdentity;
+import toystore.db.log.tls.PeerRole;
 import toystore.protocol.api.ApiException;
-import toystore.tls.AccessToken;
-import toystore.tls.PeerIdentity;
-import toystore.tls.PeerRole;
-import toystore.tls.TokenRole;
+import toystore.runtime.authority.AccessToken;
+import toystore.runtime.authority.TokenRole;
+import toystore.settings.SecuritySettings;
 
 /**
  * Decides whether a client may use a route, by its certificate or its access token. If the store

@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.helidon.common.tls.Tls;
 import io.helidon.common.tls.TlsClientAuth;
 import java.net.InetAddress;
-import toystore.call.OwnCertificate;
-import toystore.config.ConfigException;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
-import toystore.tls.ProcessCertificate;
+import toystore.db.log.tls.ProcessCertificate;
+import toystore.runtime.call.OwnCertificate;
+import toystore.settings.ConfigException;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /** The encryption of a node's listeners. */
 public final class ListenerEncryption {

@@ -20,13 +20,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
-import toystore.config.ConfigException;
-import toystore.config.Role;
-import toystore.config.SecuritySettings;
-import toystore.config.Topology;
 import toystore.node.admission.AcceptHook;
 import toystore.node.failure.StartRefusedException;
 import toystore.protocol.api.FailureText;
+import toystore.settings.ConfigException;
+import toystore.settings.Role;
+import toystore.settings.SecuritySettings;
+import toystore.settings.Topology;
 
 /**
  * The Unix socket at which a front end serves a proxy of its host without TLS. Any local user could

@@ -15,9 +15,9 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.node.admission.PacedEngine;
 import toystore.protocol.api.FailureText;
-import toystore.tls.ProcessCertificate;
 
 /**
  * The TLS of a listener to which thousands of clients connect at once. A handshake in Conscrypt

@@ -18,12 +18,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.cluster.LoggedTokens;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
-import toystore.tls.AccessToken;
-import toystore.tls.TokenFile;
+import toystore.runtime.authority.AccessToken;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.cluster.LoggedTokens;
 
 /**
  * The access tokens that a front end accepts: those of its host's file before the takeover, and

@@ -1,6 +1,6 @@
 package toystore.node.admission;
 
-import toystore.config.JvmProfile;
+import toystore.settings.JvmProfile;
 
 /**
  * The part of the heap from which the limits for clients are computed. In a process with several

@@ -3,8 +3,8 @@ package toystore.node.heap;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.function.BooleanSupplier;
-import toystore.heap.HeapGrowthLimit;
 import toystore.node.admission.Entrance;
+import toystore.runtime.heap.HeapGrowthLimit;
 
 /**
  * Gives the serial collector a large young generation for a rush. In a small one, the requests of

@@ -8,10 +8,10 @@ import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.node.access.ProxySocket;
 import toystore.node.failure.StartRefusedException;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /** Finds the addresses of a node's listeners, and checks whether their ports are free. */
 public final class ListenerAddresses {

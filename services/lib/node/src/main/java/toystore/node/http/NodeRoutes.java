@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.access.Access;
 import toystore.node.access.AccessControl;
 import toystore.node.access.TokenRegistry;
@@ -38,7 +39,6 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Spelling;
-import toystore.tls.PeerRole;
 
 /**
  * The routes of a listener: a handler for each path and HTTP method. The response to a request with

@@ -18,11 +18,6 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.Supplier;
-import toystore.cluster.ReleaseCheck;
-import toystore.config.Role;
-import toystore.config.SecuritySettings;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.node.access.AccessControl;
 import toystore.node.access.ListenerEncryption;
 import toystore.node.access.ProxySocket;
@@ -37,6 +32,11 @@ import toystore.node.rpc.MessageConnectionSelector;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.cluster.ReleaseCheck;
+import toystore.settings.Role;
+import toystore.settings.SecuritySettings;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /**
  * The listeners of a node. The API listener serves HTTP requests and the messages of other nodes.

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.cluster.NodeSettings;
-import toystore.config.StoreConfig;
 import toystore.node.access.Access;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeStatus;
-import toystore.tls.CertificateSummary;
+import toystore.runtime.authority.CertificateSummary;
+import toystore.runtime.cluster.NodeSettings;
+import toystore.settings.StoreConfig;
 
 /** The routes of the observe listener: the metrics of the node for Prometheus, and its health. */
 final class ObserveRoutes {

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
-import toystore.config.Role;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.CheckoutPaths;
+import toystore.settings.Role;
 
 /**
  * Notices the requests to which a rehearsal yields (docs/internals/design/opening.md). Those who

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /**
  * The nodes of a group, as the settings of a {@link LeaderClient} name them.

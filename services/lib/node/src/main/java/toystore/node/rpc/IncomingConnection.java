@@ -12,14 +12,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.tls.PeerIdentity;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.access.AccessControl;
 import toystore.node.admission.EndableWait;
 import toystore.node.admission.MemoryBudget;
 import toystore.node.admission.SlowClientTimeout;
 import toystore.node.heap.ConsumedBuffers;
 import toystore.protocol.message.MessageFrames;
-import toystore.tls.PeerIdentity;
-import toystore.tls.PeerRole;
 
 /**
  * An incoming connection, whose first byte shows whether it carries HTTP or messages of another

@@ -9,14 +9,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /**
  * Finds the leader of a replicated group, sends calls to the leader, and retries each call until a

@@ -8,12 +8,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
 
 /** Finds the leader of a group by requesting the status of the group's nodes. */
 final class LeaderProbe {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
 import toystore.protocol.api.ApiException;
@@ -15,7 +16,6 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
-import toystore.tls.PeerRole;
 
 /**
  * Passes each message of another node ({@link MessageFrames}) to the handler for the path of the

@@ -15,12 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import toystore.call.NodeAddress;
-import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
 import toystore.db.log.patience.Patience;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeAddress;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
 
 /**
  * Gives each message of a {@link LeaderClient} a {@link CallStamp}, so that a message that the

@@ -35,12 +35,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.EncryptedSockets;
+import toystore.db.log.tls.PeerRole;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.node.admission.PacedEngine;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
-import toystore.tls.EncryptedSockets;
-import toystore.tls.PeerRole;
-import toystore.tls.ProcessCertificate;
+import toystore.runtime.authority.CertificateAuthority;
 
 /** Handshakes with Conscrypt, and with the JDK that stands in for it. */
 @Tag("slow")

@@ -21,12 +21,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.cluster.LoggedTokens;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
-import toystore.tls.TokenFile;
-import toystore.tls.TokenRole;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.authority.TokenRole;
+import toystore.runtime.cluster.LoggedTokens;
 
 class TokenRegistryTest {
   @TempDir private Path directory = Path.of("");

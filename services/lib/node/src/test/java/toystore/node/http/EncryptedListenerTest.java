@@ -30,23 +30,23 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.call.OwnCertificate;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
-import toystore.config.StoreConfig;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.EncryptedSockets;
+import toystore.db.log.tls.PeerRole;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.node.access.Access;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.access.TokenRegistry;
 import toystore.protocol.token.TokenMessages;
-import toystore.tests.ports.TestPorts;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
-import toystore.tls.EncryptedSockets;
-import toystore.tls.PeerRole;
-import toystore.tls.ProcessCertificate;
-import toystore.tls.TokenFile;
-import toystore.tls.TokenRole;
+import toystore.runtime.authority.CertificateAuthority;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.authority.TokenRole;
+import toystore.runtime.call.OwnCertificate;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.ports.TestPorts;
 
 /** The listener of a front end that has a certificate, with limits for each client. */
 @Tag("slow")

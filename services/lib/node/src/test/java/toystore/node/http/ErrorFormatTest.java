@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
 import toystore.node.failure.ErrorResponses;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.codec.Json;
-import toystore.tests.http.RawHttp;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.http.RawHttp;
 
 /** The format of errors, and the ids of requests. */
 class ErrorFormatTest {

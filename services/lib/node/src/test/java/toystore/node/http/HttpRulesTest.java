@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
-import toystore.tests.http.RawHttp;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.http.RawHttp;
 
 /** The server follows the rules of RFC 9112 and RFC 9110, which {@code http-rules.txt} lists. */
 class HttpRulesTest {

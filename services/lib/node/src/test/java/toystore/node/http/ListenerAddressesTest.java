@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.StoreConfig;
 import toystore.node.failure.StartRefusedException;
+import toystore.settings.StoreConfig;
 
 class ListenerAddressesTest {
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.1.1");

@@ -32,9 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.cluster.StatusClient;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.node.FreePorts;
 import toystore.node.admission.MemoryBudget;
 import toystore.node.failure.OverloadedException;
@@ -43,6 +40,9 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.cluster.StatusClient;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 public class NodeServerTest {
   private static final StoreConfig CONFIG = FreePorts.config();

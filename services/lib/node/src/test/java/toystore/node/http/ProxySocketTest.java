@@ -34,9 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.call.OwnCertificate;
-import toystore.config.ConfigException;
-import toystore.config.StoreConfig;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.access.Access;
 import toystore.node.access.AccessControl;
 import toystore.node.access.IdentifiedClient;
@@ -45,12 +44,13 @@ import toystore.node.admission.Entrance;
 import toystore.node.failure.StartRefusedException;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.token.TokenMessages;
-import toystore.tests.ports.TestPorts;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
-import toystore.tls.PeerRole;
-import toystore.tls.TokenFile;
-import toystore.tls.TokenRole;
+import toystore.runtime.authority.CertificateAuthority;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.authority.TokenRole;
+import toystore.runtime.call.OwnCertificate;
+import toystore.settings.ConfigException;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.ports.TestPorts;
 
 /** The socket at which a front end with a certificate serves a proxy without TLS. */
 class ProxySocketTest {

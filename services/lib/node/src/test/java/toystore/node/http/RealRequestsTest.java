@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.config.Role;
+import toystore.settings.Role;
 
 class RealRequestsTest {
   private static final long AFTERMATH = RealRequests.AFTERMATH.toNanos();

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
 import toystore.node.requestlog.RequestLog;
 import toystore.protocol.api.ApiException;
-import toystore.tests.http.RawHttp;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.http.RawHttp;
 
 class RequestLinesTest {
   private static final StoreConfig CONFIG = FreePorts.config();

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.config.StoreConfig;
 import toystore.node.admission.Entrance;
 import toystore.node.admission.Visit;
-import toystore.tests.ports.TestPorts;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.ports.TestPorts;
 
 /** A listener whose entrance has one place, which a sale keeps until the test lets it end. */
 class RushTest {

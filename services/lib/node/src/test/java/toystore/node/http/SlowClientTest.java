@@ -30,12 +30,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
 import toystore.node.admission.ConnectionLimit;
 import toystore.node.admission.MemoryBudget;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
+import toystore.settings.StoreConfig;
 
 /** Clients that stop during a request or a response, but keep their connections open. */
 @Tag("slow")

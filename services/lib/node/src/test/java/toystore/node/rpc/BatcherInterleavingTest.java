@@ -1,7 +1,7 @@
 package toystore.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
+import static toystore.tests.support.simulation.ReplacingLoader.UNCHANGED;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,9 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.simulation.Simulation;
-import toystore.tests.simulation.SimulationLoader;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.simulation.Simulation;
+import toystore.tests.support.simulation.SimulationLoader;
 
 /**
  * Runs {@link BatcherWorld}s with simulated threads, which switch at locks, at accesses to fields

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
-import toystore.tests.simulation.SimulatedProcess;
-import toystore.tests.simulation.Simulation;
+import toystore.tests.support.simulation.SimulatedProcess;
+import toystore.tests.support.simulation.Simulation;
 
 /**
  * A {@link Batcher} that several simulated threads use at the same time. Each item must be sent

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import toystore.call.NodeCaller;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
 
 /**
  * Explores every sequence of up to eight steps for one request to a sold-out store, whose units

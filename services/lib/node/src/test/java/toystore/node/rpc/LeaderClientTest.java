@@ -13,16 +13,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
 
 class LeaderClientTest {
   private static final StoreConfig CONFIG = StoreConfig.load(null);

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.call.SocketNodeCaller;
-import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
 import toystore.node.failure.MisdirectedException;
 import toystore.node.failure.OverloadedException;
@@ -34,6 +32,8 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.settings.StoreConfig;
 
 /**
  * Sends valid messages through {@link SocketNodeCaller}, and invalid messages over a plain socket.

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.call.NodeCaller;
 import toystore.client.Deadline;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
 
 /** Two front ends send batches of words to a leader. Each step takes a second. */
 class RecentRefusalsTest {

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.call.NodeAddress;
-import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
 import toystore.db.log.ForwardingLog;
 import toystore.db.log.LogStatus;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeAddress;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
 
 /** Two members with one log and one clock, behind a network that can withhold messages. */
 final class StampedGroup implements NodeCaller {

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import toystore.db.framing.LengthPrefix;
+import toystore.db.log.framing.LengthPrefix;
 
 /**
  * The protocol of messages between nodes. A node opens a connection to the HTTP port of another

@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
-import toystore.node.replica.RecordTable;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.OrderProof;
+import toystore.replica.RecordTable;
 
 /** The SQL of archived orders. The tables exist only after the first orders were archived. */
 public final class ArchiveTables {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.order.log.table.OrderRowChange;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
@@ -15,6 +14,7 @@ import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.MissedStateFetcher;
 
 /**
  * Reads orders from a backup for a replica that is being restored. The replica installs them like

@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNullElse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.order.log.archive.ArchivedRange;
 import toystore.order.log.table.OrderRowChange;
 import toystore.protocol.codec.Added;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.MissedStateFetcher;
 
 /**
  * A page of the orders that a replica missed and fetches from another replica.

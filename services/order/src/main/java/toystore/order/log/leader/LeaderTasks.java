@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import toystore.node.replica.LeadershipListener;
 import toystore.node.timer.RestingTimer;
 import toystore.protocol.api.ApiException;
+import toystore.replica.LeadershipListener;
 
 /**
  * The periodic work of the order leader. Each task has a thread, so none delays another. A task

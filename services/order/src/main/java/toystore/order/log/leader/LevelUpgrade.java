@@ -7,16 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
-import toystore.node.replica.PeerReader;
-import toystore.node.replica.UpgradeGate;
 import toystore.order.journal.JournalBook;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.NodeReply;
+import toystore.replica.PeerReader;
+import toystore.replica.UpgradeGate;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 
 /**
  * Raises the {@link FeatureLevel} of the store as soon as every replica of both groups knows a

@@ -16,7 +16,6 @@ import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.metrics.Meters;
-import toystore.node.replica.LeaderReadCheck;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.checkout.CheckoutAnswer;
@@ -27,6 +26,7 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.ticket.TicketStep;
 import toystore.protocol.token.TokenChange;
+import toystore.replica.LeaderReadCheck;
 
 /** Proposes commands to the replicated order log while this replica leads. */
 public final class OrderProposer {

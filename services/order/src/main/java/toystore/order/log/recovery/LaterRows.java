@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.node.replica.MissedStateFetcher;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.table.LogPrefix;
@@ -17,6 +16,7 @@ import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.MissedStateFetcher;
 
 /**
  * Continues the rows of a backup with those of a damaged H2 file, in the sequence in which they

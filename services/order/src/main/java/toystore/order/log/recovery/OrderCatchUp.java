@@ -1,11 +1,11 @@
 package toystore.order.log.recovery;
 
 import java.io.IOException;
-import toystore.node.replica.MissedStateFetcher;
-import toystore.node.replica.PeerReader;
 import toystore.order.log.OrderLog;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
+import toystore.replica.MissedStateFetcher;
+import toystore.replica.PeerReader;
 
 /**
  * Requests from another member the orders that this replica missed. A replica does this if the

@@ -10,12 +10,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import toystore.config.Rescues;
 import toystore.db.log.CheckedLogFiles;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.StorageException;
-import toystore.node.replica.MissedStateFetcher;
-import toystore.node.replica.ReplicaRebuild;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.archive.ArchivedRange;
@@ -29,6 +26,9 @@ import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.MissedStateFetcher;
+import toystore.replica.ReplicaRebuild;
+import toystore.runtime.notes.Rescues;
 
 /**
  * Fills an empty order log from a backup, then from the later rows of the old H2 file, and then

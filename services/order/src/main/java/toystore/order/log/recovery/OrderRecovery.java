@@ -7,14 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import toystore.config.RecoveryFiles;
-import toystore.config.RecoveryFiles.Units;
-import toystore.config.Rescues;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.StorageException;
-import toystore.node.replica.MissedStateFetcher;
-import toystore.node.replica.ReplicaRebuild;
 import toystore.order.log.OrderLog;
 import toystore.order.log.table.LogPrefix;
 import toystore.order.log.table.RemainingRows;
@@ -29,6 +24,11 @@ import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.message.LoggedOrder;
+import toystore.replica.MissedStateFetcher;
+import toystore.replica.ReplicaRebuild;
+import toystore.runtime.notes.Rescues;
+import toystore.settings.RecoveryFiles;
+import toystore.settings.RecoveryFiles.Units;
 
 /**
  * The part of an order replica in a recovery from the last host, or in a heal of the only replicas.

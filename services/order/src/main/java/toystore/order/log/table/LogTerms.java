@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
-import toystore.node.replica.LeadershipListener;
 import toystore.order.log.table.OrderRowChange.TermStarted;
+import toystore.replica.LeadershipListener;
 
 /**
  * Remembers in which Raft term each log entry was created, and which member led in that term, so

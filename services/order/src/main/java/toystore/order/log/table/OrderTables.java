@@ -18,7 +18,6 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.IdIndex;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.WriteBehind;
-import toystore.node.replica.RecordTable;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalRows;
 import toystore.order.log.archive.ArchiveTables;
@@ -28,6 +27,7 @@ import toystore.order.log.report.RevenueSums;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
+import toystore.replica.RecordTable;
 
 /** The SQL of the order log. */
 public final class OrderTables {

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.StoreConfig;
-import toystore.node.replica.PeerReader;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.NodeReply;
+import toystore.replica.PeerReader;
+import toystore.settings.StoreConfig;
 
 class LevelUpgradeTest {
   private final InstantLog log;

@@ -1,6 +1,6 @@
 package toystore.db.raft.replication;
 
-import static toystore.tests.interleavings.RaceScenario.check;
+import static toystore.tests.system.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,8 +21,8 @@ import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftConnection;
 import toystore.db.raft.transport.RaftConnection.Kind;
 import toystore.db.raft.transport.RaftMessageCodec;
-import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.RaceScenario;
+import toystore.tests.system.interleavings.Actors;
+import toystore.tests.system.interleavings.RaceScenario;
 
 /**
  * Threads append entries and start a read round while a {@link FollowerReplicator} connects to its

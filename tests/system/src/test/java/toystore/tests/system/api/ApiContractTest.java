@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.protocol.api.Refusal;
-import toystore.tests.http.EventReader;
+import toystore.tests.support.http.EventReader;
 import toystore.tests.system.ApiDocument;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;

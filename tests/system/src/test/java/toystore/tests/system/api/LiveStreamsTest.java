@@ -17,8 +17,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.protocol.codec.Json;
-import toystore.tests.http.EventReader;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.http.EventReader;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 
 /** A client listens to all orders while its front end is killed and clients buy. */

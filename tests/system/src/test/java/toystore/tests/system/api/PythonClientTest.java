@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.operating.DocumentedCommandsTest;

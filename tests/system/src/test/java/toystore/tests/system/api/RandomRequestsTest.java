@@ -26,7 +26,7 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
-import toystore.tests.http.RawHttp;
+import toystore.tests.support.http.RawHttp;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;
 

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.client.ApiHttpClient;
-import toystore.config.StoreConfig;
 import toystore.lab.recorded.CaseClient;
 import toystore.lab.recorded.RecordedCase;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.settings.StoreConfig;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;
 

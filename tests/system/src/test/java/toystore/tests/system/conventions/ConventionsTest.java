@@ -40,9 +40,16 @@ import toystore.toyctl.cluster.logs.StoreEvent;
 @Tag("conventions")
 class ConventionsTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
-  private static final List<String> SERVICES =
-      List.of("toystore.catalog..", "toystore.order..", "toystore.frontend..");
-  private static final String TOYCTL = "toystore.toyctl..";
+  private static final List<String[]> SERVICES =
+      List.of(
+          packages("catalog"),
+          packages("order sales.order"),
+          packages("frontend sales.frontend pages rehearsal"));
+  private static final DescribedPredicate<JavaClass> SERVICE =
+      resideInAnyPackage(SERVICES.stream().flatMap(Stream::of).toArray(String[]::new))
+          .and(DescribedPredicate.not(resideInAPackage("toystore.rehearsal.crowd..")));
+  private static final DescribedPredicate<JavaClass> TOYCTL =
+      resideInAnyPackage(packages("toyctl sell backup deploy lab"));
   private static final String LAB = "toystore.lab..";
 
   private static final DescribedPredicate<JavaClass> SIMULATION =
@@ -69,6 +76,13 @@ class ConventionsTest {
         .isGreaterThan(100);
   }
 
+  /** The packages below {@code toystore} whose names are separated by spaces, and all in them. */
+  private static String[] packages(String names) {
+    return Stream.of(names.split(" "))
+        .map(name -> "toystore." + name + "..")
+        .toArray(String[]::new);
+  }
+
   /**
    * The classes with these simple names, and their nested classes. Fails if a class does not exist,
    * for example because it was renamed.
@@ -90,14 +104,12 @@ class ConventionsTest {
   @Test
   @DisplayName("Services do not depend on each other")
   void servicesDoNotDependOnEachOther() {
-    for (String service : SERVICES) {
+    for (String[] service : SERVICES) {
       noClasses()
           .that()
-          .resideInAPackage(service)
+          .resideInAnyPackage(service)
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              SERVICES.stream().filter(other -> !other.equals(service)).toArray(String[]::new))
+          .dependOnClassesThat(SERVICE.and(DescribedPredicate.not(resideInAnyPackage(service))))
           .because("services exchange messages, so that each service can run on its own host")
           .check(store);
     }
@@ -107,23 +119,15 @@ class ConventionsTest {
   @DisplayName("Libraries depend neither on services nor on toyctl")
   void librariesDoNotDependOnServices() {
     noClasses()
-        .that()
-        .resideOutsideOfPackages(
-            Stream.concat(SERVICES.stream(), Stream.of(TOYCTL, LAB)).toArray(String[]::new))
+        .that(DescribedPredicate.not(SERVICE.or(TOYCTL)))
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(SERVICES.toArray(String[]::new))
-        .orShould()
-        .dependOnClassesThat()
-        .resideInAPackage(TOYCTL)
+        .dependOnClassesThat(SERVICE.or(TOYCTL))
         .because("a library must be usable without the modules that use it")
         .check(store);
     noClasses()
-        .that()
-        .resideInAnyPackage(SERVICES.toArray(String[]::new))
+        .that(SERVICE)
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage(TOYCTL)
+        .dependOnClassesThat(TOYCTL)
         .because("nodes run without toyctl")
         .check(store);
   }
@@ -131,24 +135,15 @@ class ConventionsTest {
   @Test
   @DisplayName("The features of the front end meet only through interfaces, never at their routes")
   void frontEndFeaturesMeetThroughInterfaces() {
-    List<String> features =
-        Stream.of(
-                "purchase",
-                "checkout",
-                "product",
-                "pool",
-                "feed",
-                "report",
-                "token",
-                "ticket",
-                "calloff",
-                "page")
-            .map(name -> "toystore.frontend." + name + "..")
-            .toList();
+    String[] features =
+        packages(
+            "frontend.purchase frontend.product frontend.pool frontend.token pages.page"
+                + " sales.frontend.checkout sales.frontend.feed sales.frontend.report"
+                + " sales.frontend.ticket sales.frontend.calloff");
     for (String feature : features) {
       noClasses()
           .that()
-          .resideInAnyPackage(features.toArray(String[]::new))
+          .resideInAnyPackage(features)
           .and()
           .resideOutsideOfPackage(feature)
           .should()
@@ -161,10 +156,10 @@ class ConventionsTest {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "toystore.frontend.leader..", "toystore.frontend.http..", "toystore.frontend.stream..")
+            packages("frontend.leader frontend.http sales.frontend.http pages.stream"))
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(features.toArray(String[]::new))
+        .resideInAnyPackage(features)
         .because("what all features share knows none of them")
         .check(store);
   }
@@ -174,15 +169,16 @@ class ConventionsTest {
   void onlyItsTwoSidesUseTheCacheProtocol() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("toystore.cache..", "toystore.catalog..", "toystore.frontend..")
+        .resideOutsideOfPackages(
+            "toystore.node.cache..", "toystore.catalog..", "toystore.frontend..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("toystore.cache..")
+        .resideInAPackage("toystore.node.cache..")
         .because("the cache protocol has two sides: the catalog and the front end")
         .check(store);
     noClasses()
         .that()
-        .resideInAPackage("toystore.cache..")
+        .resideInAPackage("toystore.node.cache..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("toystore.db..")
@@ -196,11 +192,12 @@ class ConventionsTest {
     noClasses()
         .that()
         .resideInAPackage("toystore.db.log..")
+        .and()
+        .resideOutsideOfPackage("toystore.db.log.tls..")
         .should()
         .dependOnClassesThat()
         .resideOutsideOfPackages(
             "toystore.db.log..",
-            "toystore.tls..",
             "java.lang..",
             "java.io..",
             "java.nio..",
@@ -223,8 +220,6 @@ class ConventionsTest {
         .resideOutsideOfPackages(
             "toystore.db.raft..",
             "toystore.db.log..",
-            "toystore.db.framing..",
-            "toystore.tls..",
             "java.lang..",
             "java.io..",
             "java.net..",
@@ -250,6 +245,9 @@ class ConventionsTest {
                 .and(
                     DescribedPredicate.not(
                         resideInAnyPackage("toystore.db.raft.core..", "toystore.db.log.."))))
+        .orShould()
+        .dependOnClassesThat()
+        .resideInAnyPackage(packages("db.log.tls db.log.framing"))
         .orShould()
         .dependOnClassesThat()
         .resideInAnyPackage(
@@ -335,20 +333,9 @@ class ConventionsTest {
         .haveSimpleNameEndingWith("Main")
         .or()
         .resideInAnyPackage(
-            "toystore.config..",
-            "toystore.protocol..",
-            "toystore.client..",
-            "toystore.node",
-            "toystore.node.http..",
-            "toystore.node.rpc..",
-            "toystore.cache..",
-            "toystore.frontend..",
-            "toystore.call..",
-            "toystore.cluster..",
-            "toystore.rehearsal..",
-            "toystore.productfile..",
-            LAB,
-            TOYCTL)
+            packages(
+                "settings runtime protocol client productfile node frontend sales.frontend sales.message pages rehearsal"))
+        .or(TOYCTL)
         .should()
         .dependOnClassesThat()
         .resideInAPackage("java.sql..")
@@ -362,10 +349,10 @@ class ConventionsTest {
   void toyctlHasOneDirection() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("toystore.toyctl.cli..", "toystore.lab.cli..")
+        .resideOutsideOfPackage("toystore.*.cli..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("toystore.toyctl.cli..", "toystore.lab.cli..")
+        .resideInAPackage("toystore.*.cli..")
         .because("a library does not depend on a command")
         .check(store);
     noClasses()
@@ -377,28 +364,18 @@ class ConventionsTest {
         .because("running a store does not need fault injection")
         .check(store);
     noClasses()
-        .that()
-        .resideInAnyPackage(TOYCTL, LAB)
+        .that(TOYCTL)
         .and(DescribedPredicate.not(SIMULATION))
         .should()
         .dependOnClassesThat(
             resideInAPackage("toystore..")
+                .and(DescribedPredicate.not(TOYCTL))
                 .and(
                     DescribedPredicate.not(
                         resideInAnyPackage(
-                            TOYCTL,
-                            LAB,
-                            "toystore.call..",
-                            "toystore.cluster..",
-                            "toystore.productfile..",
-                            "toystore.heap..",
-                            "toystore.rehearsal..",
-                            "toystore.client..",
-                            "toystore.config..",
-                            "toystore.db.log.files..",
-                            "toystore.db.log.patience..",
-                            "toystore.protocol..",
-                            "toystore.tls.."))))
+                            packages(
+                                "runtime settings productfile client protocol rehearsal.crowd"
+                                    + " db.log.files db.log.patience db.log.tls")))))
         .orShould()
         .dependOnClassesThat()
         .resideInAnyPackage("io.helidon..", "io.micrometer..")
@@ -410,28 +387,29 @@ class ConventionsTest {
   @CsvSource({
     "db.log.files, db.log.files",
     "db.log.patience, db.log.patience",
-    "tls, tls db.log.files",
-    "db.framing, db.framing",
-    "protocol, protocol db.framing",
-    "config, config db.log.files protocol",
-    "productfile, productfile config protocol",
-    "heap, heap",
-    "client, client protocol tls",
-    "call, call client config db.log.patience protocol tls",
-    "cluster, cluster call client config db.log.patience protocol tls",
-    "rehearsal, rehearsal call client config protocol tls"
+    "db.log.tls, db.log.tls db.log.files",
+    "db.log.framing, db.log.framing",
+    "protocol, protocol db.log.framing",
+    "settings, settings db.log.files protocol",
+    "productfile, productfile settings protocol",
+    "client, client protocol",
+    "runtime.authority, runtime.authority db.log.tls db.log.files",
+    "runtime.heap, runtime.heap",
+    "runtime.logs, runtime.logs settings",
+    "runtime.notes, runtime.notes settings db.log.files protocol",
+    "runtime.call, runtime.call client settings db.log.patience protocol db.log.tls",
+    "runtime.cluster, runtime client settings db.log.patience protocol db.log.tls",
+    "rehearsal.crowd, rehearsal.crowd runtime.call client settings protocol db.log.tls"
   })
   @DisplayName("Packages that share a module with others depend only on the layers below them")
   void lowerLayersKeepTheirDirection(String layer, String allowed) {
-    String[] below =
-        Stream.of(allowed.split(" ")).map(name -> "toystore." + name + "..").toArray(String[]::new);
     noClasses()
         .that()
         .resideInAPackage("toystore." + layer + "..")
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("toystore..", "io.helidon..", "io.micrometer..")
-                .and(DescribedPredicate.not(resideInAnyPackage(below))))
+                .and(DescribedPredicate.not(resideInAnyPackage(packages(allowed)))))
         .because("toyctl and the Java client use these packages without loading a server")
         .check(store);
   }
@@ -440,28 +418,27 @@ class ConventionsTest {
   @DisplayName("In the order service, only the lists of parts depend on a feature")
   void orderFeaturesMeetInTheMainClass() {
     slices()
-        .matching("toystore.order.(*)..")
+        .matching("toystore..order.(*)..")
         .should()
         .notDependOnEachOther()
         .ignoreDependency(
             DescribedPredicate.alwaysTrue(),
             resideInAnyPackage("toystore.order.log..", "toystore.order.journal.."))
-        .ignoreDependency(
-            resideInAPackage("toystore.order.sales.."), resideInAPackage("toystore.order.."))
         // A purchase gets its order id from the key of its client.
         .ignoreDependency(named("PurchaseRoutes"), named("ClientKeys"))
         // A waiting checkout is a checkout. Checkouts know the queues only as interfaces.
         .ignoreDependency(
-            resideInAPackage("toystore.order.queue.."),
-            resideInAPackage("toystore.order.checkout..")
+            resideInAPackage("toystore.sales.order.queue.."),
+            resideInAPackage("toystore.sales.order.checkout..")
                 .and(
                     DescribedPredicate.not(
                         named("LeaderCheckoutRoutes", "CheckoutService", "CheckoutTables"))))
-        // Exchanges, refunds and call-offs all ask the journal who has paid.
-        .ignoreDependency(DescribedPredicate.alwaysTrue(), named("Payments"))
+        // Exchanges, refunds and call-offs all ask the journal who has paid, and for which order.
+        .ignoreDependency(
+            DescribedPredicate.alwaysTrue(), named("Payments", "Refunds", "ProofCheck"))
         // A call-off refunds tickets by their rules.
         .ignoreDependency(
-            resideInAPackage("toystore.order.calloff.."),
+            resideInAPackage("toystore.sales.order.calloff.."),
             named("RefundRules", "OrderTickets", "TicketValues", "TicketIndex"))
         .because("features share the log and the journal, and meet through their interfaces")
         .check(store);

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.config.Role;
 import toystore.lab.chaos.ChaosExperiment;
 import toystore.lab.chaos.PromiseReport;
 import toystore.lab.check.WorkloadProfile;
@@ -45,7 +44,8 @@ import toystore.lab.faults.PowerLossFault;
 import toystore.lab.faults.ResourceLimitFault;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
-import toystore.tests.suites.LongSuite;
+import toystore.settings.Role;
+import toystore.tests.support.suites.LongSuite;
 
 /**
  * Injects every kind of fault into one store under load, and checks every promise after each fault

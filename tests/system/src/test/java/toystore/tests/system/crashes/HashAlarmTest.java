@@ -17,12 +17,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.config.StoreConfig;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.protocol.message.ReplicaHashes;
-import toystore.tests.files.KeptAfterFailure;
-import toystore.tests.suites.LongSuite;
+import toystore.settings.StoreConfig;
+import toystore.tests.support.files.KeptAfterFailure;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 

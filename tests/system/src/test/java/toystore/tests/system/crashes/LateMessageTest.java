@@ -15,7 +15,6 @@ import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.Sales;
 import toystore.client.StoreClient;
-import toystore.config.Role;
 import toystore.lab.faults.Fault;
 import toystore.lab.faults.FaultyNetwork;
 import toystore.lab.faults.LinkConditions;
@@ -25,7 +24,8 @@ import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
-import toystore.tests.suites.LongSuite;
+import toystore.settings.Role;
+import toystore.tests.support.suites.LongSuite;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**

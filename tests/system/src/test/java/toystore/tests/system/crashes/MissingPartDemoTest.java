@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.lab.faults.LoopDisk;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.ToyctlProcess;
 
 /** Runs {@code toyctl demo broken}. */

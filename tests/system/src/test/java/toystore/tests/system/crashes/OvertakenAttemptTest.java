@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
-import toystore.config.Role;
 import toystore.lab.faults.Fault;
 import toystore.lab.faults.LinkConditions;
 import toystore.lab.faults.NetworkFault;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.protocol.codec.Json;
-import toystore.tests.files.KeptAfterFailure;
+import toystore.settings.Role;
+import toystore.tests.support.files.KeptAfterFailure;
 
 /**
  * First attempts wait in a front end that is cut off. Another front end refuses their repetitions.

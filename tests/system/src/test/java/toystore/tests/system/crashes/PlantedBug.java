@@ -2,7 +2,7 @@ package toystore.tests.system.crashes;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import toystore.tests.simulation.PlantedFault;
+import toystore.tests.support.simulation.PlantedFault;
 
 /** A bug in the processes of a store that the checkers must find. */
 enum PlantedBug {
@@ -61,11 +61,11 @@ enum PlantedBug {
 
   /** The product cache ignores invalidations. */
   IGNORED_INVALIDATIONS(
-      PlantedFault.in("cache/ProductCache.java", "current.entries.remove(n);", ";")),
+      PlantedFault.in("node/cache/ProductCache.java", "current.entries.remove(n);", ";")),
 
   /** A draw leaves the checkouts in the order of their entry. */
   IGNORED_DRAW(
-      PlantedFault.in("order/queue/DrawOrder.java", "order[at] = index;", "order[i] = i;")),
+      PlantedFault.in("sales/order/queue/DrawOrder.java", "order[at] = index;", "order[i] = i;")),
 
   /** Units can be taken before the opening. */
   IGNORED_OPENING(PlantedFault.in("protocol/checkout/Demand.java", "return last;", "return null;")),
@@ -73,14 +73,14 @@ enum PlantedBug {
   /** The first code of a ticket still gets in after its replacement. */
   OLD_CODE_ADMITS(
       PlantedFault.in(
-          "order/ticket/TicketCodes.java",
+          "sales/order/ticket/TicketCodes.java",
           "return 0;",
           "return new OrderTickets(journal, order.number(), order.quantity()).ticket(unit).replacements().size();")),
 
   /** A copy of a ticket gets in too. */
   COPY_ADMITS(
       PlantedFault.in(
-          "order/ticket/TicketRules.java",
+          "sales/order/ticket/TicketRules.java",
           "scan != null && ticket.isAdmitted(scan.at())",
           "false")),
 
@@ -93,22 +93,22 @@ enum PlantedBug {
 
   /** An exchange cancels nothing. */
   OLD_TICKETS_STAY(
-      PlantedFault.in("order/checkout/ExchangeRules.java", "writer.append(handedIn);", ";")
-          .and("order/checkout/ExchangeRules.java", "count() + 1", "count()")
-          .and("order/checkout/ExchangeRules.java", "book.exchangedBy(swap)", "old")),
+      PlantedFault.in("sales/order/checkout/ExchangeRules.java", "writer.append(handedIn);", ";")
+          .and("sales/order/checkout/ExchangeRules.java", "count() + 1", "count()")
+          .and("sales/order/checkout/ExchangeRules.java", "book.exchangedBy(swap)", "old")),
 
   /** An exchange does not confirm its checkout. */
   NO_NEW_TICKETS(
       PlantedFault.in(
-          "order/checkout/ExchangeRules.java",
+          "sales/order/checkout/ExchangeRules.java",
           "writer.append(new CheckoutEntry.Confirmed(confirmed));",
           ";")),
 
   /** An exchange with another difference than the expected one is refused, but takes place. */
   REFUSAL_EXCHANGES(
-      PlantedFault.in("order/checkout/ExchangeRules.java", "return refusal;", ";")
+      PlantedFault.in("sales/order/checkout/ExchangeRules.java", "return refusal;", ";")
           .and(
-              "order/checkout/ExchangeRules.java",
+              "sales/order/checkout/ExchangeRules.java",
               "return new CheckoutAnswer.Done(",
               "return refusal != null ? refusal : new CheckoutAnswer.Done(")),
 
@@ -122,7 +122,7 @@ enum PlantedBug {
   /** An exchange credits the price of a ticket, whatever was refunded before. */
   EXCHANGE_AT_PRICE(
       PlantedFault.in(
-          "order/ticket/RefundRules.java",
+          "sales/order/ticket/RefundRules.java",
           "units.stream().mapToLong(values::of).sum()",
           "Math.min(remainingCents, bought.order().unitPriceCents() * units.size())"));
 

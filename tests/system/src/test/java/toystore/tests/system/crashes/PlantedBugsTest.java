@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.config.Role;
 import toystore.lab.chaos.ChaosExperiment;
 import toystore.lab.chaos.PromiseReport;
 import toystore.lab.check.RandomDoors;
@@ -29,7 +28,8 @@ import toystore.lab.faults.PauseFault;
 import toystore.lab.faults.PowerLossFault;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
-import toystore.tests.suites.LongSuite;
+import toystore.settings.Role;
+import toystore.tests.support.suites.LongSuite;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**

@@ -1,7 +1,7 @@
 package toystore.tests.system.crashes;
 
 import java.io.IOException;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 
 /** Injects the faults of {@link FaultMatrixTest} into a store that uses Apache Ratis. */
 @LongSuite.Faults

@@ -20,7 +20,7 @@ import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
 import toystore.client.StoreResult;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 import toystore.toyctl.cluster.datadir.RunFiles;

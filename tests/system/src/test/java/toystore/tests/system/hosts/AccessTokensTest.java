@@ -27,10 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
 import toystore.protocol.codec.Json;
-import toystore.tests.ports.TestPorts;
-import toystore.tests.suites.LongSuite;
+import toystore.runtime.authority.AccessToken;
+import toystore.tests.support.ports.TestPorts;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.ToyctlProcess;
-import toystore.tls.AccessToken;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Takes tokens through the life of a store with two front ends. */

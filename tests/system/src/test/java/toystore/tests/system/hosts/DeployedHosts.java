@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.ports.TestPorts;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.TestStore;
 import toystore.toyctl.cluster.datadir.RunFiles;

@@ -19,12 +19,12 @@ import org.awaitility.Awaitility;
 import toystore.client.StoreAccess;
 import toystore.client.StoreException;
 import toystore.client.ToyStore;
+import toystore.db.log.tls.CertificateFiles;
 import toystore.protocol.api.Basket;
+import toystore.runtime.authority.CertificateAuthority;
 import toystore.tests.system.Buyers;
 import toystore.tests.system.ToyctlProcess;
 import toystore.tests.system.releases.PoolUpgrade;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** A store with the settings of {@code config init --hosts}, and an operator's commands for it. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Checkout;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.Buyers;
 import toystore.toyctl.cluster.ExitCode;
 

@@ -29,18 +29,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.PeerRole;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.protocol.message.MessageFrames;
+import toystore.runtime.authority.CertificateAuthority;
+import toystore.runtime.authority.CertificateSummary;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.TlsProbe;
 import toystore.tests.system.ToyctlProcess;
 import toystore.tests.system.api.Java17ClientTest;
 import toystore.tests.system.pages.OfficeSuite;
 import toystore.tests.system.pages.TestBrowser;
-import toystore.tls.CertificateAuthority;
-import toystore.tls.CertificateFiles;
-import toystore.tls.CertificateSummary;
-import toystore.tls.PeerRole;
-import toystore.tls.ProcessCertificate;
 
 /**
  * A store with unusual hosts, in a directory with an unusual name. Other computers can reach some

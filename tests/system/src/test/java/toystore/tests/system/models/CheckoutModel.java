@@ -18,8 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.state.ModelStock;
-import toystore.order.checkout.CheckoutRules;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
@@ -37,8 +35,9 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.models.ModelState;
+import toystore.sales.order.checkout.CheckoutRules;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.models.ModelState;
 
 /**
  * One state of the protocol of checkouts. {@link CheckoutRules} and the catalog's rules make every

@@ -17,14 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.simulation.ReplacingLoader;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.simulation.ReplacingLoader;
+import toystore.tests.support.suites.LongSuite;
 
 /** Explores every state of the {@link CheckoutModel}, with and without planted faults. */
 class CheckoutProtocolTest {
-  private static final String RULES = "order/checkout/CheckoutRules.java";
+  private static final String RULES = "sales/order/checkout/CheckoutRules.java";
   private static final String DEMAND = "protocol/checkout/Demand.java";
   private static final String STOCK = "catalog/hold/BasketRules.java";
 
@@ -101,7 +101,7 @@ class CheckoutProtocolTest {
         Arguments.of(PlantedFault.in(RULES, "available < each.units()", "available < 0"), "limit"),
         Arguments.of(
             PlantedFault.in(
-                "order/ticket/RefundRules.java",
+                "sales/order/ticket/RefundRules.java",
                 "if (cancel.quantity() > tickets.remaining())",
                 "if (false)"),
             "exists twice"),

@@ -18,12 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.state.ModelStock;
-import toystore.order.checkout.CheckoutBook;
-import toystore.order.checkout.CheckoutRules;
-import toystore.order.ticket.OrderTickets;
-import toystore.order.ticket.TicketRules;
-import toystore.order.ticket.TicketState;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Uuids;
@@ -40,8 +34,13 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.ticket.TicketStep;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.models.ModelState;
+import toystore.sales.order.checkout.CheckoutBook;
+import toystore.sales.order.checkout.CheckoutRules;
+import toystore.sales.order.ticket.OrderTickets;
+import toystore.sales.order.ticket.TicketRules;
+import toystore.sales.order.ticket.TicketState;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.models.ModelState;
 
 /**
  * One state of exchanges that race with a buyer, a refund and the door. The production rules make

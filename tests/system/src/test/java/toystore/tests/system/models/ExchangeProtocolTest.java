@@ -12,14 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.suites.LongSuite;
 
 /** Explores every state of the {@link ExchangeModel}, with and without planted faults. */
 class ExchangeProtocolTest {
 
-  private static final String RULES = "order/checkout/ExchangeRules.java";
+  private static final String RULES = "sales/order/checkout/ExchangeRules.java";
 
   @Test
   @DisplayName(
@@ -50,12 +50,12 @@ class ExchangeProtocolTest {
         fault(RULES, "!over.isEmpty()", "false", "passed the limit"),
         fault("protocol/checkout/BasketHold.java", ".less(brought)", "", "may not keep"),
         fault(
-            "order/ticket/RefundRules.java",
+            "sales/order/ticket/RefundRules.java",
             "used > 0 && terms.ifUnused()",
             "false",
             "a used ticket"),
         fault(
-            "order/ticket/RefundRules.java",
+            "sales/order/ticket/RefundRules.java",
             "if (ticket.cancelled()) {",
             "if (false) {",
             "not exactly one"));

@@ -10,21 +10,20 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.state.ModelStock;
-import toystore.order.checkout.CheckoutBook;
-import toystore.order.checkout.CheckoutIndex;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalRows;
 import toystore.order.journal.JournalWriter;
-import toystore.order.journal.Refunds;
-import toystore.order.queue.WaitingRoom;
-import toystore.order.ticket.RefundRules;
-import toystore.order.ticket.TicketIndex;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
+import toystore.sales.order.checkout.CheckoutBook;
+import toystore.sales.order.checkout.CheckoutIndex;
+import toystore.sales.order.payment.Refunds;
+import toystore.sales.order.queue.WaitingRoom;
+import toystore.sales.order.ticket.RefundRules;
+import toystore.sales.order.ticket.TicketIndex;
 
 /**
  * The order log of a model, in memory: its journal, its tombstones, and the holds that it gave up.

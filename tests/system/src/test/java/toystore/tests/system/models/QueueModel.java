@@ -17,15 +17,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.state.ModelStock;
-import toystore.order.checkout.CheckoutAttempt;
-import toystore.order.checkout.CheckoutBook;
-import toystore.order.checkout.CheckoutRules;
-import toystore.order.queue.Admission;
-import toystore.order.queue.Pace;
-import toystore.order.queue.QueueRules;
-import toystore.order.queue.RoundPlanner;
-import toystore.order.queue.WaitingRoom;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
@@ -46,8 +37,16 @@ import toystore.protocol.journal.PoolDrawn;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.models.ModelState;
+import toystore.sales.order.checkout.CheckoutAttempt;
+import toystore.sales.order.checkout.CheckoutBook;
+import toystore.sales.order.checkout.CheckoutRules;
+import toystore.sales.order.queue.Admission;
+import toystore.sales.order.queue.Pace;
+import toystore.sales.order.queue.QueueRules;
+import toystore.sales.order.queue.RoundPlanner;
+import toystore.sales.order.queue.WaitingRoom;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.models.ModelState;
 
 /**
  * One state of a pool with a queue. {@link RoundPlanner}, {@link Admission}, {@link QueueRules} and

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.suites.LongSuite;
 
 /** Explores every state of the {@link QueueModel}, with and without planted faults. */
 class QueueProtocolTest {
-  private static final String RULES = "order/queue/QueueRules.java";
-  private static final String PLANNER = "order/queue/RoundPlanner.java";
+  private static final String RULES = "sales/order/queue/QueueRules.java";
+  private static final String PLANNER = "sales/order/queue/RoundPlanner.java";
 
   @Test
   @DisplayName("No sequence of rounds, releases and lost leaders makes a turn unfair")
@@ -102,7 +102,7 @@ class QueueProtocolTest {
             PlantedFault.in(PLANNER, "return Obstacle.OPEN_HOLDS;", "return null;"), "has passed"),
         Arguments.of(
             PlantedFault.in(
-                "order/queue/PoolQueue.java",
+                "sales/order/queue/PoolQueue.java",
                 "from + order[i]",
                 "from + order[order.length - 1 - i]"),
             "does not serve"));

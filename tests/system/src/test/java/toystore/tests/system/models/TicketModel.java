@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.state.ModelStock;
 import toystore.lab.check.ExpectedOrder;
 import toystore.lab.check.ExpectedOrder.Cancel;
 import toystore.lab.check.ExpectedOrder.Outcome;
@@ -23,12 +22,6 @@ import toystore.lab.check.ExpectedOrder.Replace;
 import toystore.lab.check.ExpectedOrder.Request;
 import toystore.lab.check.ExpectedOrder.Scan;
 import toystore.lab.check.ExpectedOrder.Shown;
-import toystore.order.checkout.CheckoutRules;
-import toystore.order.ticket.OrderTickets;
-import toystore.order.ticket.RefundRules;
-import toystore.order.ticket.TicketIndex;
-import toystore.order.ticket.TicketRules;
-import toystore.order.ticket.TicketState;
 import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.RefundRequest;
@@ -45,8 +38,14 @@ import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.ticket.TicketStep;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.models.ModelState;
+import toystore.sales.order.checkout.CheckoutRules;
+import toystore.sales.order.ticket.OrderTickets;
+import toystore.sales.order.ticket.RefundRules;
+import toystore.sales.order.ticket.TicketIndex;
+import toystore.sales.order.ticket.TicketRules;
+import toystore.sales.order.ticket.TicketState;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.models.ModelState;
 
 /**
  * One state of the tickets of one order. {@link TicketRules} and {@link RefundRules} make every

@@ -13,15 +13,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.lab.check.ExpectedOrder;
-import toystore.tests.models.BreadthFirstSearch;
-import toystore.tests.simulation.PlantedFault;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.models.BreadthFirstSearch;
+import toystore.tests.support.simulation.PlantedFault;
+import toystore.tests.support.suites.LongSuite;
 
 /** Explores every state of the {@link TicketModel}, with and without planted faults. */
 class TicketProtocolTest {
-  private static final String DOOR = "order/ticket/TicketRules.java";
-  private static final String REFUNDS = "order/ticket/RefundRules.java";
-  private static final String TICKETS = "order/ticket/OrderTickets.java";
+  private static final String DOOR = "sales/order/ticket/TicketRules.java";
+  private static final String REFUNDS = "sales/order/ticket/RefundRules.java";
+  private static final String TICKETS = "sales/order/ticket/OrderTickets.java";
 
   @Test
   @DisplayName(
@@ -58,7 +58,7 @@ class TicketProtocolTest {
         fault(DOOR, "if (first != null)", "if (false)", "key 0: Scan"),
         fault(TICKETS, "each -> each.at().equals(made.at())", "each -> true", "ticket 1 is wrong"),
         fault(TICKETS, "used ? allFrom() : unusedFrom()", "unusedFrom()", "ticket 2 is wrong"),
-        fault("order/ticket/TicketIndex.java", "-made.places()", "-1", "the count at Friday"),
+        fault("sales/order/ticket/TicketIndex.java", "-made.places()", "-1", "the count at Friday"),
         fault(
             REFUNDS,
             "used == 0 && ticket.used()",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.codec.Json;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.hosts.TestHosts;
 

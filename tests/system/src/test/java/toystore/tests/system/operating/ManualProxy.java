@@ -18,7 +18,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.ports.TestPorts;
 import toystore.tests.system.SourceTree;
 
 /** Caddy or nginx with a configuration of the manual, at loopback addresses. */

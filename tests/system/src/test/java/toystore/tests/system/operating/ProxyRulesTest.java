@@ -38,14 +38,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.db.log.tls.ProcessCertificate;
 import toystore.protocol.codec.Json;
-import toystore.tests.ports.TestPorts;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.ports.TestPorts;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.operating.ManualProxy.Way;
-import toystore.tls.CertificateFiles;
-import toystore.tls.ProcessCertificate;
 
 /** Checks the manual's list of what any proxy must do, with each proxy that it configures. */
 @LongSuite.Browsers

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import toystore.tests.suites.LongSuite;
+import toystore.runtime.authority.AccessToken;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.BoxOffice;
 import toystore.tests.system.TestStore;
-import toystore.tls.AccessToken;
 
 /** The pages stay true while a browser goes back, duplicates, translates, fills in and zooms. */
 @LongSuite.Browsers

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
 import toystore.protocol.codec.Json;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 

@@ -35,12 +35,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.db.log.tls.CertificateFiles;
 import toystore.protocol.codec.Json;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.BoxOffice;
 import toystore.tests.system.TokenApi;
 import toystore.tests.system.ToyctlProcess;
-import toystore.tls.CertificateFiles;
 
 /**
  * The box office in a real browser, signed in to a running store that has certificates and the

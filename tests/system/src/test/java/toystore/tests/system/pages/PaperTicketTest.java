@@ -18,8 +18,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import toystore.frontend.page.PageFiles;
-import toystore.frontend.page.QrRoute;
+import toystore.pages.page.PageFiles;
+import toystore.pages.page.QrRoute;
 import toystore.protocol.codec.Json;
 
 /** Prints the box office's tickets. The test answers the page's requests in place of a store. */

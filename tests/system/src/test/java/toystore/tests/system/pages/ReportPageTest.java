@@ -19,7 +19,7 @@ import toystore.lab.check.AcknowledgementTimes.Step;
 import toystore.lab.report.LineChart;
 import toystore.lab.report.PurchaseChart;
 import toystore.lab.report.ReportPage;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 
 /** The charts of a report in a real browser, opened as a file. */
 @LongSuite.Browsers

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.journal.PoolCalledOff;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.BoxOffice;
 import toystore.tests.system.TestStore;
 

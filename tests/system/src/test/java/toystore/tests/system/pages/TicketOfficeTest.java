@@ -47,11 +47,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import toystore.tests.suites.LongSuite;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.TokenApi;
 import toystore.tests.system.ToyctlProcess;
-import toystore.tls.CertificateFiles;
 
 /**
  * The daily work of a box office, in a real browser and a new store with certificates. After each

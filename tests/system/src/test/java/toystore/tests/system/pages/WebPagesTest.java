@@ -39,15 +39,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
-import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.frontend.http.CrossOriginReads;
-import toystore.frontend.stream.ReopenedStreams;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
+import toystore.pages.stream.ReopenedStreams;
 import toystore.protocol.api.ApiException;
-import toystore.tests.ports.TestPorts;
-import toystore.tests.suites.LongSuite;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
+import toystore.tests.support.ports.TestPorts;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 
 /** The store's page and the console, in a real browser and with one running store. */

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.toyctl.cli.CommandSurface;
+import toystore.tests.system.releases.CommandSurface;
 
 /**
  * Compares the generated pages of the reference with their sources. With {@code -Dreference.renew},

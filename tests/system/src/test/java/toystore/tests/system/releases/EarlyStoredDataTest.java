@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Tickets;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Ticket;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.ApiDocument;
 import toystore.tests.system.DatabaseFiles;
 import toystore.tests.system.FeedSums;

@@ -15,7 +15,6 @@ import toystore.protocol.codec.Json;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;
-import toystore.toyctl.cli.CommandSurface;
 
 /** Compares the commands and routes with those of the releases; see {@link ReleaseFiles}. */
 class ReleasedSurfaceTest {

@@ -21,7 +21,7 @@ import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Ticket;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.Buyers;
 import toystore.tests.system.hosts.DeployedStore;
 import toystore.tests.system.hosts.OwnNetwork;

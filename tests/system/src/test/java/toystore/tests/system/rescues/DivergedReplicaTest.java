@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.releases.RecordedStore;
 import toystore.tests.system.releases.ReleaseFiles;

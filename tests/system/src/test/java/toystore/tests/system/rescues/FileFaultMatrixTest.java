@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import toystore.db.log.StoredFiles;
 import toystore.lab.faults.LoopDisk;
 import toystore.protocol.api.Restore;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;

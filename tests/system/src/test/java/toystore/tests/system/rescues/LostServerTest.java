@@ -24,10 +24,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.client.ToyStore;
-import toystore.config.BackupState;
 import toystore.db.log.files.DurableFiles;
-import toystore.tests.s3.S3Server;
-import toystore.tests.suites.LongSuite;
+import toystore.runtime.notes.BackupState;
+import toystore.tests.support.s3.S3Server;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 

@@ -17,7 +17,7 @@ import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.Concert;
 import toystore.tests.system.TestStore;
 

@@ -21,7 +21,7 @@ import toystore.protocol.api.ExchangeRequest;
 import toystore.protocol.api.RefundRequest;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 
 /** A shop repeats its requests after a restore has given their numbers to other orders. */

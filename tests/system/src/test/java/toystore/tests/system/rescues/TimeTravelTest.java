@@ -31,7 +31,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.ExchangeRequest;
 import toystore.protocol.api.RefundRequest;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 

@@ -23,7 +23,7 @@ import toystore.client.ToyStore;
 import toystore.protocol.api.Availability;
 import toystore.protocol.api.CallOff;
 import toystore.protocol.api.CallOffRequest;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.BoxOffice;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;

@@ -16,7 +16,7 @@ import toystore.client.ToyStore;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Seller;
 import toystore.protocol.codec.Json;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 
 /** Descriptions on their way through a whole store. */

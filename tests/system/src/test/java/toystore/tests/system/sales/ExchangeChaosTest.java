@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Deadline;
-import toystore.config.Role;
 import toystore.lab.chaos.PromiseReport;
 import toystore.lab.check.ExchangeLedger;
 import toystore.lab.check.RandomExchanges;
@@ -24,7 +23,8 @@ import toystore.lab.check.Violations;
 import toystore.lab.check.WorkloadMonitor;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
-import toystore.tests.suites.LongSuite;
+import toystore.settings.Role;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 
 /**

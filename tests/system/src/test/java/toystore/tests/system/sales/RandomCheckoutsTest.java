@@ -18,7 +18,7 @@ import toystore.client.StoreException;
 import toystore.client.ToyStore;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.codec.Json;
-import toystore.tests.http.EventReader;
+import toystore.tests.support.http.EventReader;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.sales.SequentialShop.Fault;
 

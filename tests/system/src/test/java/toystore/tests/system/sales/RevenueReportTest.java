@@ -17,7 +17,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
-import toystore.tests.http.EventReader;
+import toystore.tests.support.http.EventReader;
 import toystore.tests.system.FeedSums;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;

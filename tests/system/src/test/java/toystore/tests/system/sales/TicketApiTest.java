@@ -44,7 +44,7 @@ import toystore.protocol.api.SalesRow;
 import toystore.protocol.api.Ticket;
 import toystore.protocol.api.TicketEvent;
 import toystore.protocol.codec.Json;
-import toystore.tests.http.EventReader;
+import toystore.tests.support.http.EventReader;
 import toystore.tests.system.FeedSums;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;

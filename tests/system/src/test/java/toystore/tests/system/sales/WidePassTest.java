@@ -22,7 +22,7 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RefundRequest;
 import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.pool.Description;
-import toystore.tests.suites.LongSuite;
+import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.toyctl.cluster.ParallelTasks;

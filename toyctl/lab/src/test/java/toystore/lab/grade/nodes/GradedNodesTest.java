@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.tests.ports.TestPorts;
+import toystore.tests.support.ports.TestPorts;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
 class GradedNodesTest {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.node.admission.SlowClientTimeout;
-import toystore.tests.fuzz.FuzzTarget;
+import toystore.tests.support.fuzz.FuzzTarget;
 
 /**
  * Whatever a client sends, the check either refuses it or passes on requests that end where

@@ -1,5 +1,0 @@
-/** The store's page and the console of the cluster. */
-@NullMarked
-package toystore.frontend.page;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package toystore.pages;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.frontend.addon.SalesAddOn;
+import toystore.frontend.leader.OrderReader;
+import toystore.frontend.leader.RestoreReader;
+import toystore.node.rpc.LeaderClient;
+import toystore.pages.stream.StreamSources;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Product;
+import toystore.protocol.api.Restore;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.ProductPageRequest;
+import toystore.protocol.message.ProductReadRequest;
+import toystore.runtime.cluster.ClusterReader;
+import toystore.runtime.cluster.ClusterState;
+
+/** Reads what the streams and {@code GET /cluster} show from the other nodes. */
+record StoreReader(
+    ClusterReader nodes,
+    OrderReader orders,
+    RestoreReader restoreReader,
+    LeaderClient catalog,
+    SalesAddOn.Sales checkouts,
+    Duration timeout,
+    AtomicReference<Deadline> monitoredUntil)
+    implements StreamSources {
+  /** Longer than the usual times between two scrapes of Prometheus. */
+  private static final Duration MONITORED_FOR = Duration.ofMinutes(2);
+
+  StoreReader(
+      ClusterReader nodes,
+      OrderReader orders,
+      RestoreReader restoreReader,
+      LeaderClient catalog,
+      SalesAddOn.Sales checkouts,
+      Duration timeout) {
+    this(
+        nodes,
+        orders,
+        restoreReader,
+        catalog,
+        checkouts,
+        timeout,
+        new AtomicReference<>(Deadline.in(Duration.ZERO)));
+  }
+
+  /** The last verdict as 1 or 0, or NaN before the first one. */
+  double canBuy() {
+    monitoredUntil.set(Deadline.in(MONITORED_FOR));
+    ClusterState state = nodes.latest();
+    return state == null ? Double.NaN : Boolean.TRUE.equals(state.verdict().canBuy()) ? 1 : 0;
+  }
+
+  @Override
+  public boolean isMonitored() {
+    return !Objects.requireNonNull(monitoredUntil.get()).passed();
+  }
+
+  @Override
+  public byte[] read(String path) throws Exception {
+    return orders.read(path);
+  }
+
+  @Override
+  public List<Restore> restores() throws IOException, InterruptedException {
+    return restoreReader.all();
+  }
+
+  @Override
+  public List<Product.Versioned> products(@Nullable String after, int limit) throws IOException {
+    NodeReply reply =
+        catalog.call(
+            ApiPaths.PRODUCT_PAGES,
+            MessageCodec.toCbor(new ProductPageRequest(after, limit)),
+            Deadline.in(timeout));
+    if (!reply.ok()) {
+      throw new IOException("the catalog answered " + reply.status());
+    }
+    List<Product.Versioned> products = new ArrayList<>();
+    for (ProductReadRequest.Answer answer :
+        MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers()) {
+      if (answer.product() != null) {
+        products.add(answer.product());
+      }
+    }
+    return products;
+  }
+
+  @Override
+  public ClusterState cluster() throws Exception {
+    return nodes.read().withCheckouts(checkouts.successful());
+  }
+
+  @Override
+  public ClusterState glanceAtCluster() throws Exception {
+    return nodes.glance().withCheckouts(checkouts.successful());
+  }
+}

@@ -1,0 +1,77 @@
+package toystore.pages.page;
+
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.http.Status;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import toystore.node.http.ApiResponses;
+import toystore.protocol.api.ApiException;
+
+/** Serves the store's page, the console, the box office and the door. */
+public final class PageRoutes {
+  private final PageFiles files;
+  private final BooleanSupplier isStaff;
+
+  /**
+   * Creates the routes.
+   *
+   * @param isStaff whether the client of the current request has signed in, and may sell
+   */
+  public PageRoutes(String currency, String zone, BooleanSupplier isStaff) {
+    files = new PageFiles(currency, zone);
+    this.isStaff = isStaff;
+  }
+
+  /**
+   * Only clients that ask for HTML by name get the store's page. For clients of the API, the path
+   * {@code /} does not exist, even if they accept any type. Staff are sent to the box office,
+   * because the store's page takes no money, and its sales count as paid to the shop.
+   */
+  public void store(ServerRequest request, ServerResponse response) {
+    response.header(HeaderNames.VARY, "Accept");
+    if (!request.headers().value(HeaderNames.ACCEPT).orElse("").contains("text/html")) {
+      throw notFound(PageFiles.STORE);
+    }
+    if (isStaff.getAsBoolean()) {
+      // The address is relative, because a proxy can offer the store below any path.
+      response.header(HeaderNames.LOCATION, "." + PageFiles.OFFICE);
+      response.header(HeaderNames.CACHE_CONTROL, "no-store");
+      response.status(Status.SEE_OTHER_303).send();
+      return;
+    }
+    file(request, response);
+  }
+
+  public void file(ServerRequest request, ServerResponse response) {
+    String path = request.prologue().uriPath().rawPath();
+    PageFiles.Response file =
+        files.find(path, request.headers().value(HeaderNames.ACCEPT_ENCODING).orElse(null));
+    if (file == null) {
+      throw notFound(path);
+    }
+    file.headers().forEach((name, value) -> addHeader(response, name, value));
+    ApiResponses.send(
+        request,
+        response,
+        200,
+        HeaderValues.create(HeaderNames.CONTENT_TYPE, file.headers().get("Content-Type")),
+        file.body());
+  }
+
+  /** Adds a value. A header with several values is sent as one line, as by all other routes. */
+  private static void addHeader(ServerResponse response, String name, String value) {
+    HeaderName header = HeaderNames.create(name);
+    List<String> values = new ArrayList<>(response.headers().all(header, List::of));
+    values.add(value);
+    response.headers().set(HeaderValues.create(header, String.join(", ", values)));
+  }
+
+  private static ApiException notFound(String path) {
+    return ApiException.notFound("there is nothing at this path", path, null);
+  }
+}

@@ -1,0 +1,81 @@
+package toystore.pages.page;
+
+import com.google.zxing.EncodeHintType;
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import com.google.zxing.qrcode.encoder.ByteMatrix;
+import com.google.zxing.qrcode.encoder.Encoder;
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import toystore.node.http.ApiResponses;
+import toystore.protocol.api.ApiException;
+
+/**
+ * Draws the QR codes that the box office prints. It belongs to that page, not to the public API.
+ * The front end draws them because a build without npm has no such library for the browser.
+ */
+public final class QrRoute implements Handler {
+  public static final String PATH = PageFiles.OFFICE + "/qr";
+
+  /** The codes are not in the address, because proxies log that. */
+  public static final String HEADER = "Ticket-Codes";
+
+  private static final Pattern CODES = Pattern.compile("[0-9A-Z]{1,26}( [0-9A-Z]{1,26}){0,99}");
+
+  /** Holds every code. Version 1 has no alignment pattern, so the door misses it if tilted. */
+  private static final int VERSION = 2;
+
+  /** The white margin that a scanner needs, in modules. */
+  private static final int MARGIN = 4;
+
+  /** The side of a white square, and the SVG path of its dark modules. */
+  public record Drawing(int size, String path) {}
+
+  @Override
+  public void handle(ServerRequest request, ServerResponse response) {
+    String codes = request.headers().value(HeaderNames.create(HEADER)).orElse("");
+    response.header(HeaderNames.CACHE_CONTROL, "no-store");
+    ApiResponses.sendLargeData(request, response, draw(codes));
+  }
+
+  /** Returns the drawing of each code in the value of {@link #HEADER}. */
+  public static Map<String, Drawing> draw(String codes) {
+    if (!CODES.matcher(codes).matches()) {
+      throw ApiException.badRequest(
+          "the header " + HEADER + " must have 1 to 100 codes of tickets, separated by spaces");
+    }
+    Map<String, Drawing> drawings = new HashMap<>();
+    for (String code : codes.split(" ", -1)) {
+      drawings.put(code, outline(modules(code)));
+    }
+    return drawings;
+  }
+
+  private static ByteMatrix modules(String code) {
+    try {
+      // This level of error correction survives a fold in the paper.
+      return Encoder.encode(
+              code, ErrorCorrectionLevel.Q, Map.of(EncodeHintType.QR_VERSION, VERSION))
+          .getMatrix();
+    } catch (WriterException e) {
+      throw new IllegalStateException("a ticket's code does not fit into its QR code", e);
+    }
+  }
+
+  private static Drawing outline(ByteMatrix modules) {
+    StringBuilder path = new StringBuilder();
+    for (int y = 0; y < modules.getHeight(); y++) {
+      for (int x = 0; x < modules.getWidth(); x++) {
+        if (modules.get(x, y) == 1) {
+          path.append('M').append(MARGIN + x).append(' ').append(MARGIN + y).append("h1v1h-1z");
+        }
+      }
+    }
+    return new Drawing(modules.getWidth() + 2 * MARGIN, path.toString());
+  }
+}

@@ -1,0 +1,107 @@
+package toystore.pages.stream;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.message.NodeDetails;
+import toystore.protocol.message.NodeStatus;
+import toystore.runtime.cluster.ClusterState;
+
+/** The state of all nodes, and what happened to them. */
+final class ClusterSource implements StateSource {
+  /** The number of changes that a new client gets. */
+  private static final int KEPT = 100;
+
+  /** After this time, clients get the state even if only times such as the uptime have changed. */
+  private static final long MAX_AGE_MS = Duration.ofSeconds(5).toMillis();
+
+  /** The event. With {@code all}, it replaces all changes that the client knew. */
+  private record Changes(boolean all, List<ClusterChange> changes) {}
+
+  /** The event with which a page fills its charts. */
+  private record History(List<PurchaseSamples.Sample> samples) {}
+
+  private final Callable<ClusterState> reader;
+  private final ClusterChanges comparison = new ClusterChanges();
+  private final Deque<ClusterChange> recent = new ArrayDeque<>();
+  private final PurchaseSamples samples = new PurchaseSamples();
+  private @Nullable List<Object> sentFacts;
+  private long sentMs;
+  private boolean calm;
+
+  ClusterSource(Callable<ClusterState> reader) {
+    this.reader = reader;
+  }
+
+  @Override
+  public Update read() throws Exception {
+    ClusterState state = reader.call();
+    samples.add(state);
+    List<ClusterChange> changes = comparison.next(state);
+    for (ClusterChange change : changes) {
+      if (recent.size() == KEPT) {
+        recent.removeFirst();
+      }
+      recent.addLast(change);
+    }
+    List<Object> facts = facts(state);
+    calm = facts.equals(sentFacts);
+    boolean stateDue = !calm || Math.abs(state.timeMs() - sentMs) >= MAX_AGE_MS;
+    if (stateDue) {
+      sentFacts = facts;
+      sentMs = state.timeMs();
+    }
+    List<ClusterChange> all = List.copyOf(recent);
+    List<PurchaseSamples.Sample> past = samples.latest();
+    return new Update(
+        () ->
+            SseEvent.join(
+                List.of(
+                    SseEvent.of("history", new History(past)),
+                    SseEvent.of("cluster", state),
+                    SseEvent.of("changes", new Changes(true, all)))),
+        () -> encodeChanges(stateDue ? state : null, changes));
+  }
+
+  /** Whether the last read found the same facts as the one before. */
+  boolean isCalm() {
+    return calm;
+  }
+
+  private static byte[] encodeChanges(@Nullable ClusterState state, List<ClusterChange> changes) {
+    List<byte[]> events = new ArrayList<>();
+    if (state != null) {
+      events.add(SseEvent.of("cluster", state));
+    }
+    if (!changes.isEmpty()) {
+      events.add(SseEvent.of("changes", new Changes(false, changes)));
+    }
+    return SseEvent.join(events);
+  }
+
+  /** Everything in a state that does not change by itself with time. */
+  private static List<Object> facts(ClusterState state) {
+    List<Object> facts = new ArrayList<>(List.of(state.verdict(), state.health(), state.groups()));
+    for (ClusterState.Member node : state.nodes()) {
+      facts.add(node.state());
+      facts.add(node.late());
+      facts.add(String.valueOf(node.lag()));
+      NodeStatus status = node.status();
+      if (status != null) {
+        NodeDetails.Cache cache = status.details().cache();
+        facts.add(status.pid());
+        facts.add(String.valueOf(status.leader()));
+        facts.add(String.valueOf(status.term()));
+        facts.add(String.valueOf(status.commitIndex()));
+        facts.add(String.valueOf(status.appliedIndex()));
+        facts.add(String.valueOf(status.missed()));
+        facts.add(cache == null ? "" : cache.leaseValid() + " " + cache.invalidations());
+      }
+    }
+    return facts;
+  }
+}

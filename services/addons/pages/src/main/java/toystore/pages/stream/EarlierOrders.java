@@ -1,0 +1,166 @@
+package toystore.pages.stream;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.OrderView;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Restore;
+import toystore.protocol.codec.Json;
+
+/**
+ * The orders that were placed before a client opened its stream. Each client reads them at its own
+ * speed, page by page.
+ */
+final class EarlierOrders {
+  private static final System.Logger LOG = System.getLogger(EarlierOrders.class.getName());
+
+  /**
+   * The number of pages that are read at the same time. After a restart of a front end, all its
+   * clients resume together, and must not slow down purchases.
+   */
+  private static final int MAX_READS = 2;
+
+  private static final long RETRY_PAUSE_MS = 250;
+
+  /** Waits until a page of orders fits into the memory for events. */
+  @FunctionalInterface
+  interface FreeMemory {
+    void await() throws InterruptedException;
+  }
+
+  /** Greater than every order number. */
+  private static final long UNTIL_NOW = Long.MAX_VALUE / 2;
+
+  private final StreamSources sources;
+  private final OrderView view;
+  private final EventMemory memory;
+  private final FreeMemory freeMemory;
+  private final Semaphore reads = new Semaphore(MAX_READS, true);
+
+  EarlierOrders(StreamSources sources, OrderView view, EventMemory memory, FreeMemory freeMemory) {
+    this.view = view;
+    this.sources = sources;
+    this.memory = memory;
+    this.freeMemory = freeMemory;
+  }
+
+  private byte[] fetch(String query) throws Exception {
+    return sources.read(view.path(query));
+  }
+
+  /** See {@link OrderFeed.OrderSource#read}. */
+  OrderEvents read(long after, int limit) throws Exception {
+    return OrderEvents.of(fetch("?after=" + after + "&limit=" + limit), after);
+  }
+
+  /**
+   * Checks the position of a client.
+   *
+   * @param position an order number, -1 or {@link StreamRequest#NEW_ORDERS}
+   * @param restores the restores that concern this position
+   * @return the number of the last order that the client has, or -1
+   * @throws ApiException with status 400 if there is no order with this number yet, and with status
+   *     410 if the next order is archived
+   */
+  long check(long position, List<Restore> restores) throws Exception {
+    if (position == -1) {
+      JsonNode first = Json.mapper().readTree(fetch("?limit=1")).path("data");
+      return first.isEmpty() ? -1 : first.get(0).path("number").asLong() - 1;
+    }
+    JsonNode newest = Json.mapper().readTree(fetch("?newest=1")).path("data");
+    long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
+    if (position > last && !restores.isEmpty()) {
+      // This position can only be from before a restore.
+      long kept = restores.getLast().firstOrder() - 1;
+      var _ = read(kept, 1);
+      return kept;
+    }
+    if (position > last) {
+      throw ApiException.badRequest(
+          "there is no order "
+              + position
+              + " yet; "
+              + (last < 0 ? "the store has no orders" : "the last order is " + last));
+    }
+    if (position == StreamRequest.NEW_ORDERS) {
+      return last;
+    }
+    var _ = read(position, 1);
+    return position;
+  }
+
+  /**
+   * Sends all orders that exist.
+   *
+   * @return the number of the last order that was sent
+   */
+  long sendUntilNow(OpenStream stream, long after) throws IOException, InterruptedException {
+    return send(stream, after, UNTIL_NOW);
+  }
+
+  /**
+   * Sends the orders after one number up to another one, which exists. Later orders may already
+   * wait in the queue of the stream. If the stream ends too early, the client gets none of them.
+   * Otherwise, it would resume after them, and miss the orders in between.
+   */
+  void sendUntil(OpenStream stream, long after, long last)
+      throws IOException, InterruptedException {
+    if (send(stream, after, last) < last) {
+      var _ = stream.queue().take(Duration.ZERO);
+    }
+  }
+
+  private long send(OpenStream stream, long after, long last)
+      throws IOException, InterruptedException {
+    long position = after;
+    while (position < last && stream.queue().ended() == null) {
+      int limit = (int) Math.min(OrderFeed.PAGE, last - position);
+      OrderEvents page = page(stream, position, limit);
+      if (page == null) {
+        // The order replicas elect a leader, for example. The client keeps its place.
+        stream.write(SseEvent.KEEP_ALIVE);
+        Thread.sleep(RETRY_PAUSE_MS);
+        continue;
+      }
+      if (page.count() > 0) {
+        EventMemory.Events events = memory.events(page.bytes());
+        events.hold();
+        try {
+          stream.write(events.encoded());
+        } finally {
+          events.release();
+        }
+        position = page.last();
+      }
+      if (last == UNTIL_NOW && page.count() < limit) {
+        return position;
+      }
+    }
+    return position;
+  }
+
+  /** Returns null if no order replica can answer now. Ends the stream if the page is archived. */
+  private @Nullable OrderEvents page(OpenStream stream, long after, int limit)
+      throws InterruptedException {
+    reads.acquire();
+    try {
+      freeMemory.await();
+      return read(after, limit);
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      if (e instanceof ApiException refused && refused.status() == 410) {
+        stream.queue().end(EventQueue.End.ARCHIVED);
+      }
+      LOG.log(Level.DEBUG, "no orders for a stream now", e);
+      return null;
+    } finally {
+      reads.release();
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package toystore.pages.stream;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Product;
+
+/**
+ * The published states of all products. Reads are linearizable and follow one another, so no client
+ * sees an older state after a newer one, and no client sees a state before it is published.
+ */
+final class ProductSource implements StateSource {
+  /** Reads products from the catalog. */
+  @FunctionalInterface
+  interface Reader {
+    /**
+     * Reads a page of products.
+     *
+     * @param after the name of the last product before the page, or null for the first page
+     */
+    List<Product.Versioned> page(@Nullable String after, int limit) throws Exception;
+  }
+
+  /** The largest number of products in a page and in an event. */
+  static final int PAGE = 1_000;
+
+  /** The event. With {@code all}, it replaces everything that the client knew. */
+  private record Products(boolean all, List<Listed> products) {}
+
+  private record Listed(String name, Price price, long quantity, long version) {
+    static Listed of(Product.Versioned versioned) {
+      Product product = versioned.product();
+      return new Listed(product.name(), product.price(), product.quantity(), versioned.version());
+    }
+  }
+
+  private final Reader reader;
+  private Map<String, Product.Versioned> known = Map.of();
+
+  ProductSource(Reader reader) {
+    this.reader = reader;
+  }
+
+  @Override
+  public Update read() throws Exception {
+    Map<String, Product.Versioned> current = new LinkedHashMap<>();
+    List<Product.Versioned> page;
+    String after = null;
+    do {
+      page = reader.page(after, PAGE);
+      page.forEach(versioned -> current.put(versioned.product().name(), versioned));
+      after = page.isEmpty() ? null : page.getLast().product().name();
+    } while (page.size() == PAGE);
+    Map<String, Product.Versioned> previous = known;
+    List<Product.Versioned> changed =
+        current.values().stream()
+            .filter(versioned -> !versioned.equals(previous.get(versioned.product().name())))
+            .toList();
+    known = current;
+    // Clients learn that a product was retired only from an event with all products.
+    boolean removed = !current.keySet().containsAll(previous.keySet());
+    return new Update(
+        () -> encode(true, current.values()),
+        () -> removed ? encode(true, current.values()) : encode(false, changed));
+  }
+
+  private static byte[] encode(boolean all, Collection<Product.Versioned> products) {
+    List<Listed> list = products.stream().map(Listed::of).toList();
+    List<byte[]> events = new ArrayList<>();
+    for (int from = 0; from < list.size() || (all && from == 0); from += PAGE) {
+      events.add(
+          SseEvent.of(
+              "products",
+              new Products(
+                  all && from == 0, list.subList(from, Math.min(list.size(), from + PAGE)))));
+    }
+    return SseEvent.join(events);
+  }
+}

@@ -1,5 +1,0 @@
-/** Decides when a front end rehearses a sale, and keeps the rehearsal out of the store's way. */
-@NullMarked
-package toystore.frontend.rehearsal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,264 @@
+package toystore.rehearsal;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.db.log.patience.Patience;
+import toystore.db.log.tls.PeerRole;
+import toystore.node.Node;
+import toystore.node.Understudy;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.metrics.Meters;
+import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.RehearsalCheck;
+import toystore.protocol.message.RehearsalCue;
+import toystore.protocol.message.RehearsalState;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.ConfigException;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+
+/**
+ * Rehearses a sale in the idle time before its opening, or when an operator asks
+ * (docs/internals/design/opening.md). One thread waits for an occasion, takes the turn among the
+ * front ends, and then watches over a {@link ThrowawaySale}.
+ */
+public final class Rehearsal implements AutoCloseable {
+  private static final Duration POLL = Duration.ofSeconds(3);
+  private static final Duration SHORTEST = Duration.ofSeconds(20);
+
+  /** In this time before the opening, the copies stop and the compilers finish. */
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  private static final Duration LONGEST_WITH_PAUSES = Understudy.LONGEST.minus(INTERVAL);
+
+  /** Above the ports that Linux gives to outgoing connections. The manual names this range. */
+  private static final int FIRST_PORT_BASE = 61_000;
+
+  private static final int PORT_BASES = 4_000;
+
+  private final Node node;
+  private final Understudy understudy;
+  private final NodeCaller caller;
+  private final LeaderClient catalog;
+  private final RehearsalWatch.Own own;
+  private final RehearsalAgenda agenda;
+  private final Semaphore demands = new Semaphore(0);
+  private final Thread thread;
+
+  /** Set before the last question to the others, so that of two front ends one sees the other. */
+  private volatile boolean hasTurn;
+
+  /**
+   * @param ready whether people can buy
+   */
+  public Rehearsal(Node node, Understudy understudy, NodeCaller caller, BooleanSupplier ready) {
+    this.node = node;
+    this.understudy = understudy;
+    this.caller = caller;
+
+    this.catalog = LeaderClient.of(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
+    this.own =
+        new RehearsalWatch.Own(node.self(), understudy::answer, ready, Patience.ofThisMachine());
+    boolean automatic = node.config().catalog().rehearseBefore().compareTo(SHORTEST) >= 0;
+    this.agenda = new RehearsalAgenda(node.name(), automatic, System::nanoTime);
+    this.thread = Thread.ofPlatform().daemon().name("rehearsal").unstarted(this::run);
+  }
+
+  /** Adds the routes and metrics, and begins to wait for an occasion. */
+  public Rehearsal start(NodeRoutes routes) {
+    routes.message(
+        RehearsalCheck.PATH, RehearsalCheck.class, Set.of(PeerRole.FRONTEND), this::answer);
+    routes
+        .onObservePort()
+        .get(RehearsalState.PATH, this::sendState)
+        .post(RehearsalState.PATH, this::obey);
+    Meters.gauge(
+        node.metrics(),
+        "toystore.rehearsing",
+        "1 while a rehearsal runs or pauses, otherwise 0.",
+        () -> agenda.state().phase().hasCopies() ? 1 : 0);
+    Meters.counterOf(
+        node.metrics(),
+        "toystore.rehearsal.requests",
+        "Successful requests of rehearsals.",
+        agenda,
+        RehearsalAgenda::requests);
+    thread.start();
+    return this;
+  }
+
+  private RehearsalCheck.Answer answer(RehearsalCheck check) {
+    RehearsalCheck.Answer asNode = understudy.answer(check);
+    return new RehearsalCheck.Answer(
+        asNode.serves(), asNode.lacksHeap(), asNode.rehearses() || hasTurn, agenda.isAutomatic());
+  }
+
+  private void sendState(ServerRequest request, ServerResponse response) {
+    ApiResponses.sendJson(request, response, agenda.state());
+  }
+
+  private void obey(ServerRequest request, ServerResponse response) {
+    RequestParameters.allowOnly(request, "seconds");
+    long longest = RehearsalState.LONGEST.toSeconds();
+    long seconds = RequestParameters.number(request, "seconds", longest);
+    if (seconds > longest) {
+      throw ApiException.badRequest("seconds must be from 0 to " + longest);
+    }
+    if (seconds == 0) {
+      agenda.stop();
+    } else {
+      agenda.demand(Duration.ofSeconds(seconds));
+      demands.release();
+    }
+    sendState(request, response);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        // Two front ends that have both stood back must not meet again.
+        long pause = POLL.toMillis() - ThreadLocalRandom.current().nextLong(500);
+        var _ = demands.tryAcquire(pause, TimeUnit.MILLISECONDS);
+        if (agenda.demanded() != null || (agenda.isDue() && isIdleBeforeOpening())) {
+          attempt();
+        } else {
+          agenda.noOccasion();
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean isIdleBeforeOpening() {
+    Duration time = askCatalog(RehearsalCue.NEXT_OPENING);
+    return time != null && time.compareTo(SHORTEST) >= 0;
+  }
+
+  /** The time until a near opening: zero if there is none, and null without an answer. */
+  private @Nullable Duration askCatalog(String path) {
+    try {
+      NodeReply reply = catalog.call(path, null, Deadline.in(POLL));
+      return reply.ok() ? Duration.ofMillis(Json.fromJson(reply.body(), Long.class)) : null;
+    } catch (ApiException | IOException _) {
+      return null;
+    }
+  }
+
+  private void attempt() throws InterruptedException {
+    StoreConfig config = node.config();
+    int portBase = FIRST_PORT_BASE + ThreadLocalRandom.current().nextInt(PORT_BASES);
+    try {
+      var _ = config.forRehearsal(node.name(), portBase);
+    } catch (ConfigException _) {
+      agenda.cancel("its host lacks a catalog or an order replica");
+      return;
+    }
+    RehearsalWatch watch = new RehearsalWatch(config, caller, own, portBase);
+    try {
+      Objection objection = watch.lookForCalm();
+      if (objection == null) {
+        hasTurn = true;
+        objection = watch.now();
+      }
+      if (objection == null) {
+        objection = rehearse(config, watch, portBase);
+      }
+      if (objection != null) {
+        agenda.postpone(objection);
+      }
+    } finally {
+      hasTurn = false;
+    }
+  }
+
+  /** Returns why the rehearsal has not begun, or null. */
+  private @Nullable Objection rehearse(StoreConfig config, RehearsalWatch watch, int portBase)
+      throws InterruptedException {
+    Duration demanded = agenda.demanded();
+    Duration opening = askCatalog(RehearsalCue.NEXT_OPENING_AT_ANY_LOAD);
+    if (opening == null) {
+      return Objection.occupied("the catalog does not answer");
+    }
+    Objection tooLate = judge(opening, demanded == null, INTERVAL.multipliedBy(2));
+    if (tooLate != null) {
+      return tooLate;
+    }
+    Duration available = available(opening, watch.waitingFrontEnds());
+    Duration length = min(demanded == null ? RehearsalState.LONGEST : demanded, available);
+    if (!agenda.begin(length, portBase)) {
+      return null;
+    }
+    RehearsalRun run = new RehearsalRun(node.name(), length, available, System::nanoTime);
+    RehearsalCue cue = new RehearsalCue(node.name(), portBase, available.plus(INTERVAL).toMillis());
+    try (ThrowawaySale sale =
+        new ThrowawaySale(
+            config,
+            cue,
+            caller,
+            understudy,
+            buyer -> run.allows(buyer) && !understudy.hasRealRequests())) {
+      Deadline nextQuestion = Deadline.in(POLL.dividedBy(2));
+      Objection objection = null;
+      while (agenda.report(run.after(objection, sale))) {
+        objection = watch.next();
+        // The opening may be moved.
+        if (objection == null && nextQuestion.passed()) {
+          Duration time = askCatalog(RehearsalCue.NEXT_OPENING_AT_ANY_LOAD);
+          objection = time == null ? null : judge(time, demanded == null, POLL);
+          nextQuestion = Deadline.in(POLL.dividedBy(2));
+        }
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Objection judge(Duration opening, boolean needsOne, Duration least) {
+    if (opening.isZero()) {
+      return needsOne ? new Objection(Objection.Kind.FINAL, "no opening is near any more") : null;
+    }
+    return opening.compareTo(least) <= 0
+        ? new Objection(Objection.Kind.FINAL, "a sale opens in a few seconds")
+        : null;
+  }
+
+  /**
+   * The time that this front end may take. It leaves equal shares to those that still wait.
+   *
+   * @param opening zero if none is near
+   */
+  static Duration available(Duration opening, int waitingFrontEnds) {
+    if (opening.isZero()) {
+      return LONGEST_WITH_PAUSES;
+    }
+    Duration all = opening.minus(INTERVAL);
+    Duration share = Collections.max(List.of(all.dividedBy(1L + waitingFrontEnds), SHORTEST));
+    return min(min(share, all), LONGEST_WITH_PAUSES);
+  }
+
+  private static Duration min(Duration one, Duration other) {
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

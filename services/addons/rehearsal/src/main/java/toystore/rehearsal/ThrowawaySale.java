@@ -1,0 +1,156 @@
+package toystore.rehearsal;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.leader.NodeErrors;
+import toystore.frontend.token.ClientTokens;
+import toystore.node.Understudy;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.RehearsalCue;
+import toystore.rehearsal.crowd.Crowd;
+import toystore.runtime.authority.TokenRole;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
+
+/**
+ * Starts an {@link Understudy} in this front end and in each replica of its host, and lets a {@link
+ * Crowd} buy from them until it is closed. Each step waits for permission.
+ */
+final class ThrowawaySale implements RehearsalRun.Sale {
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration BUYERS_PAUSE = Duration.ofMillis(5);
+  private static final Duration PERMISSION_POLL = Duration.ofMillis(50);
+
+  /** The start of a copy cannot pause, so few of them should be under way when buyers come. */
+  private static final Duration BETWEEN_STARTS = Duration.ofMillis(300);
+
+  private final StoreConfig stage;
+  private final RehearsalCue cue;
+  private final List<String> replicas;
+  private final NodeCaller caller;
+  private final Understudy understudy;
+  private final IntPredicate permitted;
+  private final Thread thread;
+  private volatile @Nullable Crowd crowd;
+  private volatile @Nullable String failure;
+  private volatile boolean closed;
+
+  /**
+   * @param real the settings of the real store
+   * @param permitted whether the buyer with a number may send a request now
+   */
+  ThrowawaySale(
+      StoreConfig real,
+      RehearsalCue cue,
+      NodeCaller caller,
+      Understudy understudy,
+      IntPredicate permitted) {
+    this.stage = real.forRehearsal(cue.frontEnd(), cue.portBase());
+    this.cue = cue;
+    this.replicas =
+        stage.nodes().stream()
+            .filter(node -> node.role() != Role.FRONTEND)
+            .map(node -> real.url(node) + RehearsalCue.PATH)
+            .toList();
+    this.caller = caller;
+    this.understudy = understudy;
+    this.permitted = permitted;
+    this.thread = Thread.ofPlatform().daemon().name("rehearsal-sale").start(this::run);
+  }
+
+  private void run() {
+    try {
+      requireFreePorts();
+      play();
+    } catch (IOException | ApiException e) {
+      failure = FailureText.reason(e);
+    } catch (InterruptedException _) {
+      // The sale was closed.
+    } finally {
+      // Only this thread sends cues, so that no start can follow its end.
+      var _ = understudy.follow(cue.end());
+      for (String replica : replicas) {
+        var _ = caller.call(replica, MessageCodec.toCbor(cue.end()), TIMEOUT);
+      }
+    }
+  }
+
+  private void play() throws IOException, InterruptedException {
+    for (String replica : replicas) {
+      if (!awaitTurn(0)) {
+        return;
+      }
+      var _ =
+          NodeErrors.bodyOfMessage(
+              caller.send(replica, MessageCodec.toCbor(cue), TIMEOUT, SilentNodePolicy.NONE));
+      Thread.sleep(BETWEEN_STARTS);
+    }
+    if (!awaitTurn(0)) {
+      return;
+    }
+    String token =
+        stage.security().encrypted()
+            ? ClientTokens.fileIn(understudy.createDirectory())
+                .add("rehearsal", TokenRole.OPERATE, Instant.now().toString())
+            : null;
+    var _ = understudy.follow(cue);
+    Crowd buyers = new Crowd(stage.url(stage.node(cue.frontEnd())), token);
+    crowd = buyers;
+    if (buyers.addProducts(this::awaitTurn)) {
+      buyers.buy(RehearsalPace.BUYERS, BUYERS_PAUSE, this::awaitTurn);
+    }
+  }
+
+  private boolean awaitTurn(int buyer) throws InterruptedException {
+    while (!closed && !permitted.test(buyer)) {
+      Thread.sleep(PERMISSION_POLL);
+    }
+    return !closed;
+  }
+
+  /** Otherwise a copy might call a program that is no copy. */
+  private void requireFreePorts() throws IOException {
+    for (Topology.Node each : stage.nodes()) {
+      for (int port :
+          List.of(stage.httpPort(each), stage.raftPort(each), stage.observePort(each))) {
+        new ServerSocket(port, 1, InetAddress.getByName(each.host())).close();
+      }
+    }
+  }
+
+  @Override
+  public long requests() {
+    Crowd buyers = crowd;
+    return buyers == null ? 0 : buyers.successes();
+  }
+
+  @Override
+  public @Nullable String failure() {
+    return failure;
+  }
+
+  /** The copies stop and delete their files in the background. */
+  @Override
+  public void close() {
+    closed = true;
+    try {
+      // An interrupt could cut a cue short, or the creation of a file.
+      if (!thread.join(TIMEOUT)) {
+        thread.interrupt();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

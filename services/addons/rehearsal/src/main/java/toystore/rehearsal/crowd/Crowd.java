@@ -1,0 +1,191 @@
+package toystore.rehearsal.crowd;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.HttpConnection;
+import toystore.runtime.call.NodeAddress;
+import toystore.runtime.call.SilentNodePolicy;
+
+/**
+ * Sends the requests of an opening to a throwaway store, so that its JVMs compile or profile their
+ * code. Like the nodes, it uses blocking sockets, which leave the compilers the least other work.
+ */
+public final class Crowd {
+  private static final int CONNECT_MS = 5_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+  private static final int VISITS_PER_CONNECTION = 200;
+  private static final String ID = "\"id\":\"";
+
+  /** The queue soon runs out, so that its first buyers get turns and the later ones wait. */
+  private static final String STOCK =
+      """
+      {"user":"rehearsal","changes":[
+      {"action":"add","name":"Ticket","price":25,"quantity":1000000000,"restock":"never"},
+      {"action":"add","name":"Gone","price":25,"quantity":0,"restock":"never"},
+      {"action":"add-pool","name":"Hall","quantity":1000000000,"limit":6},
+      {"action":"add","name":"Seat","price":25,"quantity":1000000000,"uses":[{"name":"Hall","quantity":1}]},
+      {"action":"add-pool","name":"Club","quantity":2000,"limit":6,"queue":true},
+      {"action":"add","name":"Place","price":25,"quantity":1000000000,"uses":[{"name":"Club","quantity":1}]}]}
+      """;
+
+  /** Tells the buyers when to go on. */
+  @FunctionalInterface
+  public interface Turns {
+    /** Waits until the buyer with this number, from 0, may go on. Returns false if it must end. */
+    boolean await(int buyer) throws InterruptedException;
+  }
+
+  private final NodeAddress address;
+  private final String headers;
+  private final LongAdder answers = new LongAdder();
+
+  /** A handshake of a new JVM takes long, and many at once would occupy all cores. */
+  private final Semaphore connecting = new Semaphore(1);
+
+  /**
+   * @param token null if the store needs none, or the certificate of this process may operate it
+   */
+  public Crowd(String frontEnd, @Nullable String token) {
+    this.address = NodeAddress.of(frontEnd);
+    this.headers =
+        " HTTP/1.1\r\nHost: rehearsal\r\n"
+            + (token == null ? "" : "Authorization: Bearer " + token + "\r\n");
+  }
+
+  /** Adds the products of the sale as soon as the store is ready, unless the turns end first. */
+  public boolean addProducts(Turns turns) throws InterruptedException {
+    while (turns.await(0)) {
+      try (HttpConnection connection = new HttpConnection(address, CONNECT_MS)) {
+        if (post(connection, ApiPaths.PRODUCT_CHANGES, STOCK, "stock").ok()) {
+          return true;
+        }
+      } catch (IOException _) {
+        // The front end does not listen yet.
+      }
+      Thread.sleep(RETRY_PAUSE);
+    }
+    return false;
+  }
+
+  /**
+   * Buys until the turns end.
+   *
+   * @param pause how long each buyer waits on average before another one takes its connection
+   */
+  public void buy(int buyers, Duration pause, Turns turns) throws InterruptedException {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var _ =
+          threads.invokeAll(
+              IntStream.range(0, buyers)
+                  .<Callable<Boolean>>mapToObj(buyer -> () -> visit(buyer, pause, turns))
+                  .toList());
+    }
+  }
+
+  /** The number of successful requests so far. */
+  public long successes() {
+    return answers.sum();
+  }
+
+  private boolean visit(int buyer, Duration pause, Turns turns) throws InterruptedException {
+    while (turns.await(buyer)) {
+      try (HttpConnection connection = connect()) {
+        for (int i = 0; i < VISITS_PER_CONNECTION && turns.await(buyer); i++) {
+          act(connection);
+          Thread.sleep(ThreadLocalRandom.current().nextLong(2 * pause.toMillis() + 1));
+        }
+      } catch (IOException _) {
+        // Only the compiled code matters, so the next buyer just tries again.
+        Thread.sleep(RETRY_PAUSE);
+      }
+    }
+    return true;
+  }
+
+  private HttpConnection connect() throws IOException, InterruptedException {
+    connecting.acquire();
+    try {
+      return new HttpConnection(address, CONNECT_MS);
+    } finally {
+      connecting.release();
+    }
+  }
+
+  private void act(HttpConnection connection) throws IOException {
+    String buyer = Uuids.fresh().toString();
+    switch (ThreadLocalRandom.current().nextInt(20)) {
+      case 0 -> get(connection, ApiPaths.PRODUCTS + "/Ticket");
+      case 1 -> get(connection, ApiPaths.PRODUCTS + "/Seat");
+      case 2 -> post(connection, ApiPaths.ORDERS, line("Ticket"), buyer);
+      case 3, 4 -> checkOut(connection, "Gone", buyer, "");
+      case 5, 6 -> checkOut(connection, "Place", buyer, ",\"wait\":true");
+      case 7, 8, 9 -> checkOut(connection, "Seat", buyer, ",\"reference\":\"" + buyer + "\"");
+      default -> checkOut(connection, "Ticket", buyer, "");
+    }
+  }
+
+  private void checkOut(HttpConnection connection, String product, String buyer, String more)
+      throws IOException {
+    String basket =
+        "{\"lines\":[" + line(product) + "],\"customer\":\"" + buyer + "\"" + more + "}";
+    NodeReply reply = post(connection, ApiPaths.CHECKOUTS, basket, buyer);
+    if (!reply.ok()) {
+      return;
+    }
+    String body = new String(reply.body(), ISO_8859_1);
+    int id = body.indexOf(ID) + ID.length();
+    String checkout = ApiPaths.CHECKOUTS + "/" + body.substring(id, body.indexOf('"', id));
+    switch (ThreadLocalRandom.current().nextInt(10)) {
+      case 0 -> get(connection, checkout);
+      case 1 -> post(connection, checkout + "/release", "{}", buyer);
+      case 2, 3 -> post(connection, checkout + "/confirm", "{}", buyer);
+      default -> {}
+    }
+  }
+
+  private static String line(String product) {
+    return "{\"name\":\"" + product + "\",\"quantity\":2}";
+  }
+
+  private void get(HttpConnection connection, String path) throws IOException {
+    var _ = exchange(connection, "GET " + path + headers + "\r\n");
+  }
+
+  private NodeReply post(HttpConnection connection, String path, String body, String key)
+      throws IOException {
+    return exchange(
+        connection,
+        "POST "
+            + path
+            + headers
+            + "Content-Type: application/json\r\nIdempotency-Key: "
+            + key
+            + "\r\nContent-Length: "
+            + body.length()
+            + "\r\n\r\n"
+            + body);
+  }
+
+  private NodeReply exchange(HttpConnection connection, String request) throws IOException {
+    NodeReply reply =
+        connection.exchange(
+            request.getBytes(ISO_8859_1), Deadline.in(TIMEOUT), SilentNodePolicy.NONE);
+    answers.add(reply.ok() ? 1 : 0);
+    return reply;
+  }
+}

@@ -1,5 +1,0 @@
-/** The public routes that call a pool off, and pay back what staff owe. */
-@NullMarked
-package toystore.frontend.calloff;
-
-import org.jspecify.annotations.NullMarked;

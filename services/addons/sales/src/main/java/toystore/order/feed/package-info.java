@@ -1,5 +1,0 @@
-/** The feed of events, which merges the orders and the journal. */
-@NullMarked
-package toystore.order.feed;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Who has taken the money of an order, also through exchanges. */
-@NullMarked
-package toystore.order.payment;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The pages from which a front end adds up a report of sales. */
-@NullMarked
-package toystore.order.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Queries that read through many orders, in short steps. */
-@NullMarked
-package toystore.order.scan;
-
-import org.jspecify.annotations.NullMarked;

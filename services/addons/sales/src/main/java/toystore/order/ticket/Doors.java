@@ -1,8 +1,0 @@
-package toystore.order.ticket;
-
-/** Knows where people are admitted. */
-@FunctionalInterface
-public interface Doors {
-  /** False only if the catalog has last said that this pool has no door. */
-  boolean hasDoor(String pool) throws InterruptedException;
-}

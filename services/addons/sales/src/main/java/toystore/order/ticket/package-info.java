@@ -1,5 +1,0 @@
-/** Tickets: their codes, their admissions, and which of them a refund takes. */
-@NullMarked
-package toystore.order.ticket;
-
-import org.jspecify.annotations.NullMarked;

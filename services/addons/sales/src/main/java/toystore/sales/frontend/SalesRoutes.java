@@ -1,0 +1,124 @@
+package toystore.sales.frontend;
+
+import static toystore.node.access.Access.ADMIT;
+import static toystore.node.access.Access.BUY;
+import static toystore.node.access.Access.OPERATE;
+import static toystore.node.access.Access.READ;
+import static toystore.node.access.Access.SELL;
+
+import toystore.frontend.addon.SalesAddOn;
+import toystore.frontend.http.PagedStreams;
+import toystore.frontend.leader.OrderReader;
+import toystore.frontend.purchase.CustomerPurchases;
+import toystore.frontend.token.AccessRoute;
+import toystore.node.Node;
+import toystore.node.admission.LongBodies;
+import toystore.node.http.NodeRoutes;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.message.NodeDetails;
+import toystore.sales.frontend.calloff.CallOffRoutes;
+import toystore.sales.frontend.checkout.CheckoutMetrics;
+import toystore.sales.frontend.checkout.CheckoutQueries;
+import toystore.sales.frontend.checkout.CheckoutRefusals;
+import toystore.sales.frontend.checkout.CheckoutRoutes;
+import toystore.sales.frontend.checkout.CheckoutSender;
+import toystore.sales.frontend.checkout.ExchangeRoute;
+import toystore.sales.frontend.checkout.JournalPurchases;
+import toystore.sales.frontend.feed.FeedRoutes;
+import toystore.sales.frontend.http.JournalQueries;
+import toystore.sales.frontend.http.RefundOptions;
+import toystore.sales.frontend.report.RevenueReportRoute;
+import toystore.sales.frontend.report.RevenueReports;
+import toystore.sales.frontend.report.ScanQueries;
+import toystore.sales.frontend.report.TakingsRoute;
+import toystore.sales.frontend.ticket.DoorMetrics;
+import toystore.sales.frontend.ticket.TicketQueries;
+import toystore.sales.frontend.ticket.TicketRoutes;
+import toystore.sales.frontend.ticket.TicketSender;
+import toystore.settings.StoreConfig;
+
+/** The public routes of the add-on, each with the permission that it requires. */
+record SalesRoutes(
+    Node node,
+    LeaderClient leader,
+    OrderReader replicas,
+    CheckoutSender checkoutSender,
+    TicketSender ticketSender,
+    CheckoutRefusals errors,
+    CheckoutMetrics steps)
+    implements SalesAddOn.Sales {
+
+  /** Helidon tries the routes in this order, so the frequent ones come first. */
+  @Override
+  public void addTo(NodeRoutes routes, PagedStreams streams) {
+    StoreConfig config = node.config();
+    int maxBodyBytes = config.http().maxBodyBytes();
+    LongBodies longBodies = new LongBodies(config.http().requestDeadline());
+    AccessRoute access = new AccessRoute(config.security());
+    JournalQueries journal = new JournalQueries(replicas);
+    RefundOptions options = new RefundOptions(replicas, config.office());
+    CheckoutRoutes sales =
+        new CheckoutRoutes(checkoutSender, errors, longBodies, maxBodyBytes, access::maySell);
+    CheckoutQueries checkouts = new CheckoutQueries(journal);
+    TicketRoutes door =
+        new TicketRoutes(ticketSender, new DoorMetrics(node.metrics()), maxBodyBytes);
+    TicketQueries tickets = new TicketQueries(journal);
+    FeedRoutes feed = new FeedRoutes(replicas);
+    RevenueReportRoute report = new RevenueReportRoute(reports(CheckoutPaths.SALES));
+    TakingsRoute takings = new TakingsRoute(reports(CheckoutPaths.TAKINGS));
+    ScanQueries scans = new ScanQueries(replicas);
+    CallOffRoutes callOffs = new CallOffRoutes(leader, journal, options, config.http());
+
+    routes
+        .post(BUY, ApiPaths.CHECKOUTS, steps.creating(sales::create))
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", steps.buying("confirm", sales::confirm))
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/release", steps.measured("release", sales::release))
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/extend", steps.measured("extend", sales::extend))
+        .get(BUY, ApiPaths.CHECKOUTS + "/{id}", checkouts::checkout)
+        .post(ADMIT, ApiPaths.ADMISSIONS, door::admit)
+        .get(BUY, ApiPaths.CHECKOUTS + "/{id}" + ApiPaths.TICKETS, tickets::ofCheckout)
+        .get(ADMIT, ApiPaths.ADMISSIONS, tickets::count)
+        .get(ADMIT, ApiPaths.TICKETS + "/{code}", tickets::ticket)
+        .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.TICKETS, tickets::ofOrder)
+        .post(SELL, ApiPaths.ORDERS + "/{number}/tickets/{unit}/replace", door::replace)
+        .get(SELL, ApiPaths.REFUND_OPTIONS, options)
+        .get(SELL, ApiPaths.CHECKOUTS, checkouts::checkouts)
+        .post(
+            SELL,
+            ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS,
+            steps.measured("cancel", sales::cancel))
+        .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, checkouts::cancellations)
+        .post(
+            SELL,
+            ApiPaths.ORDERS + "/{number}" + ApiPaths.EXCHANGES,
+            steps.measured("exchange", new ExchangeRoute(sales, options)))
+        .get(READ, ApiPaths.CANCELLED_UNITS, checkouts::cancelledUnits)
+        .get(SELL, ApiPaths.EVENTS, feed::page)
+        .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, feed.stream(streams))
+        .get(SELL, ApiPaths.SALES_REPORT, report::sales)
+        .get(SELL, ApiPaths.DAY_REPORT, report::days)
+        .get(SELL, ApiPaths.TAKINGS, takings)
+        .get(SELL, ApiPaths.ORDER_REPORT, scans::orders)
+        .get(SELL, ApiPaths.MINUTE_REPORT, scans::minutes)
+        .post(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.PAYOUTS, callOffs::payOut)
+        .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.PAYOUTS, callOffs::payouts)
+        .post(OPERATE, ApiPaths.POOLS + "/{name}" + ApiPaths.CALL_OFF, callOffs::callOff);
+  }
+
+  private RevenueReports reports(String path) {
+    return new RevenueReports(
+        path, replicas, leader::leader, node.config().http().requestDeadline());
+  }
+
+  @Override
+  public CustomerPurchases withCustomer() {
+    return new JournalPurchases(checkoutSender, errors);
+  }
+
+  @Override
+  public NodeDetails.Purchases successful() {
+    return steps.successful();
+  }
+}

@@ -1,0 +1,140 @@
+package toystore.sales.frontend.calloff;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import toystore.client.Deadline;
+import toystore.frontend.http.BodyFields;
+import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
+import toystore.frontend.leader.NodeErrors;
+import toystore.node.access.IdentifiedClient;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.CallOff;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.Price;
+import toystore.protocol.calloff.CallOffChoices;
+import toystore.protocol.calloff.CallOffChoices.Choice;
+import toystore.protocol.calloff.PayoutMessage;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.OrderProof;
+import toystore.sales.frontend.http.JournalQueries;
+import toystore.sales.frontend.http.RefundOptions;
+import toystore.sales.message.CallOffMessage;
+import toystore.settings.HttpSettings;
+
+/** Passes call-offs and payouts on to the order leader. They are rare, so they need no batches. */
+public record CallOffRoutes(
+    LeaderClient orders, JournalQueries journal, RefundOptions options, HttpSettings http) {
+  public void callOff(ServerRequest request, ServerResponse response) throws Exception {
+    BodyFields body =
+        BodyFields.read(
+            request,
+            http.maxBodyBytes(),
+            "dry_run",
+            "products",
+            "cancel_others",
+            "fair_share",
+            "number");
+    Deadline deadline = Deadline.in(http.requestDeadline());
+    var message =
+        new CallOffMessage(
+            InputLimits.checkName(request.path().pathParameters().get("name")),
+            body.has("number") ? body.number("number", 1, Long.MAX_VALUE) : null,
+            choices(body),
+            isSet(body, "dry_run"),
+            options.allowAmounts(),
+            IdentifiedClient.currentName(),
+            deadline.left().toMillis());
+    if (!message.amounts() && message.choices().hasPartialAmounts()) {
+      options.requireAmounts("a call-off with an amount or the fair share");
+    }
+    ApiResponses.sendLargeData(
+        request, response, ask(ApiPaths.CALL_OFF, message, CallOff.class, deadline));
+  }
+
+  private static boolean isSet(BodyFields body, String field) {
+    return body.has(field) && body.flag(field);
+  }
+
+  private static CallOffChoices choices(BodyFields body) {
+    boolean cancelOthers = isSet(body, "cancel_others");
+    boolean fairShare = isSet(body, "fair_share");
+    if (cancelOthers && fairShare) {
+      throw ApiException.badRequest(
+          "cancel_others and fair_share both choose for all other products; give only one");
+    }
+    JsonNode items = body.object().path("products");
+    if (body.has("products") && (!items.isArray() || items.size() > CallOffChoices.MAX_NAMED)) {
+      throw ApiException.badRequest(
+          "products must be a list of at most " + CallOffChoices.MAX_NAMED + " choices");
+    }
+    Map<String, CallOffChoices.Named> named = new TreeMap<>();
+    for (JsonNode node : items) {
+      BodyFields item = BodyFields.of(node, "each of products", "name", "cancel", "amount");
+      String name = InputLimits.checkName(item.text("name"));
+      if (named.put(name, new CallOffChoices.Named(name, choice(name, item))) != null) {
+        throw ApiException.badRequest("the product '" + name + "' has two choices");
+      }
+    }
+    return new CallOffChoices(
+        List.copyOf(named.values()),
+        cancelOthers ? Choice.CANCEL : fairShare ? Choice.FAIR_SHARE : null);
+  }
+
+  private static Choice choice(String name, BodyFields item) {
+    if (isSet(item, "cancel") == item.has("amount")) {
+      throw ApiException.badRequest(
+          "the product '" + name + "' needs either cancel with the value true, or an amount");
+    }
+    if (item.has("amount") && item.cents("amount") > Price.MAX_CENTS) {
+      throw ApiException.badRequest("amount must be at most " + new Price(Price.MAX_CENTS));
+    }
+    return item.has("amount") ? Choice.each(item.cents("amount")) : Choice.CANCEL;
+  }
+
+  public void payOut(ServerRequest request, ServerResponse response) throws IOException {
+    BodyFields body = BodyFields.read(request, http.maxBodyBytes(), "paid_by");
+    long order = RequestParameters.orderNumber(request);
+    String paidBy = body.paidBy();
+    if (paidBy == null) {
+      throw ApiException.badRequest(
+          "paid_by must say how the buyer got the money, such as cash or card");
+    }
+    var message =
+        new PayoutMessage(
+            IdempotencyKey.id(request, order + ApiPaths.PAYOUTS),
+            order,
+            paidBy,
+            IdentifiedClient.currentName());
+    OrderProof proof = ProofHeader.of(request);
+    PayoutMessage.Answer answer =
+        ask(
+            (proof == null ? "" : OrderProof.PREFIX) + ApiPaths.PAYOUTS,
+            proof == null ? message : new PayoutMessage.Proven(message, proof),
+            PayoutMessage.Answer.class,
+            Deadline.in(http.requestDeadline()));
+    var _ = IdempotencyKey.reportReplay(request, response, answer.replayed());
+    ApiResponses.sendData(request, response, answer.payout());
+  }
+
+  public void payouts(ServerRequest request, ServerResponse response) throws Exception {
+    long order = RequestParameters.orderNumber(request);
+    journal.relay(request, response, ApiPaths.ORDERS + "/" + order + ApiPaths.PAYOUTS);
+  }
+
+  private <T> T ask(String path, Object message, Class<T> answer, Deadline deadline)
+      throws IOException {
+    NodeReply reply = orders.call(path, MessageCodec.toCbor(message), deadline);
+    return MessageCodec.fromCbor(NodeErrors.bodyOfMessage(reply), answer);
+  }
+}

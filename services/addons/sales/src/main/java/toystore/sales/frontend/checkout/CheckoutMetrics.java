@@ -1,0 +1,114 @@
+package toystore.sales.frontend.checkout;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.FailureStatus;
+import toystore.node.metrics.Meters;
+import toystore.node.metrics.TimerBuckets;
+import toystore.protocol.message.NodeDetails;
+
+/**
+ * Counts the requests that change checkouts or cancel orders, and measures how long they take. All
+ * counters exist from the start of the front end, so that the first failure is an increase.
+ */
+public final class CheckoutMetrics {
+  private final MeterRegistry registry;
+  private final LongAdder bought = new LongAdder();
+  private final LongAdder boughtNanos = new LongAdder();
+
+  public CheckoutMetrics(MeterRegistry registry) {
+    this.registry = registry;
+  }
+
+  /** The successes of the steps that {@link #buying} measures. */
+  public NodeDetails.Purchases successful() {
+    return new NodeDetails.Purchases(bought.sum(), boughtNanos.sum() / 1e6);
+  }
+
+  /** The handler of a step, whose checkout may have to wait in a queue. */
+  @FunctionalInterface
+  public interface Step {
+    /** Answers with status 200, and returns whether the checkout waits. */
+    boolean handle(ServerRequest request, ServerResponse response) throws Exception;
+  }
+
+  /** Like {@link #buying}, with the further outcome {@code waiting}, which reserves nothing. */
+  public Handler creating(Step create) {
+    return timed("create", create, counter("create", "waiting"), true);
+  }
+
+  /** Like {@link #measured}, for a step that every buyer waits for. */
+  public Handler buying(String step, Handler handler) {
+    return timed(step, neverWaiting(handler), null, true);
+  }
+
+  /** The time of a refusal counts too: a confirm that comes too late ends as one. */
+  public Handler measured(String step, Handler handler) {
+    return timed(step, neverWaiting(handler), null, false);
+  }
+
+  private static Step neverWaiting(Handler handler) {
+    return (request, response) -> {
+      handler.handle(request, response);
+      return false;
+    };
+  }
+
+  private Handler timed(String step, Step handler, @Nullable Counter waiting, boolean buying) {
+    Timer decided =
+        TimerBuckets.CHECKOUT.timer(
+            registry,
+            "toystore.checkout.seconds",
+            "Time that the front end needed for a step that succeeded or got status 409.",
+            "step",
+            step);
+    Counter ok = counter(step, "ok");
+    Counter refused = counter(step, "refused");
+    Counter badRequest = counter(step, "bad_request");
+    Counter unavailable = counter(step, "unavailable");
+    return (request, response) -> {
+      long begun = System.nanoTime();
+      int status = 503;
+      Counter outcome = refused;
+      try {
+        outcome = handler.handle(request, response) ? requireNonNull(waiting) : ok;
+        status = 200;
+      } catch (RuntimeException e) {
+        status = FailureStatus.of(e);
+        throw e;
+      } finally {
+        if (status == 200 || status == 409) {
+          long nanos = System.nanoTime() - begun;
+          decided.record(nanos, NANOSECONDS);
+          if (buying && status == 200) {
+            boughtNanos.add(nanos);
+            bought.increment();
+          }
+          outcome.increment();
+        } else {
+          (status < 500 ? badRequest : unavailable).increment();
+        }
+      }
+    };
+  }
+
+  private Counter counter(String step, String outcome) {
+    return Meters.counter(
+        registry,
+        "toystore.checkout.requests",
+        "Steps of checkouts and cancellations by outcome.",
+        "step",
+        step,
+        "outcome",
+        outcome);
+  }
+}

@@ -1,0 +1,178 @@
+package toystore.sales.frontend.checkout;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import toystore.frontend.http.BodyFields;
+import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
+import toystore.node.admission.LongBodies;
+import toystore.node.http.ApiResponses;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+
+/** The requests that change checkouts or cancel orders. */
+public record CheckoutRoutes(
+    CheckoutSender leader,
+    CheckoutRefusals refusals,
+    LongBodies baskets,
+    int maxBodyBytes,
+    BooleanSupplier maySell) {
+  /** The largest basket fits, even if each character of its names is escaped. */
+  static final int MAX_BASKET_BYTES = 2 << 20;
+
+  /** Returns whether the checkout waits in a queue. */
+  public boolean create(ServerRequest request, ServerResponse response) throws Exception {
+    CheckoutRequest.Create basket = basket(request);
+    if (basket.paidBy() != null && !maySell.getAsBoolean()) {
+      throw new ApiException(
+          403, "paid_by says that staff have taken the money, so it needs the role sell");
+    }
+    CheckoutAnswer answer = leader.decide(basket);
+    answer(request, response, basket, answer);
+    return answer instanceof CheckoutAnswer.Done done
+        && done.checkout().state() == Checkout.State.WAITING;
+  }
+
+  private CheckoutRequest.Create basket(ServerRequest request) throws Exception {
+    byte[] body = BodyFields.receive(request, MAX_BASKET_BYTES);
+    return baskets.inTurn(body, 1, () -> basket(request, body));
+  }
+
+  private static CheckoutRequest.Create basket(ServerRequest request, byte[] bytes) {
+    BodyFields body =
+        BodyFields.parse(
+            bytes,
+            "lines",
+            "customer",
+            "reference",
+            "expires_in",
+            "expected_total",
+            "confirm",
+            "wait",
+            "paid_by");
+    return new CheckoutRequest.Create(
+        IdempotencyKey.id(request, ApiPaths.CHECKOUTS),
+        lines(body.list("lines", Basket.MAX_LINES)),
+        body.optionalText("customer", InputLimits.MAX_LABEL),
+        body.optionalText("reference", InputLimits.MAX_LABEL),
+        body.has("expires_in") ? seconds(body) : Basket.DEFAULT_SECONDS,
+        body.has("expected_total") ? body.cents("expected_total") : null,
+        body.has("confirm") && body.flag("confirm"),
+        waits(body) ? true : null,
+        body.paidBy());
+  }
+
+  private static boolean waits(BodyFields body) {
+    if (!body.has("wait") || !body.flag("wait")) {
+      return false;
+    }
+    if (!body.has("customer")) {
+      throw ApiException.badRequest(
+          "wait needs a customer, because each customer has one place in a queue");
+    }
+    if (body.has("confirm") && body.flag("confirm")) {
+      throw ApiException.badRequest(
+          "wait cannot be combined with confirm; confirm the checkout when it is reserved");
+    }
+    return true;
+  }
+
+  /** Adds up the lines of each product, in the order of their first mention. */
+  static List<Basket.Line> lines(JsonNode items) {
+    Map<String, Integer> units = new LinkedHashMap<>();
+    for (int i = 0; i < items.size(); i++) {
+      BodyFields line = BodyFields.of(items.get(i), "line " + (i + 1), "name", "quantity");
+      try {
+        String name = InputLimits.checkName(line.text("name"));
+        if (units.merge(name, line.quantity(), Integer::sum) > InputLimits.MAX_QUANTITY) {
+          throw ApiException.badRequest(
+              "the lines of '"
+                  + name
+                  + "' add up to more than "
+                  + InputLimits.MAX_QUANTITY
+                  + " units");
+        }
+      } catch (ApiException e) {
+        throw new ApiException(400, "line " + (i + 1) + ": " + e.getMessage(), e);
+      }
+    }
+    return units.entrySet().stream()
+        .map(line -> new Basket.Line(line.getKey(), line.getValue()))
+        .toList();
+  }
+
+  private static int seconds(BodyFields body) {
+    return (int) body.number("expires_in", 1, Basket.MAX_SECONDS);
+  }
+
+  public void confirm(ServerRequest request, ServerResponse response) throws InterruptedException {
+    BodyFields body = BodyFields.read(request, maxBodyBytes, "if_expired");
+    boolean retry =
+        switch (body.has("if_expired") ? body.text("if_expired") : "refuse") {
+          case "refuse" -> false;
+          case "retry" -> true;
+          default -> throw ApiException.badRequest("if_expired must be refuse or retry");
+        };
+    answer(request, response, new CheckoutRequest.Confirm(checkout(request), retry));
+  }
+
+  public void release(ServerRequest request, ServerResponse response) throws InterruptedException {
+    var _ = BodyFields.read(request, maxBodyBytes);
+    answer(request, response, new CheckoutRequest.Release(checkout(request)));
+  }
+
+  public void extend(ServerRequest request, ServerResponse response) throws InterruptedException {
+    int seconds = seconds(BodyFields.read(request, maxBodyBytes, "expires_in"));
+    UUID checkout = checkout(request);
+    answer(
+        request,
+        response,
+        new CheckoutRequest.Extend(
+            IdempotencyKey.id(request, checkout.toString()), checkout, seconds));
+  }
+
+  public void cancel(ServerRequest request, ServerResponse response) throws InterruptedException {
+    CheckoutRequest cancel = CancellationBody.read(request, maxBodyBytes);
+    answer(request, response, cancel, leader.decide(cancel, ProofHeader.of(request)));
+  }
+
+  static UUID checkout(ServerRequest request) {
+    return InputLimits.checkoutId(request.path().pathParameters().get("id"));
+  }
+
+  private void answer(ServerRequest request, ServerResponse response, CheckoutRequest sale)
+      throws InterruptedException {
+    answer(request, response, sale, leader.decide(sale));
+  }
+
+  private void answer(
+      ServerRequest request, ServerResponse response, CheckoutRequest sale, CheckoutAnswer answer)
+      throws InterruptedException {
+    switch (answer) {
+      case CheckoutAnswer.Done done -> send(request, response, done.view(), done.replayed());
+      case CheckoutAnswer.Cancelled done ->
+          send(request, response, done.cancellation(), done.replayed());
+      case CheckoutAnswer.Refunded done -> send(request, response, done.view(), done.replayed());
+      case CheckoutAnswer.Failed(var problem)
+          when sale instanceof CheckoutRequest.Extend && problem.code() == 409 ->
+          throw refusals.noneLeft(problem.message());
+      case CheckoutAnswer other -> throw refusals.error(other);
+    }
+  }
+
+  static void send(ServerRequest request, ServerResponse response, Object data, boolean replayed) {
+    var _ = IdempotencyKey.reportReplay(request, response, replayed);
+    ApiResponses.sendLargeData(request, response, data);
+  }
+}

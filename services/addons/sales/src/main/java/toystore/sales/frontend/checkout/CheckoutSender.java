@@ -1,0 +1,277 @@
+package toystore.sales.frontend.checkout;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.frontend.leader.Attempt;
+import toystore.frontend.leader.Forwarder;
+import toystore.frontend.leader.NodeErrors;
+import toystore.node.admission.Cost;
+import toystore.node.admission.KnownSizes;
+import toystore.node.admission.MemoryBudget;
+import toystore.node.admission.Visit;
+import toystore.node.failure.OverloadedException;
+import toystore.node.rpc.Arrivals;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.DeadlineItem;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.OrderProof;
+import toystore.sales.frontend.http.ProvenWrite;
+import toystore.settings.StoreConfig;
+
+/** Lets the order leader decide what the journal records: checkouts and cancellations. */
+public final class CheckoutSender implements AutoCloseable {
+  private static final Duration MAX_PAUSE = Duration.ofMillis(100);
+
+  /** A request for which the leader had no room is taken to be this many times larger. */
+  private static final int GROWTH = 8;
+
+  /** This is no refusal: the call may be a repetition of one that had room, and an effect. */
+  private static final Attempt<CheckoutAnswer> NO_ROOM =
+      new Attempt.Undecided<>("too many requests to large checkouts wait");
+
+  private final LeaderClient orders;
+  private final Duration timeout;
+  private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> newCheckouts;
+
+  /** A payment is confirmed even while the catalog is down, so it never waits behind a basket. */
+  private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> logOnly;
+
+  /**
+   * Returns and late payments need the catalog, but do not wait behind the crowd of new baskets.
+   */
+  private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> followUps;
+
+  /** The bytes that waiting requests may have. The queues limit only their number. */
+  private final MemoryBudget memory = new MemoryBudget();
+
+  /** What the requests to a checkout or with a key cost, as far as their answers have shown. */
+  private final KnownSizes<Object> sizes = new KnownSizes<>();
+
+  /** Whether a leader has accepted a batch, so that a later refusal can follow an effect. */
+  private volatile boolean accepted;
+
+  /**
+   * Whether the store may have level 5, so that a refusal can come from a leader that is behind.
+   */
+  private volatile boolean mayHaveSeasons;
+
+  public CheckoutSender(LeaderClient orders, StoreConfig config) {
+    this.orders = orders;
+    this.timeout = config.http().requestDeadline();
+    this.newCheckouts =
+        new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches(false));
+    this.followUps =
+        new Forwarder<>("release-batch", config.batch(), 1, MAX_PAUSE, new Batches(true));
+    this.logOnly =
+        new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches(true));
+  }
+
+  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  CheckoutAnswer decide(CheckoutRequest request) throws InterruptedException {
+    return decide(request, null);
+  }
+
+  /** Like {@link #decide(CheckoutRequest)}, for a request that names an order. */
+  CheckoutAnswer decide(CheckoutRequest request, @Nullable OrderProof proof)
+      throws InterruptedException {
+    int bytes = request.bytes();
+    if (!memory.tryReserve(bytes)) {
+      throw new OverloadedException("too many large baskets wait");
+    }
+    try {
+      Deadline deadline = Visit.current().deadline(timeout);
+      CheckoutAnswer answer = forward(request, proof, deadline);
+      return answer instanceof CheckoutAnswer.Lapsed
+              && request instanceof CheckoutRequest.Confirm confirm
+          ? forward(new CheckoutRequest.Retake(confirm.checkout()), null, deadline)
+          : answer;
+    } finally {
+      memory.release(bytes);
+    }
+  }
+
+  private CheckoutAnswer forward(
+      CheckoutRequest request, @Nullable OrderProof proof, Deadline deadline)
+      throws InterruptedException {
+    Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> lane =
+        switch (request) {
+          case CheckoutRequest.Create _, CheckoutRequest.Purchase _ -> newCheckouts;
+          case CheckoutRequest.Confirm _, CheckoutRequest.Extend _ -> logOnly;
+          case CheckoutRequest.Cancel cancel -> cancel.restock() ? followUps : logOnly;
+          case CheckoutRequest.Release _, CheckoutRequest.Retake _, CheckoutRequest.Swap _ ->
+              followUps;
+        };
+    return lane.decide(
+        new ProvenWrite<>(request, proof),
+        request instanceof CheckoutRequest.Keyed keyed ? keyed.keyId() : null,
+        deadline);
+  }
+
+  /**
+   * Sends each batch with one call. Only the leader knows the size of a checkout. A request for
+   * which it has no room goes to the back of the queue as a larger one, and at last travels alone.
+   */
+  private final class Batches
+      implements Batcher.Send<DeadlineItem<ProvenWrite<CheckoutRequest>>, Attempt<CheckoutAnswer>> {
+    private final boolean servesOldest;
+
+    Batches(boolean servesOldest) {
+      this.servesOldest = servesOldest;
+    }
+
+    @Override
+    public boolean servesOldest() {
+      return servesOldest;
+    }
+
+    @Override
+    public Cost cost(DeadlineItem<ProvenWrite<CheckoutRequest>> waiting) {
+      CheckoutRequest request = waiting.item().request();
+      UUID subject =
+          request instanceof CheckoutRequest.ToCheckout to
+              ? to.checkout()
+              : ((CheckoutRequest.Keyed) request).keyId();
+      return new Cost(subject, Math.max(request.bytes(), sizes.of(subject)));
+    }
+
+    @Override
+    public List<Attempt<CheckoutAnswer>> send(
+        List<DeadlineItem<ProvenWrite<CheckoutRequest>>> batch) throws IOException {
+      List<Attempt<CheckoutAnswer>> attempts =
+          Arrivals.of(batch, write -> write.request().repetitionId())
+              .sendWith(() -> call(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
+      Set<Cost> tooLow = new HashSet<>();
+      List<CheckoutRow> seen = new ArrayList<>();
+      for (int i = 0; i < attempts.size(); i++) {
+        if (attempts.get(i).equals(NO_ROOM)) {
+          tooLow.add(cost(batch.get(i)));
+        } else if (attempts.get(i)
+            instanceof Attempt.Decided<CheckoutAnswer>(CheckoutAnswer.Done done)) {
+          seen.add(done.checkout());
+        }
+      }
+      tooLow.forEach(
+          cost -> sizes.assume(cost.subject(), Math.min(GROWTH * cost.bytes(), ByteBudget.BYTES)));
+      seen.forEach(checkout -> sizes.measured(checkout.id(), checkout.bytes()));
+      return attempts;
+    }
+  }
+
+  private List<Attempt<CheckoutAnswer>> call(
+      List<ProvenWrite<CheckoutRequest>> writes, Deadline deadline) throws IOException {
+    return ProvenWrite.send(
+        writes,
+        (requests, proofs) -> send(CheckoutPaths.REQUESTS, requests, proofs, deadline),
+        (reply, requests) -> {
+          if (reply.ok()) {
+            mayHaveSeasons = true;
+          }
+          return reply.status() == CheckoutPaths.NOT_UPGRADED
+              ? callRelease13(requests, NodeErrors.ofMessage(reply), deadline)
+              : attempts(reply, requests.size());
+        });
+  }
+
+  /**
+   * A leader of release 1.3.0 refuses every batch while its store is below level 5. It has a path
+   * for cancellations at level 4, and one that checks no level.
+   */
+  private List<Attempt<CheckoutAnswer>> callRelease13(
+      List<CheckoutRequest> requests, ApiException why, Deadline deadline) throws IOException {
+    Attempt<CheckoutAnswer> tooNew =
+        mayHaveSeasons
+            ? new Attempt.Undecided<>(why.problem().message())
+            : new Attempt.Refused<>(why.problem());
+    List<CheckoutRequest> known = upTo(FeatureLevel.TICKETS, requests);
+    NodeReply reply =
+        known.stream().anyMatch(CheckoutRequest.Cancel.class::isInstance)
+            ? send(CheckoutPaths.RELEASE_1_3_REFUNDS, known, null, deadline)
+            : null;
+    if (reply == null || reply.status() == CheckoutPaths.NOT_UPGRADED) {
+      known = upTo(FeatureLevel.CHECKOUTS, requests);
+      if (known.isEmpty()) {
+        return Collections.nCopies(requests.size(), tooNew);
+      }
+      List<CheckoutRequest> anonymous = known.stream().map(CheckoutRequest::anonymous).toList();
+      reply = send(CheckoutPaths.RELEASE_1_3_REQUESTS, anonymous, null, deadline);
+    }
+    if (reply.status() == 404) {
+      throw new IOException("an upgraded leader has taken over");
+    }
+    Set<CheckoutRequest> sent = Set.copyOf(known);
+    Iterator<Attempt<CheckoutAnswer>> ofSent = attempts(reply, known.size()).iterator();
+    return requests.stream().map(each -> sent.contains(each) ? ofSent.next() : tooNew).toList();
+  }
+
+  private static List<CheckoutRequest> upTo(int level, List<CheckoutRequest> requests) {
+    return requests.stream().filter(request -> request.level() <= level).toList();
+  }
+
+  /** A leader of release 1.3.0 cannot read that it may divide a refund, and never does. */
+  private NodeReply send(
+      String path,
+      List<CheckoutRequest> requests,
+      @Nullable List<OrderProof> proofs,
+      Deadline deadline)
+      throws IOException {
+    var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests, proofs);
+    NodeReply reply = orders.call(path, MessageCodec.toCbor(batch), deadline);
+    if (!NodeErrors.isUnreadable(reply)) {
+      return reply;
+    }
+    List<CheckoutRequest> known = requests.stream().map(CheckoutRequest::undivided).toList();
+    return known.equals(requests) ? reply : send(path, known, proofs, deadline);
+  }
+
+  private List<Attempt<CheckoutAnswer>> attempts(NodeReply reply, int count) throws IOException {
+    if (reply.ok()) {
+      accepted = true;
+      return MessageCodec.fromCbor(reply.body(), CheckoutAnswer.Batch.class).answers().stream()
+          .map(CheckoutSender::attempt)
+          .toList();
+    }
+    if (accepted && NodeErrors.isNotUpgraded(reply)) {
+      // This node is behind. The same call may have reached the leader before it, with effect.
+      throw new IOException("the order leader answered " + reply.status());
+    }
+    ApiException error = NodeErrors.ofMessage(reply);
+    if (error.status() != 503) {
+      throw error;
+    }
+    // An upgrade takes longer than a client should wait.
+    return Collections.nCopies(count, new Attempt.Refused<>(error.problem()));
+  }
+
+  private static Attempt<CheckoutAnswer> attempt(CheckoutAnswer answer) {
+    return switch (answer) {
+      case CheckoutAnswer.Undecided(String why) -> new Attempt.Undecided<>(why);
+      case CheckoutAnswer.NoRoom _ -> NO_ROOM;
+      default -> new Attempt.Decided<>(answer);
+    };
+  }
+
+  @Override
+  public void close() {
+    newCheckouts.close();
+    logOnly.close();
+    followUps.close();
+  }
+}

@@ -1,0 +1,59 @@
+package toystore.sales.frontend.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import toystore.frontend.http.BodyFields;
+import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
+import toystore.node.access.IdentifiedClient;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Exchange;
+import toystore.protocol.api.Refund;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.sales.frontend.http.RefundOptions;
+
+/** Answers {@code POST /orders/{number}/exchanges}. */
+public record ExchangeRoute(CheckoutRoutes sales, RefundOptions options) implements Handler {
+
+  @Override
+  public void handle(ServerRequest request, ServerResponse response) throws Exception {
+    byte[] body = BodyFields.receive(request, CheckoutRoutes.MAX_BASKET_BYTES);
+    CheckoutRequest swap = sales.baskets().inTurn(body, 1, () -> read(request, body));
+    options.requireAmounts("an exchange");
+    CheckoutAnswer answer = sales.leader().decide(swap, ProofHeader.of(request));
+    if (!(answer instanceof CheckoutAnswer.Done done)) {
+      throw sales.refusals().error(answer);
+    }
+    Refund old = requireNonNull(done.exchanged()).view();
+    Checkout now = done.view();
+    CheckoutRoutes.send(
+        request,
+        response,
+        new Exchange(old, now, now.total().subtract(old.amount())),
+        done.replayed());
+  }
+
+  private static CheckoutRequest read(ServerRequest request, byte[] bytes) {
+    BodyFields body =
+        BodyFields.parse(bytes, "units", "lines", "expected_difference", "paid_by", "if_unused");
+    long order = RequestParameters.orderNumber(request);
+    JsonNode units = body.list("units", Refund.MAX_UNITS);
+    return new CheckoutRequest.Swap(
+        IdempotencyKey.id(request, order + ApiPaths.EXCHANGES),
+        order,
+        CancellationBody.units(units, units.size()),
+        CheckoutRoutes.lines(body.list("lines", Basket.MAX_LINES)),
+        body.has("expected_difference") ? body.cents("expected_difference", true) : null,
+        body.paidBy(),
+        !body.has("if_unused") || body.flag("if_unused"),
+        IdentifiedClient.currentName());
+  }
+}

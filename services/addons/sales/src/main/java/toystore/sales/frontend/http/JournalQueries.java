@@ -1,0 +1,69 @@
+package toystore.sales.frontend.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.PathPrefix;
+import toystore.frontend.leader.OrderReader;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.codec.Json;
+
+/** Passes queries for what the journal records on to any order replica. */
+public record JournalQueries(OrderReader replicas) {
+  /** The answer for a client, and the position after which the next page begins. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Page(byte[] json, boolean empty, @Nullable String next) {
+    public static Page of(byte[] body) throws IOException {
+      JsonNode found = Json.tree(body);
+      JsonNode data = found.path("data");
+      return new Page(
+          Json.toJson(new ApiResponses.Data(data)), data.isEmpty(), found.path("next").textValue());
+    }
+  }
+
+  /** Answers with one page, and links to the next. Refuses other parameters than these. */
+  public void relay(
+      ServerRequest request, ServerResponse response, String path, String... parameters)
+      throws Exception {
+    relayBelow("", request, response, path, parameters);
+  }
+
+  /** Like {@link #relay}, for a replica's path that has a prefix before the public one. */
+  public void relayBelow(
+      String prefix,
+      ServerRequest request,
+      ServerResponse response,
+      String path,
+      String... parameters)
+      throws Exception {
+    RequestParameters.allowOnly(request, parameters);
+    Map<String, String> query = new LinkedHashMap<>();
+    for (String name : parameters) {
+      String value = RequestParameters.text(request, name);
+      if (value != null) {
+        query.put(name, InputLimits.checkText(name, value, InputLimits.MAX_LABEL));
+      }
+    }
+    String after = query.get("after");
+    Page found;
+    String next;
+    // A replica looks at a bounded number of records, of which none may be for this client.
+    do {
+      found = replicas.readInTurn(ApiPaths.withQuery(prefix + path, query), Page::of);
+      next = found.next();
+    } while (next != null && !next.equals(query.put("after", next)) && found.empty());
+    if (next != null && !next.equals(after)) {
+      PathPrefix.linkToNext(request, response, ApiPaths.withQuery(path, query));
+    }
+    response.header(HeaderNames.CACHE_CONTROL, "no-store");
+    ApiResponses.sendLarge(request, response, found.json());
+  }
+}

@@ -1,0 +1,108 @@
+package toystore.sales.frontend.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.node.admission.MemoryBudget;
+import toystore.node.failure.OverloadedException;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.ContentTag;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.api.SalesRow;
+
+/** Answers {@code GET /reports/sales} and {@code GET /reports/days}. */
+public record RevenueReportRoute(RevenueReports reports) {
+  private static final String PRODUCT = "product";
+  private static final int MAX_PRODUCTS = 100;
+
+  /** Rows whose memory is reserved until they are sent. */
+  private record Snapshot(String tag, List<RevenueSum> rows) {
+    int bytes() {
+      return rows.size() * RevenueSum.BYTES;
+    }
+  }
+
+  private record DayRow(
+      @Nullable String day,
+      long sold,
+      long cancelled,
+      BigDecimal revenue,
+      BigDecimal refunded,
+      BigDecimal net) {
+    static DayRow of(RevenueSum sum) {
+      SalesRow row = sum.row(SalesQuery.By.DAY);
+      return new DayRow(
+          row.day(), row.sold(), row.cancelled(), row.revenue(), row.refunded(), row.net());
+    }
+  }
+
+  public void sales(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request, "by", "from", "to", "zone", PRODUCT);
+    SalesQuery query = SalesQuery.parse(name -> RequestParameters.text(request, name));
+    Set<String> products = products(request);
+    send(
+        request,
+        response,
+        query,
+        totals -> totals.sortedRows(products),
+        sum -> sum.row(query.by()));
+  }
+
+  /** Shares its pass over the orders with the report by product of the same days. */
+  public void days(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request, "from", "to", "zone");
+    SalesQuery days = SalesQuery.parse(name -> RequestParameters.text(request, name));
+    SalesQuery query = new SalesQuery(SalesQuery.By.PRODUCT, days.from(), days.to(), days.zone());
+    send(request, response, query, RevenueTotals::days, DayRow::of);
+  }
+
+  private static Set<String> products(ServerRequest request) {
+    if (!request.query().contains(PRODUCT)) {
+      return Set.of();
+    }
+    List<String> names = request.query().all(PRODUCT);
+    if (names.isEmpty() || names.size() > MAX_PRODUCTS) {
+      throw ApiException.badRequest(
+          "product must be given with a name, at most " + MAX_PRODUCTS + " times");
+    }
+    return names.stream().map(InputLimits::checkName).collect(Collectors.toSet());
+  }
+
+  private void send(
+      ServerRequest request,
+      ServerResponse response,
+      SalesQuery query,
+      Function<RevenueTotals, List<RevenueSum>> rows,
+      Function<RevenueSum, ?> view)
+      throws Exception {
+    String asked = request.path().path() + "?" + request.query().rawValue();
+    Snapshot report =
+        reports.read(query, totals -> snapshot(asked + " " + totals.place(), rows.apply(totals)));
+    try {
+      response.header(HeaderNames.CACHE_CONTROL, "no-store");
+      response.header(HeaderNames.ETAG, report.tag());
+      ApiResponses.sendList(request, response, report.rows(), view);
+    } finally {
+      MemoryBudget.SENDING.release(report.bytes());
+    }
+  }
+
+  private static Snapshot snapshot(String state, List<RevenueSum> rows) {
+    Snapshot report = new Snapshot(ContentTag.of(state.getBytes(UTF_8)), rows);
+    if (!MemoryBudget.SENDING.tryReserve(report.bytes())) {
+      throw new OverloadedException("too many long answers are being sent");
+    }
+    return report;
+  }
+}

@@ -1,0 +1,186 @@
+package toystore.sales.frontend.report;
+
+import static java.util.Objects.requireNonNullElseGet;
+
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.frontend.leader.OrderReader;
+import toystore.node.admission.Bulkhead;
+import toystore.node.admission.Cost;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.RevenuePage;
+import toystore.protocol.message.MessageCodec;
+
+/**
+ * Adds up reports, and keeps the latest ones. A repeated request then reads only what has happened
+ * since, and one that has run out of time continues where it was.
+ */
+public final class RevenueReports {
+  /** Twice the products of a store, so a report by product and that of one day always fit. */
+  static final int MAX_ROWS = 200_000;
+
+  static final int MAX_KEPT = 16;
+
+  /** The rows of all kept reports. Each takes about 200 bytes. */
+  private static final int MAX_KEPT_ROWS = 300_000;
+
+  /** A report that a request has begun. Its monitor guards the totals. */
+  private static final class Kept {
+    final RevenueTotals totals;
+    volatile int rows;
+    volatile boolean wasComplete;
+
+    Kept(SalesQuery.By by) {
+      totals = new RevenueTotals(by, MAX_ROWS);
+    }
+  }
+
+  private final String pages;
+  private final OrderReader replicas;
+  private final Supplier<@Nullable String> leader;
+  private final Duration timeout;
+
+  /** New reports take turns. So do the others, which therefore wait for no whole pass. */
+  private final Bulkhead firstPasses = new Bulkhead(1, "reports");
+
+  private final Bulkhead updates = new Bulkhead(1, "reports");
+
+  /** Guarded by this, least recently used first. A rush of buyers may take the memory. */
+  private final SequencedMap<SalesQuery, SoftReference<Kept>> kept = new LinkedHashMap<>();
+
+  /**
+   * @param pages the path at which the replicas have the pages
+   * @param leader returns the name of the order leader, or null
+   */
+  public RevenueReports(
+      String pages, OrderReader replicas, Supplier<@Nullable String> leader, Duration timeout) {
+    this.pages = pages;
+    this.replicas = replicas;
+    this.leader = leader;
+    this.timeout = timeout;
+  }
+
+  /**
+   * Brings a report up to a moment after this call began.
+   *
+   * @param use gets the totals, while no other thread changes them
+   */
+  <T> T read(SalesQuery query, Function<RevenueTotals, T> use) throws Exception {
+    Deadline deadline = Deadline.in(timeout);
+    return (wasComplete(query) ? updates : firstPasses)
+        .run(
+            new Cost(query, ByteBudget.BYTES),
+            deadline,
+            () -> {
+              Kept report = findOrBegin(query);
+              synchronized (report) {
+                catchUp(query, report, deadline);
+                return use.apply(report.totals);
+              }
+            });
+  }
+
+  private void catchUp(SalesQuery query, Kept report, Deadline deadline) throws Exception {
+    RevenuePage page = fetch(query, report.totals.place(), deadline);
+    while (!page.last()) {
+      // The replica reads the next page while this thread adds the present one.
+      String place = page.place();
+      Future<RevenuePage> ahead = begin(() -> fetch(query, place, deadline));
+      add(query, report, page);
+      try {
+        page = resultOf(ahead);
+      } catch (ApiException e) {
+        throw deadline.passed()
+            ? new ApiException(
+                503, "the report is not ready yet; a repetition at this front end continues it", e)
+            : e;
+      }
+    }
+    add(query, report, page);
+  }
+
+  private static Future<RevenuePage> begin(Callable<RevenuePage> read) {
+    FutureTask<RevenuePage> task = new FutureTask<>(read);
+    Thread.startVirtualThread(task);
+    return task;
+  }
+
+  private static RevenuePage resultOf(Future<RevenuePage> read) throws Exception {
+    try {
+      return read.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof Exception cause ? cause : e;
+    }
+  }
+
+  private void add(SalesQuery query, Kept report, RevenuePage page) {
+    report.totals.add(page);
+    report.rows = report.totals.size();
+    report.wasComplete = page.last() || (report.wasComplete && !page.begins());
+    keep(query, report);
+  }
+
+  private RevenuePage fetch(SalesQuery query, @Nullable String place, Deadline deadline)
+      throws IOException, InterruptedException {
+    Map<String, String> parameters = query.parameters();
+
+    if (place != null) {
+      parameters.put(RevenuePage.AFTER, place);
+    }
+    String path = ApiPaths.withQuery(pages, parameters);
+    byte[] body = replicas.readFromFollower(path, leader.get(), deadline);
+    RevenuePage page = MessageCodec.fromCbor(body, RevenuePage.class);
+    String first = page.firstDay();
+    if (first != null) {
+      throw ApiException.withField(
+          410,
+          "this range reaches into archived orders; the first day that can be had is " + first,
+          "first_day",
+          first);
+    }
+    return page;
+  }
+
+  private synchronized boolean wasComplete(SalesQuery query) {
+    Kept report = find(query);
+    return report != null && report.wasComplete;
+  }
+
+  private synchronized Kept findOrBegin(SalesQuery query) {
+    return requireNonNullElseGet(find(query), () -> new Kept(query.by()));
+  }
+
+  private @Nullable Kept find(SalesQuery query) {
+    SoftReference<Kept> reference = kept.get(query);
+    return reference == null ? null : reference.get();
+  }
+
+  private synchronized void keep(SalesQuery query, Kept report) {
+    kept.putLast(query, new SoftReference<>(report));
+    while (kept.size() > MAX_KEPT || keptRows() > MAX_KEPT_ROWS) {
+      kept.pollFirstEntry();
+    }
+  }
+
+  private int keptRows() {
+    return kept.values().stream()
+        .map(SoftReference::get)
+        .mapToInt(report -> report == null ? 0 : report.rows)
+        .sum();
+  }
+}

@@ -1,0 +1,39 @@
+package toystore.sales.frontend.ticket;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.UUID;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.InputLimits;
+import toystore.sales.frontend.http.JournalQueries;
+import toystore.sales.message.TicketCode;
+
+/** Reads tickets and admissions from any order replica. */
+public record TicketQueries(JournalQueries journal) {
+  public void ofCheckout(ServerRequest request, ServerResponse response) throws Exception {
+    UUID id = InputLimits.checkoutId(request.path().pathParameters().get("id"));
+    list(request, response, ApiPaths.CHECKOUTS + "/" + id);
+  }
+
+  public void ofOrder(ServerRequest request, ServerResponse response) throws Exception {
+    list(request, response, ApiPaths.ORDERS + "/" + RequestParameters.orderNumber(request));
+  }
+
+  private void list(ServerRequest request, ServerResponse response, String owner) throws Exception {
+    journal.relay(request, response, owner + ApiPaths.TICKETS, "after", "limit");
+  }
+
+  public void ticket(ServerRequest request, ServerResponse response) throws Exception {
+    TicketCode code = TicketCode.parse(request.path().pathParameters().get("code"));
+    journal.relay(request, response, ApiPaths.ticket(code.text()));
+  }
+
+  public void count(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request, "at");
+    var _ = TicketRoutes.place(requireNonNullElse(RequestParameters.text(request, "at"), ""));
+    journal.relay(request, response, ApiPaths.ADMISSIONS, "at");
+  }
+}

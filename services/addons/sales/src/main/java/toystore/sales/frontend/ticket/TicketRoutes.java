@@ -1,0 +1,79 @@
+package toystore.sales.frontend.ticket;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.BodyFields;
+import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.ProofHeader;
+import toystore.node.access.IdentifiedClient;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.Ticket;
+import toystore.sales.message.TicketAnswer;
+import toystore.sales.message.TicketCode;
+import toystore.sales.message.TicketRequest;
+
+/** The requests that admit a ticket, undo that, or replace its code. */
+public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBodyBytes) {
+  public void admit(ServerRequest request, ServerResponse response) throws InterruptedException {
+    metrics.measure(
+        () -> {
+          TicketRequest.Scan scan = scan(request);
+          boolean repeated = answer(request, response, leader.decide(scan, null), scan.at());
+          return repeated ? "repeated" : scan.undo() ? "undone" : "admitted";
+        });
+  }
+
+  /** The code comes last, so that a door with a wrong request does not blame the ticket. */
+  private TicketRequest.Scan scan(ServerRequest request) {
+    BodyFields body = BodyFields.read(request, maxBodyBytes, "code", "at", "undo");
+    UUID keyId = IdempotencyKey.id(request, ApiPaths.ADMISSIONS);
+    String at = place(body.text("at"));
+    boolean undo = body.has("undo") && body.flag("undo");
+    return new TicketRequest.Scan(
+        keyId, TicketCode.parse(body.text("code")), at, undo, IdentifiedClient.currentName());
+  }
+
+  static String place(String at) {
+    try {
+      return InputLimits.checkName(at);
+    } catch (ApiException e) {
+      throw new ApiException(400, "at must name a pool or a product: " + e.getMessage(), e);
+    }
+  }
+
+  public void replace(ServerRequest request, ServerResponse response) throws InterruptedException {
+    var _ = BodyFields.read(request, maxBodyBytes);
+    long order = RequestParameters.orderNumber(request);
+    long unit = RequestParameters.number("unit", request.path().pathParameters().get("unit"));
+    if (unit < 1 || unit > InputLimits.MAX_QUANTITY) {
+      throw ApiException.notFound(
+          "the tickets of an order are numbered from 1 to its quantity", Long.toString(unit), null);
+    }
+    UUID keyId = IdempotencyKey.id(request, order + ApiPaths.TICKETS + "/" + unit);
+    var replace =
+        new TicketRequest.Replace(keyId, order, (int) unit, IdentifiedClient.currentName());
+    var _ = answer(request, response, leader.decide(replace, ProofHeader.of(request)), null);
+  }
+
+  /** Returns whether the client has sent this request before. */
+  private boolean answer(
+      ServerRequest request, ServerResponse response, TicketAnswer answer, @Nullable String at) {
+    return switch (answer) {
+      case TicketAnswer.Done(Ticket ticket, boolean replayed) -> {
+        boolean repeated = IdempotencyKey.reportReplay(request, response, replayed);
+        ApiResponses.sendData(request, response, ticket);
+        yield repeated;
+      }
+      case TicketAnswer.Refused refused -> throw refused.error(at);
+      case TicketAnswer.Failed(ApiProblem problem) -> throw new ApiException(problem);
+      case TicketAnswer.Undecided _ -> throw new IllegalStateException("the answer is not final");
+    };
+  }
+}

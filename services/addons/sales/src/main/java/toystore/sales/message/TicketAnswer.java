@@ -1,0 +1,56 @@
+package toystore.sales.message;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
+
+/** The order leader's answer to a {@link TicketRequest}. */
+public sealed interface TicketAnswer extends CborRecord {
+  /** The request has succeeded, now or earlier. */
+  @CborTag(0)
+  record Done(Ticket ticket, boolean replayed) implements TicketAnswer {}
+
+  /** The state of the ticket refuses the request, which has had no effect. */
+  @CborTag(1)
+  record Refused(Refusal.Reason reason, Ticket ticket) implements TicketAnswer {
+    /**
+     * The error for the client.
+     *
+     * @param at the place of the request, if it has one
+     */
+    public ApiException error(@Nullable String at) {
+      String message =
+          switch (reason) {
+            case REPLACED -> "this code was replaced; the ticket has a new one";
+            case CANCELLED -> "this ticket is cancelled";
+            case WRONG_PLACE ->
+                "this ticket for '" + ticket.name() + "' is not valid at '" + at + "'";
+            case ALREADY_ADMITTED -> "this ticket is already admitted at '" + at + "'";
+            case NOT_ADMITTED ->
+                "this ticket is not admitted at '" + at + "', so nothing was undone";
+            case TOO_MANY ->
+                "a ticket can be admitted, undone and replaced "
+                    + Ticket.MAX_CHANGES
+                    + " times in all; exchange this one for a new ticket";
+            default -> throw new IllegalStateException("no ticket is refused with " + reason);
+          };
+      return ApiException.refused(new ApiProblem(409, message), Refusal.of(reason, ticket));
+    }
+  }
+
+  /** Any other error. The request has had no effect. */
+  @CborTag(2)
+  record Failed(ApiProblem problem) implements TicketAnswer {}
+
+  /** The request may or may not have had an effect, and must be repeated. */
+  @CborTag(3)
+  record Undecided(String why) implements TicketAnswer {}
+
+  /** One answer for each request of a batch. */
+  record Batch(List<TicketAnswer> answers) implements CborRecord {}
+}

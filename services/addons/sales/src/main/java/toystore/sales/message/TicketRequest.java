@@ -1,0 +1,63 @@
+package toystore.sales.message;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
+import toystore.protocol.message.OrderProof;
+
+/** A change of a ticket that a front end passes to the order leader. It can be repeated safely. */
+public sealed interface TicketRequest extends CborRecord {
+  /** The order leader decides a {@link Batch} here. */
+  String PATH = "/ticket-requests";
+
+  UUID keyId();
+
+  long order();
+
+  int unit();
+
+  /** The name of the client, if it has one. */
+  @Nullable String by();
+
+  default RequestKey key() {
+    return new RequestKey(keyId(), CheckoutIds.digest(this));
+  }
+
+  /** Admits the holder of a code at a place, or undoes that. */
+  @CborTag(0)
+  record Scan(UUID keyId, TicketCode code, String at, boolean undo, @Nullable String by)
+      implements TicketRequest {
+    @Override
+    public long order() {
+      return code.order();
+    }
+
+    @Override
+    public int unit() {
+      return code.unit();
+    }
+  }
+
+  /** Gives a ticket a new code. */
+  @CborTag(1)
+  record Replace(UUID keyId, long order, int unit, @Nullable String by) implements TicketRequest {}
+
+  /**
+   * One call of a front end.
+   *
+   * @param budgetMs how long the front end waits for the answers
+   * @param proofs the leader executes the batch only if all are right; null if there are none
+   */
+  record Batch(
+      long budgetMs, List<TicketRequest> requests, @Added @Nullable List<OrderProof> proofs)
+      implements CborRecord {
+    public Batch(long budgetMs, List<TicketRequest> requests) {
+      this(budgetMs, requests, null);
+    }
+  }
+}

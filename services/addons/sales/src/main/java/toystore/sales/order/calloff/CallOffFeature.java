@@ -1,0 +1,97 @@
+package toystore.sales.order.calloff;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import toystore.order.journal.JournalBook;
+import toystore.order.journal.JournalWriter;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.calloff.PayoutMessage;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.journal.PaidOut;
+import toystore.protocol.journal.PoolCalledOff;
+
+/** Call-offs and payouts in one replica of the order log. Memory has nothing of them. */
+public record CallOffFeature(JournalBook journal) implements OrderFeature {
+  /** Names the list of the first records of all call-offs. */
+  private static final UUID ALL = CheckoutIds.of("call-offs");
+
+  @Override
+  public List<Boolean> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
+    if (command instanceof OrderLogCommand.RefundPool step) {
+      return List.of(refund(step, writer));
+    }
+    return command instanceof OrderLogCommand.PayOut pay
+        ? List.of(payOut(pay.request(), writer))
+        : List.of();
+  }
+
+  /** Each step has a record, so a catalog that follows any refund has closed the pool before. */
+  private boolean refund(OrderLogCommand.RefundPool step, JournalWriter writer) {
+    PoolCalledOff next = step.next();
+    if (!Objects.equals(journal.callOffOf(next.pool()), step.before())) {
+      return false;
+    }
+    long first = next.first() == 0 ? journal.count() : next.first();
+    writer.append(
+        new PoolCalledOff(next.pool(), first, next.state(), next.start(), next.choices(), false));
+    CallOffRules rules = new CallOffRules(journal, next);
+    step.orders().forEach(order -> rules.refund(order, step.by(), writer));
+    return true;
+  }
+
+  /** A backup can have the beginning of a call-off, and the pool from just before its close. */
+  @Override
+  public void continueRestore(JournalWriter writer) {
+    for (long first : journal.list(ALL, -1, Integer.MAX_VALUE)) {
+      String pool = ((PoolCalledOff) journal.entry(first)).pool();
+      long newest = journal.value(PoolCalledOff.withLabel(PoolCalledOff.label(pool)));
+      if (newest < journal.lastRestore()
+          && journal.entry(newest) instanceof PoolCalledOff last
+          && last.runs()) {
+        writer.append(
+            new PoolCalledOff(
+                pool, last.first(), last.state(), last.start(), last.choices(), true));
+      }
+    }
+  }
+
+  private boolean payOut(PayoutMessage request, JournalWriter writer) {
+    long owed = journal.value(PaidOut.of(request.order()));
+    if (owed == 0 || journal.byKey(request.keyId()) != null) {
+      return false;
+    }
+    writer.append(
+        new PaidOut(request.key(), request.order(), owed, request.paidBy(), request.by()));
+    return true;
+  }
+
+  @Override
+  public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
+    switch (record.entry()) {
+      case PoolCalledOff step -> {
+        UUID name = PoolCalledOff.withLabel(PoolCalledOff.label(step.pool()));
+        values.put(name, record.number());
+        if (step.first() == record.number()) {
+          lists.addAll(List.of(name, ALL));
+        }
+      }
+      case OrderCancelled made when CallOffRules.isOwed(made) -> {
+        UUID name = PaidOut.of(made.cancellation().orderNumber());
+        values.put(name, journal.value(name) + made.cents());
+      }
+      case PaidOut paid -> {
+        values.put(PaidOut.of(paid.order()), 0L);
+        lists.addAll(List.of(PaidOut.of(paid.order()), PaidOut.ALL));
+      }
+      default -> {}
+    }
+  }
+
+  @Override
+  public void add(JournalRecord record) {}
+}

@@ -1,0 +1,195 @@
+package toystore.sales.order.calloff;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.CallOff;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
+import toystore.protocol.calloff.CallOffChoices.Choice;
+import toystore.protocol.journal.PoolCalledOff;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.pool.SaleTerms;
+import toystore.sales.message.CallOffMessage;
+
+/** Makes the answer to a request for a call-off. */
+record CallOffReport(
+    CallOffMessage request, PoolCalledOff callOff, PoolRows rows, PoolSurvey survey) {
+  private static final int MAX_NAMED = 20;
+
+  /** The answer must fit into one message. */
+  private static final int MAX_ROW_BYTES = 900_000;
+
+  /** Adds the forecasts, which replace the sums of their products, to what is refunded. */
+  CallOff answer(@Nullable Long number, boolean done, Map<String, RefundSums> forecasts) {
+    List<CallOff.Row> products = new ArrayList<>();
+    RefundSums total = RefundSums.NONE;
+    long bytes = 0;
+    for (Map.Entry<String, PoolSurvey.Found> product : survey.products.entrySet()) {
+      RefundSums refunded = product.getValue().refunded;
+      RefundSums whole = forecasts.getOrDefault(product.getKey(), refunded);
+      CallOff.Row row = row(product.getKey(), whole, refunded);
+      total = total.plus(row.choice() == null ? refunded : whole);
+      bytes += MessageCodec.toCbor(row).length;
+      if (bytes <= MAX_ROW_BYTES) {
+        products.add(row);
+      }
+    }
+    List<String> warnings = warnings();
+    if (bytes > MAX_ROW_BYTES) {
+      warnings.add("only the first " + products.size() + " products are listed");
+    }
+    return new CallOff(
+        request.pool(),
+        number,
+        request.dryRun(),
+        done,
+        total.orders(),
+        money(total.cents()),
+        money(total.owedCents()),
+        money(total.parts().staff()),
+        request.dryRun() ? survey.reserved.cardinality() : survey.released,
+        callOff.start().waiting(),
+        rows.held(),
+        products,
+        warnings,
+        total.parts().free() == 0 || !survey.knowsPayments() ? null : money(total.parts().free()));
+  }
+
+  private CallOff.Row row(String name, RefundSums whole, RefundSums refunded) {
+    SaleTerms terms = rows.terms(name);
+    Choice choice = callOff.choices().of(name);
+    Long each = choice == null ? null : choice.eachCents();
+    return new CallOff.Row(
+        name,
+        terms.described().title(),
+        terms.uses().stream()
+            .map(PoolUse::name)
+            .filter(pool -> !pool.equals(request.pool()))
+            .toList(),
+        choice == null ? null : choice.word(),
+        each == null ? null : new Price(each),
+        whole.orders(),
+        whole.tickets(),
+        money(whole.cents()),
+        refunded.orders(),
+        refunded.tickets(),
+        money(refunded.cents()));
+  }
+
+  private static BigDecimal money(long cents) {
+    return BigDecimal.valueOf(cents, 2);
+  }
+
+  private List<String> warnings() {
+    return Stream.of(
+            warning(
+                "the orders before "
+                    + callOff.start().archived()
+                    + " are archived, so these get no refund: %s",
+                some(survey.archived.stream().boxed())),
+            warning(
+                "these orders of %s took no units of this pool, and get no refund: "
+                    + some(survey.outside.stream().boxed()),
+                products((_, found) -> found.outside > 0)),
+            warning(
+                "an earlier call-off chose otherwise for %s; that choice stays, and yours is ignored",
+                products((name, _) -> isIgnored(name))),
+            warning(
+                "an earlier call-off chose otherwise for %s; its refunds stay as they are, and this one neither cancels nor pays those orders; refund them one by one if they should get more",
+                products(this::differsFromEarlier)),
+            warning(
+                "the call-off of another pool has already refunded orders of %s; they get money again, which is correct only if that was another evening",
+                products(
+                    (name, found) ->
+                        found.refundedForAnotherPool
+                            && !chosen(name).fairShare()
+                            && !chosen(name).equals(Choice.each(0)))),
+            warning(
+                "tickets of %s also get in at "
+                    + some(survey.products.keySet().stream().flatMap(this::undatedDoors).distinct())
+                    + ", which the fair share does not count without starts_at, so it cancels or refunds too much; set starts_at for each evening, or door to false for a pool that is none",
+                products((name, _) -> undatedDoors(name).findAny().isPresent())),
+            warning(
+                "the amount is more than some buyers paid for %s; they get all their money back, and their tickets stay valid",
+                products(
+                    (name, found) ->
+                        requireNonNullElse(chosen(name).eachCents(), 0L) > found.lowestPriceCents)),
+            warning(
+                "the unfinished %s was released; if its old tickets are cancelled, you owe their price",
+                some(survey.releasedExchanges.stream())))
+        .flatMap(Optional::stream)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private Stream<String> undatedDoors(String product) {
+    return chosen(product).fairShare()
+        ? requireNonNull(survey.products.get(product)).pools.stream()
+            .filter(rows::isUndatedDoor)
+            .sorted()
+        : Stream.empty();
+  }
+
+  private Choice chosen(String product) {
+    return requireNonNullElse(callOff.choices().of(product), Choice.CANCEL);
+  }
+
+  private boolean isIgnored(String product) {
+    Choice asked = request.choices().of(product);
+    return asked != null && !asked.equals(chosen(product));
+  }
+
+  private boolean differsFromEarlier(String product, PoolSurvey.Found found) {
+    Choice choice = callOff.choices().of(product);
+    List<Choice> earlier =
+        found.choices.entrySet().stream()
+            .filter(made -> made.getKey() == 0 || made.getKey() != callOff.first())
+            .flatMap(made -> made.getValue().stream())
+            .toList();
+    if (choice == null || earlier.isEmpty()) {
+      return false;
+    }
+    // Release 1.2.0 logged no choice, and an order with less value left got a smaller amount.
+    return choice.eachCents() != null
+        ? !earlier.contains(choice)
+        : earlier.stream().anyMatch(made -> !made.equals(choice) && !made.equals(Choice.CANCEL));
+  }
+
+  private static Optional<String> warning(String sentence, String subjects) {
+    return subjects.isEmpty()
+        ? Optional.empty()
+        : Optional.of(sentence.replaceFirst("%s", Matcher.quoteReplacement(subjects)));
+  }
+
+  /** Names the products that have a property. The text is empty if none has it. */
+  String products(BiPredicate<String, PoolSurvey.Found> property) {
+    return some(
+        survey.products.entrySet().stream()
+            .filter(each -> property.test(each.getKey(), each.getValue()))
+            .map(Map.Entry::getKey));
+  }
+
+  private static String some(Stream<?> all) {
+    StringJoiner text = new StringJoiner("; ");
+    long count = 0;
+    for (Iterator<?> items = all.iterator(); items.hasNext(); ) {
+      Object item = items.next();
+      if (count++ < MAX_NAMED) {
+        text.add(item.toString());
+      }
+    }
+    return text + (count > MAX_NAMED ? " and " + (count - MAX_NAMED) + " more" : "");
+  }
+}

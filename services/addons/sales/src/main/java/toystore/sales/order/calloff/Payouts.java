@@ -1,0 +1,58 @@
+package toystore.sales.order.calloff;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import toystore.order.journal.JournalBook;
+import toystore.order.log.OrderLog;
+import toystore.order.log.OrderLogCommand;
+import toystore.order.log.leader.OrderProposer;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Payout;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.calloff.PayoutMessage;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.PaidOut;
+
+/** Reads and settles what orders are owed. The journal has it, so it outlasts their archiving. */
+public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
+  public Payout.Account account(long order) {
+    requireOrder(order);
+    JournalBook journal = log.journal();
+    List<Payout> made =
+        journal.list(PaidOut.of(order), -1, Integer.MAX_VALUE).stream()
+            .map(number -> PaidOut.view(requireNonNull(journal.record(number))))
+            .toList();
+    BigDecimal owed = BigDecimal.valueOf(journal.value(PaidOut.of(order)), 2);
+    String proof = requireNonNull(log.lookup().keptOrArchived(order)).proof();
+    return new Payout.Account(order, owed, made, proof);
+  }
+
+  /** Lets the log decide, so that only one of two cashiers is told to pay. */
+  public PayoutMessage.Answer pay(PayoutMessage request) throws Exception {
+    boolean isNew =
+        proposer.attempt(
+            new OrderLogCommand.PayOut(proposer.timeMs(), System.currentTimeMillis(), request),
+            timeout);
+    JournalRecord made = log.journal().byKey(request.keyId());
+    if (made == null) {
+      requireOrder(request.order());
+      throw ApiException.refused(
+          new ApiProblem(409, "nothing is owed for this order, so pay nothing"),
+          new Refusal(Refusal.Reason.ALREADY_REFUNDED));
+    }
+    if (!request.key().equals(made.entry().key())) {
+      throw ApiException.keyReused();
+    }
+    return new PayoutMessage.Answer(PaidOut.view(made), !isNew);
+  }
+
+  private void requireOrder(long order) {
+    if (order >= log.head().orders()) {
+      throw ApiException.notFound("order not found", Long.toString(order), null);
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package toystore.sales.order.calloff;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Spelling;
+import toystore.protocol.calloff.PoolOrder;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.message.Stock;
+import toystore.protocol.pool.SaleTerms;
+
+/** What the catalog says about a pool and its products, for one request. Not thread-safe. */
+final class PoolRows {
+  private final String pool;
+  private final Map<String, Stock> pools = new HashMap<>();
+  private final Map<String, SaleTerms> products = new HashMap<>();
+  private @Nullable UUID epoch;
+  private long last;
+
+  PoolRows(String pool) {
+    this.pool = pool;
+  }
+
+  /**
+   * Reads the present state of the catalog.
+   *
+   * @param hurriesHolds lets the catalog ask at once what has become of its old holds
+   * @throws ApiException with status 404 if it has no such pool
+   */
+  void refresh(CallOffService.Rows catalog, boolean hurriesHolds, Deadline deadline)
+      throws IOException {
+    PoolChanges.Page page;
+    do {
+      page =
+          catalog.changes(
+              new PoolChanges.Since(epoch, last, true, List.of(), hurriesHolds, null), deadline);
+      if (!page.epoch().equals(epoch)) {
+        pools.clear();
+        products.clear();
+      }
+      page.rows().forEach(this::put);
+      epoch = page.epoch();
+      last = page.last();
+    } while (!page.complete());
+    if (!pools.containsKey(pool)) {
+      throw ApiException.notFound(
+          "pool not found", pool, Spelling.nearest(pool, List.copyOf(pools.keySet())));
+    }
+  }
+
+  private void put(Stock row) {
+    if (row.saleTerms().pool()) {
+      pools.put(row.name(), row);
+    } else if (row.saleTerms().uses().stream().anyMatch(use -> use.name().equals(pool))) {
+      products.put(row.name(), row.saleTerms());
+    } else {
+      products.remove(row.name());
+    }
+  }
+
+  long held() {
+    return requireNonNull(pools.get(pool)).held();
+  }
+
+  /** The products that use the pool today, also retired ones. */
+  Set<String> products() {
+    return products.keySet();
+  }
+
+  /** The terms of any pool or of one of these products, and otherwise none. */
+  SaleTerms terms(String name) {
+    Stock row = pools.get(name);
+    return row == null ? products.getOrDefault(name, SaleTerms.NONE) : row.saleTerms();
+  }
+
+  boolean isEvening(String name) {
+    return terms(name).described().startsAtMs() != null;
+  }
+
+  /** Whether people still get in at a pool that the fair share does not count. */
+  boolean isUndatedDoor(String name) {
+    SaleTerms terms = terms(name);
+    return terms.described().hasDoor() && !isEvening(name) && terms.calledOff() == null;
+  }
+
+  /** See {@link PoolOrder#evenings}. */
+  List<PoolOrder.Evening> evenings(List<PoolUse> taken) {
+    List<String> names = taken.stream().map(PoolUse::name).toList();
+    List<PoolOrder.Evening> evenings = new ArrayList<>();
+    for (String name : names) {
+      if (name.equals(pool) || isEvening(name)) {
+        List<String> shares =
+            names.stream().filter(other -> name.equals(terms(other).described().partOf())).toList();
+        evenings.add(new PoolOrder.Evening(name, terms(name).calledOff() != null, shares));
+      }
+    }
+    return evenings;
+  }
+}

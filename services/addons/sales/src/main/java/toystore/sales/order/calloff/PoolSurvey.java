@@ -1,0 +1,237 @@
+package toystore.sales.order.calloff;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.calloff.CallOffChoices.Choice;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.journal.PoolCalledOff;
+import toystore.protocol.message.FeatureLevel;
+
+/**
+ * What the journal says about the orders and reservations of one pool. No index has them, so the
+ * survey reads each record once, and goes on where the last request has stopped. It needs a few
+ * bits for each order of the store. Not thread-safe.
+ */
+final class PoolSurvey {
+  private static final int ORDERS_PER_READ = 500;
+
+  /** What the orders of one product have in common. */
+  static final class Found {
+    RefundSums refunded = RefundSums.NONE;
+    boolean hasOrders;
+    long lowestPriceCents = Long.MAX_VALUE;
+    boolean refundedForAnotherPool;
+
+    /** The pools of which its orders have taken units. */
+    final Set<String> pools = new HashSet<>();
+
+    /** The number of its orders in {@link PoolSurvey#outside}. */
+    int outside;
+
+    /** The choices behind its refunds, by the call-off's number, or 0 for release 1.2.0. */
+    final Map<Long, Set<Choice>> choices = new HashMap<>();
+  }
+
+  final SortedMap<String, Found> products = new TreeMap<>();
+
+  /** The orders with units of the pool that have valid tickets, and no refund for it. */
+  final BitSet open = new BitSet();
+
+  /** The orders that would be open if they were not archived. */
+  final BitSet archived = new BitSet();
+
+  /** The orders of the products with valid tickets, but without units of the pool. */
+  final BitSet outside = new BitSet();
+
+  /** The first records of the reserved checkouts with units of the pool. */
+  final BitSet reserved = new BitSet();
+
+  /** The references of released checkouts with which release 1.2.0 had begun an exchange. */
+  final List<String> releasedExchanges = new ArrayList<>();
+
+  int released;
+
+  /** The log has decided all open orders below this number, in the newest call-off. */
+  int decidedBelow;
+
+  private final OrderLog log;
+  private final String pool;
+  private final String label;
+  private final long firstKept;
+  private final Set<String> users;
+  private final BitSet paidByHand = new BitSet();
+  private @Nullable PoolCalledOff running;
+  private long nextRecord;
+  private long nextOrder;
+
+  /**
+   * @param firstKept the orders below this number count as archived
+   * @param users the products that use the pool today
+   */
+  PoolSurvey(OrderLog log, String pool, long firstKept, Set<String> users) {
+    this.log = log;
+    this.pool = pool;
+    this.label = PoolCalledOff.label(pool);
+    this.firstKept = firstKept;
+    this.users = Set.copyOf(users);
+    users.forEach(name -> products.put(name, new Found()));
+  }
+
+  /** Whether no replica is older than the field {@code free} of the answer. */
+  boolean knowsPayments() {
+    return log.journal().level() >= FeatureLevel.PAYMENTS;
+  }
+
+  boolean beganWith(long firstKept, Set<String> users) {
+    return this.firstKept == firstKept && this.users.equals(users);
+  }
+
+  /** Reads on, at least a little. Returns whether it has reached the present end of the log. */
+  boolean advance(Deadline enough) {
+    OrderLog.Counts end = log.counts();
+    Iterator<JournalRecord> records = log.journal().between(nextRecord, end.records()).iterator();
+    while (records.hasNext()) {
+      JournalRecord record = records.next();
+      if (!readPurchases(record.orders(), enough)) {
+        return false;
+      }
+      note(record);
+      nextRecord++;
+      nextOrder = record.ordersAfter();
+      if (enough.passed() && nextRecord < end.records()) {
+        return false;
+      }
+    }
+    return readPurchases(end.orders(), enough);
+  }
+
+  /** Reads the orders up to a number that have no record, and so no units of any pool. */
+  private boolean readPurchases(long end, Deadline enough) {
+    nextOrder = Math.max(nextOrder, Math.min(end, log.archived()));
+    while (nextOrder < end) {
+      int count = (int) Math.min(ORDERS_PER_READ, end - nextOrder);
+      log.lookup().after(nextOrder - 1, count).stream()
+          .filter(order -> order.number() < nextOrder + count)
+          .forEach(order -> noteOutside(order.number(), order.name()));
+      nextOrder += count;
+      if (enough.passed()) {
+        break;
+      }
+    }
+    return nextOrder >= end;
+  }
+
+  private void note(JournalRecord record) {
+    switch (record.entry()) {
+      case CheckoutEntry change -> noteCheckout(change, record.ordersAfter() > record.orders());
+      case OrderCancelled made -> noteRefund(made);
+      case PoolCalledOff step when step.pool().equals(pool) -> {
+        running = step.runs() ? step : null;
+        if (step.first() == record.number()) {
+          decidedBelow = 0;
+          released = 0;
+          releasedExchanges.clear();
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void noteCheckout(CheckoutEntry change, boolean placesOrders) {
+    CheckoutRow checkout = change.checkout();
+    BitSet inPool = new BitSet();
+    for (PoolShare share : checkout.shares()) {
+      if (share.name().equals(pool)) {
+        share.parts().forEach(part -> inPool.set(part.line()));
+        reserved.set(
+            Math.toIntExact(checkout.number()), checkout.state() == Checkout.State.RESERVED);
+      }
+    }
+    if (running != null && !inPool.isEmpty() && change instanceof CheckoutEntry.Released) {
+      released++;
+      String reference = checkout.reference();
+      if (reference != null && reference.startsWith("exchange:")) {
+        releasedExchanges.add(reference);
+      }
+    }
+    for (int i = 0; placesOrders && i < checkout.lines().size(); i++) {
+      CheckoutRow.Line line = checkout.lines().get(i);
+      int order = Math.toIntExact(checkout.firstOrder() + i);
+      if (!inPool.get(i)) {
+        noteOutside(order, line.name());
+      } else if (order < firstKept) {
+        archived.set(order);
+      } else {
+        open.set(order);
+        paidByHand.set(order, CallOffRules.isByHand(PaidBy.of(checkout)));
+        Found product =
+            products.computeIfAbsent(ProductName.canonical(line.name()), _ -> new Found());
+        product.hasOrders = true;
+        PoolShare.usesOf(checkout.shares(), i).forEach(use -> product.pools.add(use.name()));
+        product.lowestPriceCents = Math.min(product.lowestPriceCents, line.unitPriceCents());
+      }
+    }
+  }
+
+  private void noteOutside(long order, String name) {
+    Found product = products.get(ProductName.canonical(name));
+    if (product != null) {
+      product.outside++;
+      outside.set(Math.toIntExact(order));
+    }
+  }
+
+  private void noteRefund(OrderCancelled made) {
+    int order = Math.toIntExact(made.cancellation().orderNumber());
+    RefundRow refund = made.refund();
+    String once = refund == null ? null : refund.once();
+    boolean settled = label.equals(once) || made.cancellation().remaining() == 0;
+    Found product = products.get(ProductName.canonical(made.from().order().name()));
+    if (product != null && open.get(order)) {
+      if (label.equals(once)) {
+        product.refunded = product.refunded.plus(RefundSums.of(made, paidByHand.get(order)));
+        product
+            .choices
+            .computeIfAbsent(running == null ? 0 : running.first(), _ -> new HashSet<>())
+            .add(choiceBehind(made));
+      }
+      product.refundedForAnotherPool |=
+          !settled && once != null && once.startsWith(PoolCalledOff.LABEL_START);
+    } else if (product != null && settled && outside.get(order)) {
+      product.outside--;
+    }
+    if (settled) {
+      open.clear(order);
+      archived.clear(order);
+      outside.clear(order);
+    }
+  }
+
+  private Choice choiceBehind(OrderCancelled made) {
+    if (made.cancellation().quantity() > 0) {
+      return Choice.CANCEL;
+    }
+    String product = ProductName.canonical(made.from().order().name());
+    Choice logged = running == null ? null : running.choices().of(product);
+    return logged != null ? logged : Choice.each(CallOffRules.centsForEach(made));
+  }
+}

@@ -1,0 +1,46 @@
+package toystore.sales.order.calloff;
+
+import static java.util.Objects.requireNonNull;
+
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.journal.OrderCancelled;
+
+/** What some orders get in a call-off; see {@link toystore.protocol.api.CallOff}. */
+record RefundSums(long orders, long tickets, Paid parts, long owedCents) {
+  static final RefundSums NONE = new RefundSums(0, 0, Paid.NOTHING, 0);
+
+  /**
+   * The sums of a refund that is made.
+   *
+   * @param byHand whether staff have sold the order
+   */
+  static RefundSums of(OrderCancelled made, boolean byHand) {
+    int tickets = made.cancellation().quantity() + made.cancellation().remaining();
+    RefundRow row = requireNonNull(made.refund());
+    Paid parts = row.parts();
+    if (parts != null) {
+      // A program can give its own refund the label of a call-off, and name the payer.
+      boolean shopTook = requireNonNull(made.from().paid()).shop() > 0;
+      long owed = row.payBack() || CallOffRules.isOwed(made) ? parts.staff() : 0;
+      return new RefundSums(
+          1, tickets, shopTook ? parts : new Paid(0, parts.money(), parts.free()), owed);
+    }
+    boolean owed = CallOffRules.isOwed(made);
+    String label = byHand || owed ? PaidBy.COUNTER : row.payBack() ? null : PaidBy.FREE;
+    return new RefundSums(1, tickets, Paid.under(label, row.cents()), owed ? row.cents() : 0);
+  }
+
+  long cents() {
+    return parts.total();
+  }
+
+  RefundSums plus(RefundSums other) {
+    return new RefundSums(
+        orders + other.orders,
+        tickets + other.tickets,
+        parts.plus(other.parts),
+        owedCents + other.owedCents);
+  }
+}

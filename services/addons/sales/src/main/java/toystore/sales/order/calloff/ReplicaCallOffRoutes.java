@@ -1,0 +1,66 @@
+package toystore.sales.order.calloff;
+
+import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import toystore.db.log.tls.PeerRole;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.order.log.JournalReads;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.CallOff;
+import toystore.protocol.calloff.PayoutMessage;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.OrderProof;
+import toystore.replica.ReadGuard;
+import toystore.sales.message.CallOffMessage;
+import toystore.sales.order.payment.ProofCheck;
+
+/** The endpoints of an order replica for call-offs and payouts. */
+public record ReplicaCallOffRoutes(
+    ReadGuard guard,
+    CallOffService callOffs,
+    Payouts payouts,
+    LevelUpgrade upgrade,
+    ProofCheck proofs,
+    JournalReads reads) {
+  public NodeRoutes addTo(NodeRoutes routes) {
+    Set<PeerRole> callers = Set.of(PeerRole.FRONTEND);
+    return routes
+        .message(ApiPaths.CALL_OFF, CallOffMessage.class, callers, guard.leaderOnly(this::callOff))
+        .message(ApiPaths.PAYOUTS, PayoutMessage.class, callers, guard.leaderOnly(this::payOut))
+        .message(
+            OrderProof.PREFIX + ApiPaths.PAYOUTS,
+            PayoutMessage.Proven.class,
+            callers,
+            guard.leaderOnly(this::payOutProven))
+        .get(ApiPaths.ORDERS + "/{number}" + ApiPaths.PAYOUTS, reads.handler(this::account));
+  }
+
+  private CallOff callOff(CallOffMessage request) throws Exception {
+    upgrade.require(FeatureLevel.SEASONS);
+    try {
+      return callOffs.work(request);
+    } catch (IOException e) {
+      throw new ApiException(503, "the catalog does not answer", e);
+    }
+  }
+
+  private PayoutMessage.Answer payOutProven(PayoutMessage.Proven proven) throws Exception {
+    proofs.require(List.of(proven.proof()));
+    return payOut(proven.payout());
+  }
+
+  private PayoutMessage.Answer payOut(PayoutMessage request) throws Exception {
+    upgrade.require(FeatureLevel.SEASONS);
+    return payouts.pay(request);
+  }
+
+  private JournalReads.Found account(ServerRequest request) throws InterruptedException {
+    upgrade.require(FeatureLevel.SEASONS);
+    return new JournalReads.Found(payouts.account(RequestParameters.orderNumber(request)), null);
+  }
+}

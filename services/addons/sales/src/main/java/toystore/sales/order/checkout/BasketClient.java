@@ -1,0 +1,147 @@
+package toystore.sales.order.checkout;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import toystore.client.Deadline;
+import toystore.node.rpc.LeaderClient;
+import toystore.order.journal.Journal;
+import toystore.order.log.leader.HoldIds;
+import toystore.protocol.api.Basket;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.StockMove;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.replica.LeadershipListener;
+
+/**
+ * Tells the catalog what the journal has done to the stock, and asks it to hold baskets. Every call
+ * first brings the catalog up to date, so that returned units can be held again at once.
+ */
+public final class BasketClient implements LeadershipListener {
+  private static final int MAX_RELEASES = 5_000;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final LeaderClient catalog;
+  private final HoldIds ids;
+  private final Journal.View journal;
+
+  /** One call runs at a time, so that no move is sent twice. */
+  private final ReentrantLock lock = new ReentrantLock(true);
+
+  private final Queue<UUID> released = new ConcurrentLinkedQueue<>();
+
+  /** The number of records that the catalog has followed, or -1 before this leader has asked. */
+  private volatile long followed = -1;
+
+  private volatile long ownsSinceNanos = System.nanoTime();
+
+  public BasketClient(LeaderClient catalog, HoldIds ids, Journal.View journal) {
+    this.catalog = catalog;
+    this.ids = ids;
+    this.journal = journal;
+  }
+
+  @Override
+  public void leadershipStarted(long term) {
+    disownHolds();
+  }
+
+  /**
+   * Lets the catalog resolve all earlier holds, because this leader may not learn their outcomes.
+   */
+  public void disownHolds() {
+    ownsSinceNanos = System.nanoTime();
+    followed = -1;
+  }
+
+  long followed() {
+    return followed;
+  }
+
+  public UUID newHoldId(Deadline deadline) throws IOException {
+    ids.learnCatalogTime(deadline);
+    return ids.newHoldId();
+  }
+
+  /** 128 random bits for the id of a checkout. */
+  public static UUID secret() {
+    byte[] bytes = new byte[16];
+    RANDOM.nextBytes(bytes);
+    ByteBuffer bits = ByteBuffer.wrap(bytes);
+    return new UUID(bits.getLong(), bits.getLong());
+  }
+
+  /** A granted hold for the log. */
+  public CheckoutStep.Held held(BasketHold hold, long askedAtMs, BasketHold.Granted granted) {
+
+    return new CheckoutStep.Held(
+        hold.holdId(), askedAtMs, secret(), granted.lines(), granted.pools());
+  }
+
+  /** Releases a hold with the next call. No record may ever use it. */
+  public void release(CheckoutStep.Held held) {
+    released.addAll(held.holds());
+  }
+
+  /** Returns when every front end shows all units that were returned or released before. */
+  public void update(Deadline deadline) throws IOException, InterruptedException, TimeoutException {
+    var _ = hold(List.of(), deadline);
+  }
+
+  /** Like {@link #update}, and then asks for holds, which fit into one {@link ByteBudget}. */
+  public List<BasketHold.Answer> hold(List<BasketHold> holds, Deadline deadline)
+      throws IOException, InterruptedException, TimeoutException {
+    if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new TimeoutException();
+    }
+    try {
+      long end = journal.count();
+      while (!holds.isEmpty() || followed < end || !released.isEmpty()) {
+        long from = followed;
+        StockMove.Page moves = journal.moves(from < 0 ? end : Math.min(from, end), end);
+        List<UUID> releases = released.stream().limit(MAX_RELEASES).toList();
+        // Two of the largest baskets do not fit into one message.
+        boolean withHolds =
+            !holds.isEmpty()
+                && from >= 0
+                && moves.end() == end
+                && moves.moves().stream()
+                    .allMatch(move -> move.lines().size() < Basket.MAX_LINES / 4);
+        long ownedForMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ownsSinceNanos);
+        BasketHold.Answers answers =
+            call(
+                new BasketHold.Batch(moves, releases, withHolds ? holds : List.of(), ownedForMs),
+                deadline);
+        followed = answers.followed();
+        releases.forEach(_ -> released.remove());
+        if (withHolds) {
+          return answers.answers();
+        }
+      }
+      return List.of();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private BasketHold.Answers call(BasketHold.Batch batch, Deadline deadline) throws IOException {
+    NodeReply reply = catalog.call(CheckoutPaths.HOLDS, MessageCodec.toCbor(batch), deadline);
+    if (!reply.ok()) {
+      throw new IOException("the catalog responded with status " + reply.status());
+    }
+    BasketHold.Answers answers = MessageCodec.fromCbor(reply.body(), BasketHold.Answers.class);
+    ids.observeCatalogTime(answers.logTimeMs());
+    return answers;
+  }
+}

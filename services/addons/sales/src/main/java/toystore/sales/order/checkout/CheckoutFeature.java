@@ -1,0 +1,182 @@
+package toystore.sales.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalWriter;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLog;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
+import toystore.protocol.journal.JournalRecord;
+import toystore.sales.order.payment.Refunds;
+
+/**
+ * Checkouts and cancellations in one replica of the order log. As in the {@link Journal}, memory
+ * has only what H2 has not committed yet, and each read looks there first.
+ *
+ * <p>So only the disk limits the open checkouts. A record that moves stock has the whole checkout,
+ * so that the catalog needs no other record. An extension has only the new deadline.
+ */
+public final class CheckoutFeature implements OrderFeature {
+  private final Map<Long, JournalRecord> latest = new ConcurrentHashMap<>();
+  private final AtomicLong open;
+  private final Refunds refunds;
+  private final View forLog;
+  private final View forClients;
+
+  public CheckoutFeature(Journal journal, Refunds refunds) {
+    this.refunds = refunds;
+    this.forLog = new View(journal.forLog());
+    this.forClients = new View(journal.forClients());
+    this.open = new AtomicLong(journal.forLog().read(CheckoutTables::countOpen));
+  }
+
+  View forClients() {
+    return forClients;
+  }
+
+  /** Reads checkouts on the thread that applies the log, or {@link OrderLog#betweenEntries}. */
+  public CheckoutBook bookForLog() {
+    return forLog;
+  }
+
+  /** Reads checkouts on any other thread. */
+  public CheckoutBook book() {
+    return forClients;
+  }
+
+  /** The number of reserved checkouts. */
+  public long openCount() {
+    return open.get();
+  }
+
+  @Override
+  public List<CheckoutAnswer> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
+    if (!(command instanceof OrderLogCommand.Sell sell)) {
+      return List.of();
+    }
+
+    CheckoutRules rules = new CheckoutRules(forLog, writer);
+    rules.expire(sell.due());
+    return sell.steps().stream().map(rules::decide).toList();
+  }
+
+  /**
+   * The shop may have refunded any checkout since the backup, so none may be confirmed any more.
+   */
+  @Override
+  public void continueRestore(JournalWriter writer) {
+    ByteBudget budget = new ByteBudget();
+    new CheckoutRules(forLog, writer)
+        .abandon(
+            forClients.open(-1, 1_000).stream()
+                .takeWhile(row -> budget.admits(row.bytes()))
+                .map(CheckoutTables.Open::number)
+                .toList());
+  }
+
+  @Override
+  public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
+    new CheckoutIndex(forLog).index(record, values, lists);
+  }
+
+  @Override
+  public void add(JournalRecord record) {
+    latest.put(CheckoutIndex.firstNumber(record), record);
+    open.addAndGet(record.move().way().reserved());
+  }
+
+  @Override
+  public void write(Connection transaction, List<JournalRecord> records) throws SQLException {
+    CheckoutTables.write(transaction, records);
+  }
+
+  @Override
+  public void committed(JournalRecord record) {
+    latest.remove(CheckoutIndex.firstNumber(record), record);
+  }
+
+  @Override
+  public boolean reflects(Connection connection, JournalRecord record) throws SQLException {
+    return !(record.entry() instanceof CheckoutEntry || record.entry() instanceof Extension)
+        || CheckoutTables.latest(connection, CheckoutIndex.firstNumber(record))
+            .filter(now -> now.number() >= record.number())
+            .isPresent();
+  }
+
+  /** Whether H2 has a later record of the checkout that began with this one. */
+  public static boolean hasChanged(Connection connection, long number) throws SQLException {
+    return CheckoutTables.latest(connection, number)
+        .filter(now -> now.number() > number)
+        .isPresent();
+  }
+
+  /** Reads checkouts. The methods that say "written" see only what H2 has committed. */
+  final class View implements CheckoutBook {
+    private final Journal.View journal;
+
+    private View(Journal.View journal) {
+      this.journal = journal;
+    }
+
+    @Override
+    public Journal.View journal() {
+      return journal;
+    }
+
+    @Override
+    public Refunds refunds() {
+      return refunds;
+    }
+
+    @Override
+    public @Nullable JournalRecord lastChange(long number) {
+      JournalRecord found = latest.get(number);
+      return found != null
+          ? found
+          : journal.read(c -> CheckoutTables.latest(c, number)).orElse(null);
+    }
+
+    @Override
+    public List<CheckoutRow> reserved(List<Long> numbers) {
+      Map<Long, JournalRecord> found = new HashMap<>();
+      List<Long> written =
+          numbers.stream()
+              .filter(number -> found.computeIfAbsent(number, latest::get) == null)
+              .toList();
+      journal
+          .read(c -> CheckoutTables.ofOpen(c, written))
+          .forEach(record -> found.put(CheckoutIndex.firstNumber(record), record));
+      return numbers.stream()
+          .filter(found::containsKey)
+          .map(number -> CheckoutBook.checkoutIn(whole(requireNonNull(found.get(number)))))
+          .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
+          .toList();
+    }
+
+    /** The written reservations, oldest first. */
+    List<CheckoutTables.Open> open(long after, int limit) {
+      return journal.read(c -> CheckoutTables.open(c, after, limit));
+    }
+
+    /** The written reservations whose deadline has passed, by deadline. */
+    List<CheckoutTables.Open> due(CheckoutTables.Open after, long nowMs, int limit) {
+      return journal.read(c -> CheckoutTables.due(c, after, nowMs, limit));
+    }
+  }
+}

@@ -1,0 +1,345 @@
+package toystore.sales.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.ExchangeLink;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
+import toystore.protocol.journal.ExtensionNoted;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.FeatureLevel;
+
+/**
+ * Decides the checkouts and cancellations of one log entry (docs/internals/design/checkout.md). The
+ * rules use neither storage nor network, so that a model can drive them.
+ */
+public final class CheckoutRules {
+  /** The answer to a request whose key another request has used. */
+  public static final CheckoutAnswer OTHER_BODY =
+      new CheckoutAnswer.Failed(ApiException.keyReused().problem());
+
+  /** An older front end could not read a kind of answer that is only for this refusal. */
+  private static final CheckoutAnswer NO_MORE_EXTENSIONS =
+      new CheckoutAnswer.Failed(
+          new ApiProblem(
+              409,
+              "a checkout can be extended at most "
+                  + Basket.MAX_EXTENSIONS
+                  + " times; this one keeps its deadline, and can still be confirmed or released"));
+
+  private static final CheckoutAnswer VOIDED =
+      new CheckoutAnswer.Undecided("the hold of this request was released");
+
+  private final CheckoutBook book;
+  private final JournalWriter writer;
+  private final JournalWriter.Orders orders;
+
+  public CheckoutRules(CheckoutBook book, JournalWriter writer) {
+    this.book = book;
+    this.writer = writer;
+    this.orders = writer.orders();
+  }
+
+  /** Ends reserved checkouts for good, before their deadlines. Only a restore does this. */
+  public void abandon(List<Long> numbers) {
+    book.reserved(numbers)
+        .forEach(
+            checkout ->
+                change(new CheckoutEntry.Expired(checkout.ended(Checkout.State.EXPIRED, true))));
+  }
+
+  /** Ends those of these different checkouts that are reserved beyond their deadlines. */
+  public void expire(List<Long> numbers) {
+    book.reserved(numbers).forEach(this::expireIfDue);
+  }
+
+  private CheckoutRow expireIfDue(CheckoutRow checkout) {
+    return checkout.state() == Checkout.State.RESERVED && checkout.deadlineMs() <= writer.timeMs()
+        ? change(new CheckoutEntry.Expired(checkout.ended(Checkout.State.EXPIRED, false)))
+        : checkout;
+  }
+
+  /** Decides one request. The leader has made sure that its checkout or order exists. */
+  public CheckoutAnswer decide(CheckoutStep step) {
+    return decide(step, null);
+  }
+
+  /** Like {@link #decide(CheckoutStep)}, for a basket that has its turn in a queue at once. */
+  public CheckoutAnswer decide(CheckoutStep step, @Nullable QueueEntry entry) {
+    CheckoutAnswer repeated = book.repeat(step.request(), writer.timeMs());
+    if (repeated != null) {
+      return repeated;
+    }
+    CheckoutStep.Held held = step.held();
+    if (held != null && isVoid(held)) {
+      return VOIDED;
+    }
+    return switch (step.request()) {
+      case CheckoutRequest.Create create -> create(create, requireNonNull(step.held()), entry);
+      case CheckoutRequest.Purchase purchase -> purchase(purchase, requireNonNull(step.held()));
+      case CheckoutRequest.Confirm confirm -> confirm(current(confirm), confirm.retry());
+      case CheckoutRequest.Retake retake -> retake(current(retake), step.held(), step.cause());
+      case CheckoutRequest.Release release -> release(current(release));
+      case CheckoutRequest.Extend extend -> extend(current(extend), extend);
+      case CheckoutRequest.Cancel cancel ->
+          book.refunds().decide(book.journal(), writer, cancel, requireNonNull(step.bought()));
+      case CheckoutRequest.Swap swap ->
+          new ExchangeRules(book, writer, this).decide(swap, requireNonNull(step.bought()), held);
+    };
+  }
+
+  /** Whether the leader must release the hold of a step that got this answer. */
+  public static boolean releases(CheckoutStep.Held held, CheckoutAnswer answer) {
+    return !(answer instanceof CheckoutAnswer.Done done
+        && done.checkout().holdId().equals(held.holdId()));
+  }
+
+  /** Whether a part of this hold may have been released. */
+  public boolean isVoid(CheckoutStep.Held held) {
+    for (UUID id : held.holds()) {
+      if (orders.isVoid(id, held.askedAtMs())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private CheckoutRow current(CheckoutRequest.ToCheckout request) {
+    return expireIfDue(requireNonNull(book.checkout(request.checkout())));
+  }
+
+  private CheckoutAnswer create(
+      CheckoutRequest.Create create, CheckoutStep.Held held, @Nullable QueueEntry entry) {
+    CheckoutRow checkout = reserved(newId(held), create, held, entry);
+    List<Refusal.Line> over = overLimit(checkout, held);
+    if (!over.isEmpty()) {
+      return new CheckoutAnswer.OverLimit(over);
+    }
+    change(new CheckoutEntry.Reserved(create.key(), checkout));
+    return create.confirm() ? confirm(checkout, false) : done(checkout);
+  }
+
+  private CheckoutAnswer purchase(CheckoutRequest.Purchase purchase, CheckoutStep.Held held) {
+    if (orders.hasOrder(purchase.keyId())) {
+      return OTHER_BODY;
+    }
+    if (orders.isOutdated(purchase.keyId())) {
+      return VOIDED;
+    }
+    var basket =
+        new CheckoutRequest.Create(
+            purchase.keyId(), List.of(purchase.line()), purchase.customer(), null, 0, null, true);
+    CheckoutRow bought = reserved(newId(held), basket, held, null);
+    List<Refusal.Line> over = overLimit(bought, held);
+    return over.isEmpty()
+        ? done(change(new CheckoutEntry.Purchased(purchase.key(), confirmed(bought))))
+        : new CheckoutAnswer.OverLimit(over);
+  }
+
+  private UUID newId(CheckoutStep.Held held) {
+    return CheckoutIds.checkout(held.random(), book.journal().count());
+  }
+
+  /** A checkout that is reserved from now on, at the prices of its hold. */
+  public CheckoutRow reserved(
+      UUID id, CheckoutRequest.Create create, CheckoutStep.Held held, @Nullable QueueEntry entry) {
+    List<CheckoutRow.Line> lines = new ArrayList<>();
+    for (Basket.Line line : create.lines()) {
+      BasketHold.Terms terms = held.terms().get(lines.size());
+      lines.add(
+          new CheckoutRow.Line(
+              line.name(), line.quantity(), terms.unitPriceCents(), terms.version()));
+    }
+    return new CheckoutRow(
+        id,
+        held.holdId(),
+        Checkout.State.RESERVED,
+        false,
+        create.customer(),
+        create.reference(),
+        writer.timeMs(),
+        writer.timeMs() + create.seconds() * 1000L,
+        -1,
+        lines,
+        held.shares(),
+        entry,
+        null,
+        create.paidBy(),
+        null);
+  }
+
+  /** The catalog holds a product or pool with a limit only for a customer. */
+  public List<Refusal.Line> overLimit(CheckoutRow checkout, CheckoutStep.Held held) {
+    return overLimit(checkout, held, null);
+  }
+
+  /** Counts the customer's units without those that an exchange gives back. */
+  List<Refusal.Line> overLimit(
+      CheckoutRow checkout, CheckoutStep.Held held, @Nullable List<Basket.Line> brought) {
+    record Limited(String name, int units, long limit) {}
+    List<Limited> limited = new ArrayList<>();
+    for (CheckoutRow.Line line : checkout.lines()) {
+      limited.add(
+          new Limited(line.name(), line.quantity(), held.terms().get(limited.size()).limit()));
+    }
+    if (held.pools() != null) {
+      held.pools()
+          .forEach(
+              pool ->
+                  limited.add(
+                      new Limited(pool.share().name(), pool.share().units(), pool.limit())));
+    }
+    limited.removeIf(each -> each.limit() == 0);
+    if (checkout.customer() == null || limited.isEmpty()) {
+      return List.of();
+    }
+    ToLongFunction<String> owned = new CustomerUnits(book, checkout.customer()).read();
+    List<Refusal.Line> over = new ArrayList<>();
+    for (Limited each : limited) {
+      long available =
+          each.limit()
+              - owned.applyAsLong(each.name())
+              + ExchangeLink.unitsOf(each.name(), brought);
+      if (available < each.units()) {
+        over.add(new Refusal.Line(each.name(), each.units(), Math.max(0, available)));
+      }
+    }
+    return over;
+  }
+
+  CheckoutRow confirmed(CheckoutRow checkout) {
+    return checkout.confirmed(
+        checkout.holdId(), checkout.lines(), checkout.pools(), orders.nextNumber());
+  }
+
+  private CheckoutAnswer confirm(CheckoutRow checkout, boolean retry) {
+    return switch (checkout.state()) {
+      case RESERVED -> done(change(new CheckoutEntry.Confirmed(confirmed(checkout))));
+      case CONFIRMED -> done(checkout);
+      case WAITING -> stillWaits(checkout);
+      case RELEASED, EXPIRED ->
+          retry && book.mayRetake(checkout)
+              ? new CheckoutAnswer.Lapsed()
+              : refuseForGood(checkout, null);
+    };
+  }
+
+  private static CheckoutAnswer stillWaits(CheckoutRow checkout) {
+    return new CheckoutAnswer.Barred(
+        Refusal.Reason.WAITING, requireNonNull(checkout.entry()).pool(), null);
+  }
+
+  /** The lines keep their prices: the catalog has held them only if the total has not risen. */
+  private CheckoutAnswer retake(
+      CheckoutRow checkout, CheckoutStep.@Nullable Held held, Refusal.@Nullable Reason cause) {
+    if (!book.mayRetake(checkout)) {
+      return confirm(checkout, false);
+    }
+    if (held == null) {
+      return refuseForGood(checkout, cause);
+    }
+    if (!overLimit(checkout, held).isEmpty()) {
+      boolean hasCause = book.journal().level() >= FeatureLevel.POOLS;
+      return refuseForGood(checkout, hasCause ? Refusal.Reason.LIMIT_EXCEEDED : null);
+    }
+    List<CheckoutRow.Line> lines = new ArrayList<>();
+    for (CheckoutRow.Line line : checkout.lines()) {
+      lines.add(
+          new CheckoutRow.Line(
+              line.name(),
+              line.quantity(),
+              line.unitPriceCents(),
+              held.terms().get(lines.size()).version()));
+    }
+    // A doubtful hold is found through this key.
+    RequestKey key = new RequestKey(checkout.id(), held.holdId());
+    CheckoutRow confirmed =
+        checkout.confirmed(held.holdId(), lines, held.shares(), orders.nextNumber());
+    return done(change(new CheckoutEntry.Retaken(key, confirmed)));
+  }
+
+  private CheckoutAnswer release(CheckoutRow checkout) {
+    return switch (checkout.state()) {
+      case RESERVED ->
+          done(change(new CheckoutEntry.Released(checkout.ended(Checkout.State.RELEASED, false))));
+      case RELEASED -> done(checkout);
+      case WAITING ->
+          done(
+              change(
+                  new CheckoutEntry.Left(checkout.ended(Checkout.State.RELEASED, false), false)));
+      case CONFIRMED, EXPIRED -> refuseForGood(checkout, null);
+    };
+  }
+
+  /** After this answer the shop refunds the payment, so no late confirm may succeed any more. */
+  private CheckoutAnswer refuseForGood(CheckoutRow checkout, Refusal.@Nullable Reason cause) {
+    CheckoutRow ended =
+        book.mayRetake(checkout)
+            ? change(new CheckoutEntry.Closed(checkout.refused(cause)))
+            : checkout;
+    return new CheckoutAnswer.Ended(ended.state(), ended.cause());
+  }
+
+  private CheckoutAnswer extend(CheckoutRow checkout, CheckoutRequest.Extend extend) {
+    if (checkout.state() == Checkout.State.WAITING) {
+      return stillWaits(checkout);
+    }
+    if (checkout.state() != Checkout.State.RESERVED) {
+      return new CheckoutAnswer.Ended(checkout.state());
+    }
+    long deadlineMs =
+        Math.min(
+            writer.timeMs() + extend.seconds() * 1000L,
+            checkout.createdMs() + Basket.MAX_SECONDS * 1000L);
+    if (book.journal().level() >= FeatureLevel.SMALL_EXTENSIONS) {
+      return extendTo(Math.max(deadlineMs, checkout.deadlineMs()), checkout, extend.key());
+    }
+    if (deadlineMs > checkout.deadlineMs()) {
+      return done(change(new CheckoutEntry.Extended(extend.key(), checkout.until(deadlineMs))));
+    }
+    writer.append(new ExtensionNoted(extend.key()));
+    return done(checkout);
+  }
+
+  /** An extension without effect counts too, because its key is stored for ever. */
+  private CheckoutAnswer extendTo(long deadlineMs, CheckoutRow checkout, RequestKey key) {
+    JournalRecord last = requireNonNull(book.lastChange(checkout.number()));
+    Extension earlier = last.entry() instanceof Extension extension ? extension : null;
+    int count = earlier == null ? 1 : earlier.count() + 1;
+    if (count > Basket.MAX_EXTENSIONS) {
+      return NO_MORE_EXTENSIONS;
+    }
+    long base = earlier == null ? last.number() : earlier.base();
+    boolean longer = deadlineMs > checkout.deadlineMs();
+    writer.append(new Extension(key, checkout.number(), base, count, deadlineMs, longer));
+    return done(checkout.until(deadlineMs));
+  }
+
+  private CheckoutAnswer done(CheckoutRow checkout) {
+    return new CheckoutAnswer.Done(checkout, writer.timeMs(), false);
+  }
+
+  private CheckoutRow change(CheckoutEntry entry) {
+    writer.append(entry);
+    return entry.checkout();
+  }
+}

@@ -1,0 +1,313 @@
+package toystore.sales.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.order.journal.Journal;
+import toystore.order.log.FullOrders;
+import toystore.order.log.OrderLog;
+import toystore.order.log.leader.OrderProposer;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.LoggedOrder;
+import toystore.sales.order.payment.Payments;
+
+/**
+ * Decides checkouts and cancellations while this replica leads (docs/internals/design/checkout.md).
+ * A batch gets one attempt: one call to the catalog, one log entry unless nothing changes, and
+ * another call if units return. The front end repeats what stays undecided, so a request that must
+ * wait delays no other.
+ *
+ * <p>After the leader has confirmed that it leads, it looks up each key again, so that an earlier
+ * attempt wins over a refusal.
+ *
+ * <p>A basket stays undecided if open holds could cover its shortage, or if the customer's earlier
+ * baskets in the batch may use up a limit.
+ */
+public final class CheckoutService {
+  private static final CheckoutAnswer NO_CHECKOUT =
+      new CheckoutAnswer.Failed(new ApiProblem(404, "checkout not found"));
+
+  private final OrderLog log;
+  private final Journal.View journal;
+  private final CheckoutBook book;
+  private final CheckoutBook bookForLog;
+  private final OrderProposer proposer;
+  private final BasketClient catalog;
+  private final Queues queues;
+
+  /** The keys for which a batch asks the catalog. Two attempts could get different answers. */
+  private final Set<UUID> inProgress = ConcurrentHashMap.newKeySet();
+
+  public CheckoutService(
+      OrderLog log, OrderProposer proposer, BasketClient catalog, Queues queues) {
+    this.queues = queues;
+    this.log = log;
+    this.journal = log.journal();
+    this.book = log.feature(CheckoutFeature.class).forClients();
+    this.bookForLog = log.feature(CheckoutFeature.class).bookForLog();
+    this.proposer = proposer;
+    this.catalog = catalog;
+  }
+
+  /** Returns one answer for each request. If this method throws, all are undecided. */
+  public List<CheckoutAnswer> decide(List<CheckoutRequest> requests, Deadline deadline)
+      throws Exception {
+    List<CheckoutAttempt> attempts = requests.stream().map(CheckoutAttempt::new).toList();
+    try {
+      BitSet admitted = new BatchRoom(journal).admit(requests);
+      List<CheckoutAttempt> urgent = new ArrayList<>();
+      List<CheckoutAttempt> others = new ArrayList<>();
+      for (int i = 0; i < attempts.size(); i++) {
+        if (admitted.get(i)) {
+          (racesWithExpiry(requests.get(i)) ? urgent : others).add(attempts.get(i));
+        } else {
+          attempts.get(i).answer(new CheckoutAnswer.NoRoom());
+        }
+      }
+      decideAll(urgent, deadline);
+      decideAll(others, deadline);
+      boolean returns = false;
+      for (CheckoutAttempt attempt : attempts) {
+        returns |= finish(attempt);
+      }
+      if (returns) {
+        catalog.update(deadline);
+      }
+      return attempts.stream().map(attempt -> attempt.answer()).toList();
+    } catch (Exception e) {
+      if (attempts.stream().anyMatch(attempt -> attempt.wanted() != null)) {
+        catalog.disownHolds();
+      }
+      throw e;
+    } finally {
+      attempts.stream()
+          .flatMap(attempt -> Stream.ofNullable(attempt.wanted()))
+          .forEach(hold -> inProgress.remove(hold.keyId()));
+    }
+  }
+
+  /** Such a request is logged before the baskets of its batch wait for the catalog. */
+  private static boolean racesWithExpiry(CheckoutRequest request) {
+    return request instanceof CheckoutRequest.ToCheckout
+        && !(request instanceof CheckoutRequest.Retake);
+  }
+
+  private void decideAll(List<CheckoutAttempt> attempts, Deadline deadline) throws Exception {
+    long term = proposer.term();
+    List<CheckoutAttempt> direct = new ArrayList<>();
+    List<CheckoutAttempt> queued = new ArrayList<>();
+    for (CheckoutAttempt attempt : attempts) {
+      prepare(attempt, deadline);
+      (attempt.wanted() != null && queues.concern(attempt) ? queued : direct).add(attempt);
+    }
+    if (!direct.isEmpty()) {
+      hold(direct.stream().filter(attempt -> attempt.wanted() != null).toList(), deadline);
+      log(direct, term, deadline);
+    }
+    if (!queued.isEmpty()) {
+      queues.decide(queued, deadline);
+    }
+  }
+
+  private void prepare(CheckoutAttempt attempt, Deadline deadline) throws IOException {
+    CheckoutRequest request = attempt.request();
+    CheckoutRow checkout = null;
+    if (request instanceof CheckoutRequest.ToCheckout to) {
+      checkout = book.checkout(to.checkout());
+      if (checkout == null) {
+        attempt.answer(NO_CHECKOUT);
+        return;
+      }
+    }
+    switch (request) {
+      case CheckoutRequest _
+          when request instanceof CheckoutRequest.Keyed keyed
+              && journal.byKey(keyed.keyId()) != null ->
+          attempt.leaveToLog();
+      case CheckoutRequest.Create create ->
+          want(
+              attempt,
+              create.customer(),
+              new BasketHold(
+                  catalog.newHoldId(deadline),
+                  create.keyId(),
+                  create.lines(),
+                  create.customer() != null,
+                  create.expectedCents()));
+      case CheckoutRequest.Purchase purchase
+          when !log.lookup().existing(List.of(purchase.keyId())).isEmpty() ->
+          attempt.answer(CheckoutRules.OTHER_BODY);
+      case CheckoutRequest.Purchase purchase ->
+          want(
+              attempt,
+              purchase.customer(),
+              new BasketHold(
+                  catalog.newHoldId(deadline),
+                  purchase.keyId(),
+                  List.of(purchase.line()),
+                  purchase.customer() != null,
+                  null));
+      case CheckoutRequest.Retake _ -> prepareRetake(attempt, requireNonNull(checkout), deadline);
+      case CheckoutRequest.Cancel cancel -> prepareCancel(attempt, cancel.order(), deadline);
+      case CheckoutRequest.Swap swap -> prepareCancel(attempt, swap.order(), deadline);
+      case CheckoutRequest.Confirm _, CheckoutRequest.Release _, CheckoutRequest.Extend _ ->
+          attempt.leaveToLog();
+    }
+  }
+
+  private void want(CheckoutAttempt attempt, @Nullable String customer, BasketHold hold) {
+    if (!inProgress.add(hold.keyId())) {
+      return;
+    }
+    // Another request with this key may have ended since the first look.
+    if (journal.byKey(hold.keyId()) == null) {
+      attempt.want(hold, customer);
+    } else {
+      inProgress.remove(hold.keyId());
+    }
+  }
+
+  private void prepareRetake(CheckoutAttempt attempt, CheckoutRow checkout, Deadline deadline)
+      throws IOException {
+    if (book.mayRetake(checkout)) {
+      BasketHold hold =
+          new BasketHold(
+              catalog.newHoldId(deadline),
+              checkout.id(),
+              checkout.basket(),
+              checkout.customer() != null,
+              checkout.totalCents());
+      want(
+          attempt,
+          checkout.customer(),
+          journal.level() >= FeatureLevel.POOLS ? hold.orCheaper() : hold);
+    } else {
+      attempt.leaveToLog();
+    }
+  }
+
+  private void prepareCancel(CheckoutAttempt attempt, long number, Deadline deadline)
+      throws IOException {
+    LoggedOrder order = log.lookup().byNumber(number);
+    if (number < log.archived()) {
+      attempt.answer(
+          new CheckoutAnswer.Failed(ApiException.archived(number, log.archived()).problem()));
+    } else if (order == null) {
+      attempt.answer(
+          new CheckoutAnswer.Failed(
+              new ApiProblem(404, "order not found", Long.toString(number), null)));
+    } else if (attempt.request() instanceof CheckoutRequest.Swap swap) {
+      prepareExchange(attempt, swap, order, deadline);
+    } else {
+      attempt.takeFrom(Payments.addTo(new FullOrders(journal).bought(order), journal));
+      attempt.leaveToLog();
+    }
+  }
+
+  /** If the old tickets refuse an exchange, the log says so, and nothing is held for it. */
+  private void prepareExchange(
+      CheckoutAttempt attempt, CheckoutRequest.Swap swap, LoggedOrder order, Deadline deadline)
+      throws IOException {
+    FullOrders views = new FullOrders(journal);
+    BoughtOrder bought =
+        Payments.addTo(views.bought(order).withLabel(views.paidBy(order.sale())), journal);
+    attempt.takeFrom(bought);
+    if (book.refunds().atValue(journal, swap.cancel(), bought) instanceof CheckoutAnswer.Refunded) {
+      var hold =
+          new BasketHold(
+              catalog.newHoldId(deadline),
+              swap.keyId(),
+              swap.lines(),
+              bought.customer() != null,
+              null);
+      want(attempt, bought.customer(), hold.bringing(bought.unitsOf(swap.units().size())));
+    } else {
+      attempt.leaveToLog();
+    }
+  }
+
+  private void hold(List<CheckoutAttempt> wanting, Deadline deadline) throws Exception {
+    if (wanting.isEmpty()) {
+      return;
+    }
+    long askedAtMs = proposer.reachedTimeMs();
+    CustomerClaims claims = new CustomerClaims(book, queues::uses);
+    List<BasketHold> holds = new ArrayList<>();
+    wanting.forEach(
+        each -> holds.add(claims.addTo(requireNonNull(each.wanted()), each.customer())));
+    List<BasketHold.Answer> answers = catalog.hold(holds, deadline);
+    for (int i = 0; i < holds.size(); i++) {
+      switch (answers.get(i)) {
+        case BasketHold.Granted granted ->
+            wanting.get(i).grant(catalog.held(holds.get(i), askedAtMs, granted));
+        case BasketHold.Denied denied -> wanting.get(i).deny(denied.why());
+      }
+    }
+    if (answers.contains(BasketHold.NOT_IN_TURN)) {
+      queues.outdated();
+    }
+  }
+
+  /**
+   * Lets the log decide the steps, and makes the refusals final. Without an entry, this needs the
+   * outcome of every earlier attempt, and a proof that this replica has led since that term.
+   */
+  private void log(List<CheckoutAttempt> attempts, long term, Deadline deadline) throws Exception {
+    List<CheckoutAttempt> stepping = attempts.stream().filter(each -> each.step() != null).toList();
+    List<CheckoutStep> steps = stepping.stream().map(each -> requireNonNull(each.step())).toList();
+    List<CheckoutAnswer> decided = null;
+    // The first run is only a forecast, which spares other batches the wait and the lock.
+    if (DryRun.answers(book, steps, proposer.timeMs()) != null) {
+      proposer.confirmReads(term, deadline.timeLimit());
+      decided = log.betweenEntries(() -> DryRun.answers(bookForLog, steps, proposer.timeMs()));
+    }
+    if (decided == null) {
+      decided = proposer.sell(steps, List.of(), deadline.timeLimit());
+    }
+    for (int i = 0; i < steps.size(); i++) {
+      stepping.get(i).answer(decided.get(i));
+    }
+  }
+
+  /**
+   * Releases an unused hold, and lets a refusal give way to an earlier attempt with the same key.
+   *
+   * @return whether the answer tells of units that have returned
+   */
+  private boolean finish(CheckoutAttempt attempt) {
+    CheckoutRequest request = attempt.request();
+    CheckoutStep step = attempt.step();
+    CheckoutStep.Held held = step == null ? null : step.held();
+    if (held != null && CheckoutRules.releases(held, attempt.answer())) {
+      catalog.release(held);
+      return true;
+    }
+    if (step == null
+        && CheckoutAttempt.isFinal(attempt.answer())
+        && !(attempt.answer() instanceof CheckoutAnswer.Done)) {
+      attempt.answer(requireNonNullElse(book.repeat(request, proposer.timeMs()), attempt.answer()));
+    }
+    return request instanceof CheckoutRequest.Release
+        || request instanceof CheckoutRequest.Retake
+        || request instanceof CheckoutRequest.Swap
+        || (request instanceof CheckoutRequest.Cancel cancel && cancel.restock());
+  }
+}

@@ -1,0 +1,158 @@
+package toystore.sales.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.Database;
+import toystore.order.journal.JournalTables;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
+import toystore.protocol.journal.JournalRecord;
+import toystore.replica.RecordTable;
+
+/** The SQL that finds the newest record of each checkout, and the reservations by deadline. */
+final class CheckoutTables {
+  private record Latest(long number, long latest) {}
+
+  /**
+   * A reserved checkout.
+   *
+   * @param latest the number of its newest record
+   * @param bytes see {@link ByteBudget}
+   */
+  record Open(long number, long latest, long deadlineMs, int bytes) {
+    /** Comes before all others. */
+    static final Open FIRST = new Open(0, 0, 0, 0);
+  }
+
+  private static final RecordTable<Latest> ENDED =
+      new RecordTable<>("ended_checkouts", Latest.class);
+  private static final RecordTable<Open> OPEN = new RecordTable<>("open_checkouts", Open.class);
+
+  /**
+   * The index has deadlines rounded up to this step. Reservations that are due together then expire
+   * in the order of their rows, and not at random places all over the file.
+   */
+  private static final long DUE_STEP_MS = 250;
+
+  private CheckoutTables() {}
+
+  /** Writes only the last state of each row that consecutive records change. */
+  static void write(Connection transaction, List<JournalRecord> records) throws SQLException {
+    long first = records.getFirst().number();
+    List<Latest> ends = new ArrayList<>();
+    List<Latest> afterEnds = new ArrayList<>();
+    Map<Long, Open> open = new LinkedHashMap<>();
+    List<Long> outdated = new ArrayList<>();
+    for (JournalRecord record : records) {
+      if (record.entry() instanceof Extension extension) {
+        long number = extension.checkout();
+        Open before = open.containsKey(number) ? open.get(number) : findOpen(transaction, number);
+        int bytes = requireNonNull(before).bytes();
+        open.put(number, new Open(number, record.number(), dueMs(extension.deadlineMs()), bytes));
+      } else if (record.entry() instanceof CheckoutEntry change) {
+        CheckoutRow checkout = change.checkout();
+        long number = checkout.number();
+        if (checkout.state() == Checkout.State.RESERVED) {
+          long dueMs = dueMs(checkout.deadlineMs());
+          open.put(number, new Open(number, record.number(), dueMs, checkout.bytes()));
+        } else if (change.way().reserved() < 0) {
+          open.remove(number);
+          ends.add(new Latest(number, record.number()));
+          if (number < first) {
+            outdated.add(number);
+          }
+        } else if (number != record.number()) {
+          afterEnds.add(new Latest(number, record.number()));
+        }
+      }
+    }
+
+    ENDED.insert(transaction, ends);
+    ENDED.merge(transaction, afterEnds);
+    open.keySet().stream().filter(number -> number < first).forEach(outdated::add);
+    deleteOpen(transaction, outdated);
+    OPEN.insert(transaction, List.copyOf(open.values()));
+  }
+
+  private static long dueMs(long deadlineMs) {
+    return Math.ceilDiv(deadlineMs, DUE_STEP_MS) * DUE_STEP_MS;
+  }
+
+  private static @Nullable Open findOpen(Connection connection, long number) throws SQLException {
+    return OPEN.find(connection, "WHERE number = ?", number);
+  }
+
+  private static void deleteOpen(Connection transaction, List<Long> numbers) throws SQLException {
+    try (PreparedStatement delete =
+        transaction.prepareStatement("DELETE FROM open_checkouts WHERE number = ANY(?)")) {
+      for (Object some : chunks(numbers)) {
+        delete.setObject(1, some);
+        delete.addBatch();
+      }
+      delete.executeBatch();
+    }
+  }
+
+  /** A statement costs more than a row, but H2 compares each row with every element of an array. */
+  private static List<Long[]> chunks(List<Long> numbers) {
+    return numbers.stream()
+        .gather(Gatherers.windowFixed(32))
+        .map(some -> some.toArray(Long[]::new))
+        .toList();
+  }
+
+  /** The newest records of those of these checkouts that are reserved. */
+  static List<JournalRecord> ofOpen(Connection connection, List<Long> numbers) throws SQLException {
+    List<JournalRecord> found = new ArrayList<>();
+    for (Object some : chunks(numbers)) {
+      Long[] newest =
+          OPEN.select(connection, "WHERE number = ANY(?)", some).stream()
+              .map(Open::latest)
+              .toArray(Long[]::new);
+      found.addAll(JournalTables.numbered(connection, newest));
+    }
+    return found;
+  }
+
+  static Optional<JournalRecord> latest(Connection connection, long number) throws SQLException {
+    // A checkout can move from the first table to the second one between the queries.
+    Open open = findOpen(connection, number);
+    if (open != null) {
+      return JournalTables.record(connection, open.latest());
+    }
+    Latest changed = ENDED.find(connection, "WHERE number = ?", number);
+    return JournalTables.record(connection, changed == null ? number : changed.latest());
+  }
+
+  static List<Open> open(Connection connection, long after, int limit) throws SQLException {
+    return OPEN.select(connection, "WHERE number > ? ORDER BY number LIMIT ?", after, limit);
+  }
+
+  static List<Open> due(Connection connection, Open after, long nowMs, int limit)
+      throws SQLException {
+    return OPEN.select(
+        connection,
+        "WHERE deadline_ms BETWEEN ? AND ? AND (deadline_ms > ? OR number > ?) ORDER BY deadline_ms, number LIMIT ?",
+        after.deadlineMs(),
+        nowMs,
+        after.deadlineMs(),
+        after.number(),
+        limit);
+  }
+
+  static long countOpen(Connection connection) throws SQLException {
+    return Database.queryNumber(connection, "SELECT COUNT(*) FROM open_checkouts");
+  }
+}

@@ -1,0 +1,128 @@
+package toystore.sales.order.checkout;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.ExchangeLink;
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.FeatureLevel;
+
+/**
+ * Decides an exchange in the order log (docs/internals/design/tickets.md). It checks everything
+ * first, and then adds three records: the cancellation, the reservation and its confirm. A fourth
+ * one writes off a difference that nobody had paid.
+ */
+record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sales) {
+
+  /**
+   * @param held null if the leader expects that the old tickets refuse the request
+   */
+  CheckoutAnswer decide(
+      CheckoutRequest.Swap swap, BoughtOrder bought, CheckoutStep.@Nullable Held held) {
+    CheckoutAnswer found = book.refunds().atValue(book.journal(), swap.cancel(), bought);
+    if (!(found instanceof CheckoutAnswer.Refunded old)) {
+      return found;
+    }
+    if (held == null) {
+      return new CheckoutAnswer.Undecided("the old tickets have changed meanwhile");
+    }
+    var basket =
+        new CheckoutRequest.Create(
+            swap.keyId(), swap.lines(), bought.customer(), null, 0, null, true);
+    CheckoutRow wanted =
+        sales.reserved(
+            CheckoutIds.checkout(held.random(), book.journal().count() + 1), basket, held, null);
+    for (PoolShare pool : wanted.shares()) {
+      // A call-off waits for held units, but kept ones are not held.
+      if (book.journal().isCalledOff(pool.name(), held.askedAtMs())) {
+        return new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, pool.name(), null);
+      }
+    }
+    RefundRow worth = old.row();
+    Paid parts = worth.parts();
+    // Cheaper tickets first use up what nobody has paid.
+    long writtenOff =
+        parts == null ? 0 : Math.clamp(worth.cents() - wanted.totalCents(), 0, parts.free());
+    RefundRow credit = worth.with(worth.cents() - writtenOff, false, null, parts);
+    long difference = wanted.totalCents() - credit.cents();
+    CheckoutAnswer refusal = objection(swap, wanted, difference);
+    if (refusal != null) {
+      return refusal;
+    }
+    List<Basket.Line> brought = bought.unitsOf(swap.units().size());
+    List<Refusal.Line> over = sales.overLimit(wanted, held, brought);
+    if (!over.isEmpty()) {
+      return new CheckoutAnswer.OverLimit(over);
+    }
+
+    String paidBy = difference == 0 ? bought.paidBy() : swap.paidBy();
+    var link = new ExchangeLink(swap.order(), wanted.id(), kept(brought, wanted));
+    CheckoutRow checkout = wanted.in(link, paidBy);
+    var handedIn =
+        new OrderCancelled(
+            swap.cancel().key(), bought, old.cancellation(), credit.in(link, paidBy));
+    writer.append(handedIn);
+    writer.append(new CheckoutEntry.Reserved(swap.key(), checkout));
+    CheckoutRow confirmed = sales.confirmed(checkout);
+    writer.append(new CheckoutEntry.Confirmed(confirmed));
+    if (writtenOff > 0) {
+      writer.append(handedIn.rest(PaidBy.FREE, writtenOff));
+    }
+    return new CheckoutAnswer.Done(confirmed, writer.timeMs(), false, null, book.exchangedBy(swap));
+  }
+
+  private @Nullable CheckoutAnswer objection(
+      CheckoutRequest.Swap swap, CheckoutRow wanted, long difference) {
+    if (swap.expectedCents() != null && swap.expectedCents() != difference) {
+      return new CheckoutAnswer.PriceChanged(wanted.totalCents(), difference);
+    }
+    if (difference != 0 && swap.paidBy() == null) {
+      return new CheckoutAnswer.Failed(
+          new ApiProblem(
+              400,
+              "this exchange has a difference of "
+                  + BigDecimal.valueOf(difference, 2)
+                  + ", so paid_by must say how you settle it, such as cash or card"));
+    }
+    if (difference < 0
+        && PaidBy.isFree(swap.paidBy())
+        && book.journal().level() >= FeatureLevel.PAYMENTS) {
+      return new CheckoutAnswer.Failed(
+          new ApiProblem(
+              400,
+              "the buyer gets "
+                  + BigDecimal.valueOf(-difference, 2)
+                  + " back, and the label free moves no money; say how you return it, such as cash or card"));
+    }
+    return null;
+  }
+
+  /** The units that both the old and the new tickets have. */
+  private static List<Basket.Line> kept(List<Basket.Line> brought, CheckoutRow wanted) {
+    List<Basket.Line> needed = new ArrayList<>(wanted.basket());
+    wanted.shares().forEach(share -> needed.add(new Basket.Line(share.name(), share.units())));
+    return brought.stream()
+        .map(
+            had ->
+                new Basket.Line(
+                    had.name(), Math.min(had.quantity(), ExchangeLink.unitsOf(had.name(), needed))))
+        .filter(both -> both.quantity() > 0)
+        .toList();
+  }
+}

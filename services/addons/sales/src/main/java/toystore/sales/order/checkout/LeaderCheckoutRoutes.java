@@ -1,0 +1,235 @@
+package toystore.sales.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import toystore.client.Deadline;
+import toystore.db.log.tls.PeerRole;
+import toystore.node.http.CheapRead;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.rpc.RecentRefusals;
+import toystore.order.journal.Journal;
+import toystore.order.log.JournalReads;
+import toystore.order.log.JournalReads.Found;
+import toystore.order.log.OrderLog;
+import toystore.order.log.leader.BatchDecider;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.StockMove;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.FeatureLevel;
+import toystore.replica.ReadGuard;
+import toystore.replica.Replica;
+import toystore.sales.order.payment.ProofCheck;
+
+/** The endpoints of an order replica for checkouts and cancellations. */
+public final class LeaderCheckoutRoutes {
+  /** A listing looks at no more checkouts than this, so that it ends soon if few match. */
+  private static final int MAX_SCANNED = 2_000;
+
+  private final ReadGuard guard;
+  private final OrderLog log;
+  private final Journal.View journal;
+  private final CheckoutFeature.View book;
+  private final BatchDecider<CheckoutRequest, CheckoutAnswer> service;
+  private final WaitingList waiting;
+  private final LevelUpgrade upgrade;
+  private final ProofCheck proofs;
+  private final JournalReads reads;
+  private final Duration timeout;
+  private final RecentRefusals<CheckoutRequest, CheckoutAnswer> refusals =
+      new RecentRefusals<>(
+          CheckoutRequest::repetitionId,
+          LeaderCheckoutRoutes::refuses,
+          new CheckoutAnswer.Undecided(RecentRefusals.IN_PROGRESS));
+
+  public LeaderCheckoutRoutes(
+      Replica<OrderLog> replica,
+      BatchDecider<CheckoutRequest, CheckoutAnswer> service,
+      WaitingList waiting,
+      LevelUpgrade upgrade,
+      ProofCheck proofs,
+      JournalReads reads,
+      Duration timeout) {
+    this.waiting = waiting;
+    this.guard = replica.readGuard();
+    this.log = replica.state();
+    this.journal = log.journal();
+    this.book = log.feature(CheckoutFeature.class).forClients();
+    this.service = new LevelFilter(this::level, upgrade::obstacle, service);
+    this.upgrade = upgrade;
+    this.proofs = proofs;
+    this.reads = reads;
+    this.timeout = timeout;
+  }
+
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .message(
+            CheckoutPaths.REQUESTS,
+            CheckoutRequest.Batch.class,
+            Set.of(PeerRole.FRONTEND),
+            guard.leaderOnly(this::decide))
+        .message(
+            CheckoutPaths.MOVES,
+            StockMove.Since.class,
+            Set.of(PeerRole.CATALOG),
+            guard.leaderOnly(this::moves))
+        .get(ApiPaths.CHECKOUTS + "/{id}", reads.handler(this::checkout))
+        .get(ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
+        .get(CheckoutPaths.FULL + ApiPaths.CHECKOUTS, reads.handler(this::checkouts));
+  }
+
+  private int level(int wanted) throws Exception {
+    if (!upgrade.reaches(wanted)) {
+      // A deposed leader may lack the entry that has raised the level.
+      guard.awaitAllCommitted(timeout);
+    }
+    return journal.level();
+  }
+
+  /** The front end needs a checkout's place, but not its pools, which could fill the message. */
+  private CheckoutAnswer shown(CheckoutRequest request, CheckoutAnswer answer) {
+    if (answer instanceof CheckoutAnswer.Refunded made) {
+      boolean divides = !request.equals(request.undivided());
+      return made.shown(divides);
+    }
+    return answer instanceof CheckoutAnswer.Done done
+        ? new CheckoutAnswer.Done(
+            done.checkout().shown(),
+            done.nowMs(),
+            done.replayed(),
+            waiting.ahead(done.checkout()),
+            done.exchanged() == null ? null : done.exchanged().shown(false))
+        : answer;
+  }
+
+  private Checkout view(CheckoutRow checkout) {
+    return checkout.view(log.nowMs(), waiting.ahead(checkout));
+  }
+
+  private CheckoutAnswer.Batch decide(CheckoutRequest.Batch batch) throws Exception {
+    Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
+    proofs.require(batch.proofs());
+    try {
+      List<CheckoutRequest> requests = batch.requests();
+      List<CheckoutAnswer> answers =
+          refusals.decide(requests, open -> service.decide(open, deadline));
+      return new CheckoutAnswer.Batch(
+          IntStream.range(0, requests.size())
+              .mapToObj(i -> shown(requests.get(i), answers.get(i)))
+              .toList());
+    } catch (IOException | ApiException e) {
+      return new CheckoutAnswer.Batch(
+          Collections.nCopies(
+              batch.requests().size(), new CheckoutAnswer.Undecided(FailureText.reason(e))));
+    }
+  }
+
+  private static boolean refuses(CheckoutAnswer answer) {
+    return switch (answer) {
+      case CheckoutAnswer.Done _,
+          CheckoutAnswer.Cancelled _,
+          CheckoutAnswer.Refunded _,
+          CheckoutAnswer.Lapsed _ ->
+          false;
+      default -> CheckoutAttempt.isFinal(answer);
+    };
+  }
+
+  private StockMove.Page moves(StockMove.Since since) throws Exception {
+    guard.awaitAllCommitted(timeout);
+    return journal.moves(since.from(), journal.count());
+  }
+
+  private Found checkout(ServerRequest request) {
+    return new Found(view(find(request, request.path().pathParameters().get("id"))), null);
+  }
+
+  private CheckoutRow find(ServerRequest request, String text) {
+    UUID id = InputLimits.checkoutId(text);
+    CheapRead.check(request, () -> journal.bytesOf(CheckoutIds.number(id)));
+    CheckoutRow checkout = book.checkout(id);
+    if (checkout == null) {
+      throw new ApiException(404, "checkout not found");
+    }
+    return checkout;
+  }
+
+  private Found checkouts(ServerRequest request) throws Exception {
+    String customer = RequestParameters.text(request, "customer");
+    String reference = RequestParameters.text(request, "reference");
+    String state = RequestParameters.text(request, "state");
+    String next = RequestParameters.text(request, "after");
+    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
+    long after =
+        next == null
+            ? -1
+            : next.matches("[0-9]{1,18}") ? Long.parseLong(next) : find(request, next).number();
+    boolean ofWaiting = Checkout.State.WAITING.toString().equals(state);
+    boolean withoutTurn = ofWaiting || RequestParameters.wantsFullView(request);
+    if (withoutTurn) {
+      upgrade.require(FeatureLevel.POOLS);
+    }
+    if (customer == null && reference == null && !ofWaiting) {
+      var _ = Deadline.in(timeout).await(log.journalWritten(0));
+    }
+    List<Long> numbers =
+        reference != null
+            ? journal.list(CheckoutIndex.withReference(reference), after, MAX_SCANNED)
+            : customer != null
+                ? journal.list(CheckoutIndex.withCustomer(customer), after, MAX_SCANNED)
+                : ofWaiting
+                    ? waiting.after(after, MAX_SCANNED)
+                    : book.open(after, MAX_SCANNED).stream()
+                        .map(CheckoutTables.Open::number)
+                        .toList();
+    // A filter can make the list look at all of them. Otherwise, one more shows that a page
+    // follows.
+    boolean filters =
+        reference != null ? customer != null || state != null : customer != null && state != null;
+    CheapRead.check(
+        request,
+        () -> journal.bytesOfPage(numbers.stream().limit(filters ? MAX_SCANNED : limit + 1)));
+    List<Checkout> page = new ArrayList<>();
+    ByteBudget budget = new ByteBudget();
+    for (long number : numbers) {
+      JournalRecord now = requireNonNull(book.latest(number));
+      if (!budget.admits(now.bytes())) {
+        return new Found(page, next);
+      }
+      CheckoutRow checkout = CheckoutBook.shownIn(now);
+      if (checkout != null
+          && (withoutTurn || !checkout.hadNoTurn())
+          && (customer == null || customer.equals(checkout.customer()))
+          && (state == null || state.equals(checkout.state().toString()))) {
+        if (page.size() == limit) {
+          return new Found(page, next);
+        }
+        page.add(view(checkout));
+      }
+      next = checkout == null ? Long.toString(number) : checkout.id().toString();
+    }
+    return new Found(page, numbers.size() < MAX_SCANNED ? null : next);
+  }
+}

@@ -1,0 +1,58 @@
+package toystore.sales.order.checkout;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+import toystore.client.Deadline;
+import toystore.order.log.leader.BatchDecider;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.message.FeatureLevel;
+
+/**
+ * Refuses each request that needs a higher {@link FeatureLevel} than the store has, and passes the
+ * others of its batch on.
+ *
+ * @param obstacle names the replicas that keep the level from rising
+ */
+record LevelFilter(
+    StoreLevel store, Supplier<String> obstacle, BatchDecider<CheckoutRequest, CheckoutAnswer> next)
+    implements BatchDecider<CheckoutRequest, CheckoutAnswer> {
+  @FunctionalInterface
+  interface StoreLevel {
+    /** The level of the store. If it is below {@code wanted}, no leader has had a higher one. */
+    int level(int wanted) throws Exception;
+  }
+
+  @Override
+  public List<CheckoutAnswer> decide(List<CheckoutRequest> requests, Deadline deadline)
+      throws Exception {
+    int wanted = requests.stream().mapToInt(LevelFilter::wanted).max().orElse(FeatureLevel.NONE);
+    int level = store.level(wanted);
+    if (level >= wanted) {
+      return next.decide(requests, deadline);
+    }
+    List<CheckoutRequest> known =
+        requests.stream()
+            .filter(request -> request.level() <= level)
+            .map(request -> level < FeatureLevel.TICKETS ? request.anonymous() : request)
+            .map(CheckoutRequest::undivided)
+            .toList();
+    Iterator<CheckoutAnswer> ofKnown =
+        (known.isEmpty() ? List.<CheckoutAnswer>of() : next.decide(known, deadline)).iterator();
+    var refusal =
+        new ApiProblem(503, "this request needs all replicas upgraded: " + obstacle.get());
+    List<CheckoutAnswer> answers = new ArrayList<>(requests.size());
+    for (CheckoutRequest request : requests) {
+      answers.add(request.level() <= level ? ofKnown.next() : new CheckoutAnswer.Failed(refusal));
+    }
+    return answers;
+  }
+
+  /** The level at which the log takes all of a request. */
+  private static int wanted(CheckoutRequest request) {
+    return request instanceof CheckoutRequest.Cancel ? FeatureLevel.PAYMENTS : request.level();
+  }
+}

@@ -1,0 +1,213 @@
+package toystore.sales.order.feed;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.node.admission.Bulkhead;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalTables;
+import toystore.order.log.FullOrders;
+import toystore.order.log.OrderLog;
+import toystore.order.log.table.LogPrefix;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.Extension;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * Reads one page of the feed, which is not stored: it merges the orders and the journal. A place in
+ * the feed is a number of orders and a number of records. Its id also contains a part of both
+ * running hashes, so that no id of a history that a restore has lost is accepted.
+ */
+public final class FeedReader {
+  /** Stands for the place after the newest event. */
+  public static final String NOW = "now";
+
+  private static final Pattern ID = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]{16}");
+
+  private static final int MAX_EXTENSION_BYTES = 1_000;
+
+  private final OrderLog log;
+  private final Journal.View journal;
+  private final FeedGaps gaps;
+  private final FeedView view;
+  private final OrderLog.Counts end;
+  private LogPrefix orders;
+  private @Nullable JournalRecord record;
+
+  /** Finds a place in the plain view. */
+  public FeedReader(OrderLog log, FeedGaps gaps, @Nullable String after) {
+    this(log, gaps, FeedView.PLAIN, after);
+  }
+
+  /**
+   * Finds a place.
+   *
+   * @param after the id of an event, {@link #NOW}, or null for the first order that is not archived
+   * @throws ApiException with status 400 if the text is no id, and 410 if the place is gone
+   */
+  public FeedReader(OrderLog log, FeedGaps gaps, FeedView view, @Nullable String after) {
+    this.view = view;
+    this.log = log;
+    this.gaps = gaps;
+    this.journal = log.journal();
+    this.orders = log.archivedPrefix();
+    this.end = log.counts();
+    if (after == null) {
+      moveTo(orders.orders(), orders.orders() == 0 ? 0 : recordsBefore(orders.orders()));
+    } else if (after.equals(NOW)) {
+      moveTo(end.orders(), recordsBefore(end.orders()));
+    } else {
+      Matcher parts = ID.matcher(after);
+      if (!parts.matches()) {
+        throw ApiException.badRequest("after and Last-Event-ID must be the id of an event, or now");
+      }
+      moveTo(
+          Math.min(Long.parseLong(parts.group(1)), end.orders()),
+          Math.min(Long.parseLong(parts.group(2)), end.records()));
+      if (!id().equals(after)) {
+        throw new ApiException(
+            410,
+            "this store has no such event: a restore has lost it, or it belongs to another store; read the feed from its beginning");
+      }
+    }
+  }
+
+  /** About what a page costs, found without reading it. */
+  static int bytes(OrderLog log, FeedView view, @Nullable String after, int limit) {
+    OrderLog.Counts end = log.counts();
+    Matcher parts = ID.matcher(after == null ? "" : after);
+    if (!parts.matches()) {
+      // The place is found by a search among all records.
+      return ByteBudget.BYTES;
+    }
+    long order = Long.parseLong(parts.group(1));
+    long first = Long.parseLong(parts.group(2));
+    int orders = Math.clamp(end.orders() - order, 0, limit);
+    long last = Math.min(end.records(), first + Math.max(limit, JournalTables.RECORDS_PER_QUERY));
+    Journal.View journal = log.journal();
+    Stream<Long> read = LongStream.range(first - 1, last).mapToObj(n -> shownBy(journal, n));
+    int bytes = journal.bytesOfPage(read) + orders * ByteBudget.FIXED;
+    for (long n = first; view != FeedView.PLAIN && n < last && bytes <= Bulkhead.CHEAP_BYTES; n++) {
+      bytes += bytesOfPlacing(new FullOrders(journal), journal.entry(n));
+    }
+    return bytes;
+  }
+
+  /** What it costs to find the checkout of the order that an entry cancels. */
+  private static int bytesOfPlacing(FullOrders views, JournalEntry entry) {
+    return entry instanceof OrderCancelled made ? views.bytesOfCheckout(made.from().order()) : 0;
+  }
+
+  /** The record that has the data for the event of a record. Decodes only a short record. */
+  private static long shownBy(Journal.View journal, long number) {
+    JournalRecord small =
+        journal.bytesOf(number) < MAX_EXTENSION_BYTES ? journal.record(number) : null;
+    return small != null && small.entry() instanceof Extension extension && extension.longer()
+        ? extension.base()
+        : number;
+  }
+
+  private void moveTo(long orderCount, long recordCount) {
+    if (orderCount != orders.orders()) {
+      LoggedOrder last = log.lookup().byNumber(orderCount - 1);
+      log.lookup().requireKept(orderCount);
+      orders = last == null ? log.archivedPrefix() : LogPrefix.upTo(last);
+    }
+    record = journal.record(recordCount - 1);
+  }
+
+  /** The number of records that come before an order in the feed. */
+  private long recordsBefore(long order) {
+    return journal.countWhile(end.records(), earlier -> earlier.orders() <= order);
+  }
+
+  private long records() {
+    return record == null ? 0 : record.number() + 1;
+  }
+
+  /** The id of the place that this reader has reached. */
+  public String id() {
+    String journalHash = record == null ? RunningHash.START : record.hash();
+    return orders.orders()
+        + "-"
+        + records()
+        + "-"
+        + orders.hash().substring(0, 8)
+        + journalHash.substring(0, 8);
+  }
+
+  /** The next events. There are no more only if this reader has not moved. */
+  public List<FeedEvent> next(int limit) {
+    Iterator<LoggedOrder> rows = log.lookup().after(orders.orders() - 1, limit).iterator();
+    log.lookup().requireKept(orders.orders());
+    Iterator<JournalRecord> records = journal.between(records(), end.records()).iterator();
+    FullOrders views = new FullOrders(journal);
+    ByteBudget budget = new ByteBudget();
+    List<FeedEvent> events = new ArrayList<>();
+    JournalRecord next = null;
+    while (events.size() < limit) {
+      next = next == null && records.hasNext() ? records.next() : next;
+      if (next != null && next.orders() <= orders.orders()) {
+
+        JournalEntry entry = next.entry().inFeed(journal::entry);
+        if (!budget.admits(
+            entry.bytes() + (view != FeedView.PLAIN ? bytesOfPlacing(views, entry) : 0))) {
+          break;
+        }
+        record = next;
+        FeedEvent event = view.event(entry, id(), next.stamp());
+        long last = Math.min(gaps.lastOf(view, next.number()), end.records() - 1);
+        if (event != null) {
+          events.add(view != FeedView.PLAIN ? completed(event, next, views) : event);
+        } else if (last > next.number()) {
+          record = journal.record(last);
+          records = journal.between(records(), end.records()).iterator();
+        }
+        next = null;
+      } else if (orders.orders() < end.orders()) {
+        LoggedOrder row = rows.next();
+        FullOrder order = views.withBuyer(row);
+        if (!budget.admits(
+            ByteBudget.of(order.name())
+                + ByteBudget.of(order.customer())
+                + ByteBudget.of(order.reference()))) {
+          break;
+        }
+        orders = LogPrefix.upTo(row);
+        events.add(
+            new FeedEvent(
+                id(),
+                FeedEvent.ORDER_PLACED,
+                order,
+                view != FeedView.PLAIN ? order.placedAt() : null));
+      } else {
+        break;
+      }
+    }
+    return events;
+  }
+
+  /** Adds what the full view has beyond the entry. The journal also knows archived orders. */
+  private FeedEvent completed(FeedEvent event, JournalRecord record, FullOrders views) {
+    Object data = event.data();
+    if (record.entry() instanceof OrderCancelled made) {
+      String checkout = views.checkoutOf(made.from().order());
+      data = view == FeedView.ALL ? views.refund(record, checkout) : made.full(checkout);
+    }
+    return new FeedEvent(
+        event.id(), event.type(), data, Instant.ofEpochMilli(record.stamp().wallMs()).toString());
+  }
+}

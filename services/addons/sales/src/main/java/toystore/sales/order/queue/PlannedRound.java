@@ -1,0 +1,190 @@
+package toystore.sales.order.queue;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.order.log.leader.OrderProposer;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.Demand;
+import toystore.protocol.checkout.QueueRound;
+import toystore.sales.order.checkout.BasketClient;
+import toystore.sales.order.checkout.CheckoutAttempt;
+import toystore.sales.order.checkout.CheckoutRules;
+
+/**
+ * Carries out a plan: one call to the catalog for all holds, and then one entry of the log, unless
+ * nothing changes.
+ */
+final class PlannedRound {
+
+  private static final CheckoutAnswer REPLAN =
+      new CheckoutAnswer.Undecided("the queue or the stock has changed meanwhile");
+
+  private final RoundPlanner plan;
+  private final BasketClient catalog;
+  private final OrderProposer proposer;
+  private final Map<CheckoutAttempt, Admission.Verdict> verdicts = new LinkedHashMap<>();
+
+  /** Decides the new requests behind the turns of a plan. */
+  PlannedRound(
+      RoundPlanner plan,
+      List<CheckoutAttempt> attempts,
+      BasketClient catalog,
+      OrderProposer proposer) {
+    this.plan = plan;
+    this.catalog = catalog;
+    this.proposer = proposer;
+    Admission admission = new Admission(plan);
+    attempts.forEach(attempt -> verdicts.put(attempt, admission.decide(attempt)));
+  }
+
+  /** Whether a request waits for open holds. */
+  boolean isContended() {
+    return plan.isContended() || verdicts.containsValue(Admission.CONTENDED);
+  }
+
+  /**
+   * Answers all requests. The caller releases their unused holds.
+   *
+   * @param term the term in which this replica led before the plan was made
+   * @return whether everything went as planned
+   */
+  boolean run(long term, Deadline deadline) throws Exception {
+    if (verdicts.isEmpty() && plan.turns().isEmpty() && plan.ends().isEmpty()) {
+      return true;
+    }
+    List<CheckoutStep.@Nullable Held> holds = hold(deadline);
+    Iterator<CheckoutStep.@Nullable Held> nextHold = holds.iterator();
+    // Each step counts on all before it, so the entry ends before the first one without a hold.
+    boolean complete = true;
+    List<QueueRound.Step> steps = new ArrayList<>();
+    for (CheckoutRow checkout : plan.turns()) {
+      CheckoutStep.Held held = nextHold.next();
+      complete &= held != null;
+      if (complete) {
+        steps.add(new QueueRound.Turn(checkout.number(), requireNonNull(held)));
+      }
+    }
+    int turns = steps.size();
+    List<CheckoutAttempt> logged = new ArrayList<>();
+    for (Map.Entry<CheckoutAttempt, Admission.Verdict> each : verdicts.entrySet()) {
+      CheckoutAttempt attempt = each.getKey();
+      attempt.answer(REPLAN);
+      if (each.getValue() instanceof Admission.Serve) {
+        CheckoutStep.Held held = nextHold.next();
+        complete &= held != null && hasPlannedPools(attempt, held);
+        if (held != null) {
+          attempt.grant(held);
+        }
+      }
+      QueueRound.Step step = complete ? step(attempt, each.getValue()) : null;
+      if (step != null) {
+        steps.add(step);
+        logged.add(attempt);
+      }
+    }
+    // An end may count on a turn in another queue, which has used up a limit.
+    List<Long> ends = complete ? plan.ends() : List.of();
+    QueueRound.Outcome outcome =
+        ends.isEmpty() && steps.isEmpty()
+            ? confirm(term, deadline)
+            : proposer.serve(
+                new QueueRound(plan.revision(), List.of(), ends, steps), deadline.timeLimit());
+    List<CheckoutAnswer> answers = outcome.answers();
+    for (int i = 0; i < plan.turns().size(); i++) {
+      CheckoutStep.Held held = holds.get(i);
+      if (held != null
+          && (i >= Math.min(turns, answers.size())
+              || CheckoutRules.releases(held, answers.get(i)))) {
+        catalog.release(held);
+      }
+    }
+    for (int i = turns; i < answers.size(); i++) {
+      logged.get(i - turns).answer(answers.get(i));
+    }
+    if (complete && outcome.asPlanned()) {
+      return true;
+    }
+    // A refusal may have counted on a step that has failed.
+    verdicts.keySet().stream()
+        .filter(attempt -> !logged.contains(attempt))
+        .forEach(attempt -> attempt.answer(REPLAN));
+    return false;
+  }
+
+  /** A product can get other pools between the plan and the hold, and with them another queue. */
+  private boolean hasPlannedPools(CheckoutAttempt attempt, CheckoutStep.Held held) {
+    Demand planned = requireNonNull(attempt.wanted()).demand(plan.stock()::row);
+    return planned.shares().equals(requireNonNullElse(held.shares(), List.of()));
+  }
+
+  /** The outcome that an entry without steps would have. */
+  private QueueRound.Outcome confirm(long term, Deadline deadline) throws Exception {
+    proposer.confirmReads(term, deadline.timeLimit());
+    return new QueueRound.Outcome(plan.isCurrent(), List.of());
+  }
+
+  /** The holds of the turns and then of the served requests, with null for each denied one. */
+  private List<CheckoutStep.@Nullable Held> hold(Deadline deadline) throws Exception {
+    List<BasketHold> wanted = new ArrayList<>();
+    for (CheckoutRow checkout : plan.turns()) {
+      Long expectedCents = requireNonNull(checkout.entry()).expectedCents();
+      wanted.add(
+          new BasketHold(
+                  catalog.newHoldId(deadline),
+                  QueueRules.turnKey(checkout.id()),
+                  checkout.basket(),
+                  true,
+                  expectedCents)
+              .orCheaper()
+              .withTurn());
+    }
+    verdicts.forEach(
+        (attempt, verdict) -> {
+          if (verdict instanceof Admission.Serve) {
+            wanted.add(requireNonNull(attempt.wanted()).withTurn());
+          }
+        });
+    long askedAtMs = proposer.reachedTimeMs();
+    List<CheckoutStep.@Nullable Held> holds = new ArrayList<>();
+    for (BasketHold.Answer answer :
+        wanted.isEmpty() ? List.<BasketHold.Answer>of() : catalog.hold(wanted, deadline)) {
+      holds.add(
+          answer instanceof BasketHold.Granted granted
+              ? catalog.held(wanted.get(holds.size()), askedAtMs, granted)
+              : null);
+    }
+    return holds;
+  }
+
+  /** The step of a request, or null if the log need not decide it. */
+  private static QueueRound.@Nullable Step step(
+      CheckoutAttempt attempt, Admission.Verdict verdict) {
+    return switch (verdict) {
+      case Admission.Serve serve ->
+          new QueueRound.Pass(requireNonNull(attempt.step()), serve.entry());
+      case Admission.Wait wait ->
+          new QueueRound.Enter(
+              (CheckoutRequest.Create) attempt.request(),
+              BasketClient.secret(),
+              wait.prices(),
+              wait.entry());
+      case Admission.Refuse refuse -> {
+        attempt.deny(refuse.why());
+        CheckoutStep closing = attempt.step();
+        yield closing == null ? null : new QueueRound.Pass(closing, null);
+      }
+    };
+  }
+}

@@ -1,0 +1,168 @@
+package toystore.sales.order.queue;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Draw;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.QueueRound;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.PoolDrawn;
+import toystore.sales.order.checkout.CheckoutBook;
+import toystore.sales.order.checkout.CheckoutRules;
+
+/**
+ * Decides one round in the order log (docs/internals/design/pools.md). The leader has chosen who is
+ * next; these rules make sure that nothing on which it counted has changed. They use neither
+ * storage nor network.
+ */
+public final class QueueRules {
+
+  private static final CheckoutAnswer NO_TURN =
+      new CheckoutAnswer.Undecided("the turn has not come about");
+
+  private final CheckoutBook book;
+  private final WaitingRoom room;
+  private final JournalWriter writer;
+  private final CheckoutRules sales;
+
+  public QueueRules(CheckoutBook book, WaitingRoom room, JournalWriter writer) {
+    this.book = book;
+    this.room = room;
+    this.writer = writer;
+    this.sales = new CheckoutRules(book, writer);
+  }
+
+  /** The key of a checkout's turn, through which a doubtful hold is found. */
+  public static UUID turnKey(UUID checkout) {
+    return CheckoutIds.of("turn", checkout.toString());
+  }
+
+  /** The checkout with this number, or null if it waits no more. */
+  static @Nullable CheckoutRow waiting(CheckoutBook book, long number) {
+    return requireNonNull(book.lastChange(number)).entry() instanceof CheckoutEntry.Waiting first
+        ? first.checkout()
+        : null;
+  }
+
+  public QueueRound.Outcome decide(QueueRound round) {
+    if (round.revision() != book.journal().value(WaitingRoom.REVISION)) {
+      return new QueueRound.Outcome(false, List.of());
+    }
+    round.draws().forEach(this::draw);
+
+    List<CheckoutAnswer> answers = new ArrayList<>();
+    for (QueueRound.Step step : round.steps()) {
+      CheckoutAnswer answer =
+          switch (step) {
+            case QueueRound.Turn turn -> turn(turn);
+            case QueueRound.Enter enter ->
+                requireNonNullElseGet(
+                    book.repeat(enter.request(), writer.timeMs()), () -> enter(enter));
+            case QueueRound.Pass pass -> sales.decide(pass.step(), pass.entry());
+          };
+      answers.add(answer);
+      CheckoutStep.Held held =
+          step instanceof QueueRound.Turn turn
+              ? turn.held()
+              : step instanceof QueueRound.Pass pass ? pass.step().held() : null;
+      if (held != null && CheckoutRules.releases(held, answer)) {
+        // A checkout that the leader has passed over may fit now.
+        return new QueueRound.Outcome(false, answers);
+      }
+    }
+    round.ends().forEach(number -> end(number, false));
+    return new QueueRound.Outcome(true, answers);
+  }
+
+  /** Ends the first of these waiting checkouts, within one {@link ByteBudget}, for a restore. */
+  void abandon(List<Long> numbers) {
+    ByteBudget budget = new ByteBudget();
+    numbers.stream()
+        .takeWhile(number -> budget.admits(book.journal().entry(number).bytes()))
+        .forEach(number -> end(number, true));
+  }
+
+  private void draw(QueueRound.Opening opening) {
+    Draw draw = new Draw(opening.pool(), opening.seed(), room.queue(opening.pool()).early());
+    writer.append(new PoolDrawn(draw, opening.openings()));
+  }
+
+  private void end(long number, boolean byRestore) {
+    CheckoutRow checkout = waiting(book, number);
+    if (checkout != null) {
+      writer.append(
+          new CheckoutEntry.Left(checkout.ended(Checkout.State.EXPIRED, true), byRestore));
+    }
+  }
+
+  private CheckoutAnswer turn(QueueRound.Turn turn) {
+    CheckoutRow before = waiting(book, turn.number());
+    CheckoutStep.Held held = turn.held();
+    if (before == null || sales.isVoid(held) || !sales.overLimit(before, held).isEmpty()) {
+      return NO_TURN;
+    }
+    QueueEntry entry = requireNonNull(before.entry());
+    UUID key = turnKey(before.id());
+    var basket =
+        new CheckoutRequest.Create(
+            key,
+            before.basket(),
+            before.customer(),
+            before.reference(),
+            entry.seconds(),
+            null,
+            false,
+            null,
+            before.paidBy());
+    return done(
+        new CheckoutEntry.Turn(
+            new RequestKey(key, held.holdId()), sales.reserved(before.id(), basket, held, entry)));
+  }
+
+  private CheckoutAnswer enter(QueueRound.Enter enter) {
+    CheckoutRequest.Create create = enter.request();
+    List<CheckoutRow.Line> lines = new ArrayList<>();
+    for (Basket.Line line : create.lines()) {
+      lines.add(
+          new CheckoutRow.Line(line.name(), line.quantity(), enter.prices().get(lines.size()), 0));
+    }
+    CheckoutRow checkout =
+        new CheckoutRow(
+            CheckoutIds.checkout(enter.random(), book.journal().count()),
+            CheckoutRow.NO_HOLD,
+            Checkout.State.WAITING,
+            false,
+            create.customer(),
+            create.reference(),
+            writer.timeMs(),
+            0,
+            -1,
+            lines,
+            null,
+            enter.entry(),
+            null,
+            create.paidBy(),
+            null);
+    return done(new CheckoutEntry.Waiting(create.key(), checkout));
+  }
+
+  private CheckoutAnswer done(CheckoutEntry entry) {
+    writer.append(entry);
+    return new CheckoutAnswer.Done(entry.checkout(), writer.timeMs(), false);
+  }
+}

@@ -1,0 +1,201 @@
+package toystore.sales.order.queue;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.Stock;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.SaleTerms;
+
+/**
+ * The order leader's copy of the pools and their products ({@link PoolChanges}). One thread at a
+ * time refreshes it, and any thread may read.
+ */
+public final class SharedRows {
+
+  /** Most products of a pool have equal terms and uses, and share one object for each. */
+  private static final int MAX_KNOWN = 10_000;
+
+  private record Row(
+      String name,
+      long priceCents,
+      long onHand,
+      long held,
+      boolean retired,
+      long unitsPerCustomer,
+      SaleTerms terms)
+      implements Article {}
+
+  /** Sends one request to the catalog leader. */
+  @FunctionalInterface
+  public interface Source {
+    PoolChanges.Page changes(PoolChanges.Since since, Deadline deadline) throws IOException;
+  }
+
+  private final Source catalog;
+  private final Map<String, Article> rows = new ConcurrentHashMap<>();
+  private final Map<SaleTerms, SaleTerms> knownTerms = new HashMap<>();
+  private final Map<PoolUse, PoolUse> knownUses = new HashMap<>();
+  private final Set<String> opened = new LinkedHashSet<>();
+
+  /** Outlasts {@link #clear}, because the last known value counts while the catalog is down. */
+  private final Set<String> withoutDoor = ConcurrentHashMap.newKeySet();
+
+  private @Nullable UUID epoch;
+  private long last;
+  private long changes;
+  private Object allTerms = new Object();
+
+  public SharedRows(Source catalog) {
+    this.catalog = catalog;
+  }
+
+  /** Reads the changes from the catalog of a store. */
+  public static Source from(LeaderClient catalog) {
+    return (since, deadline) -> {
+      NodeReply reply =
+          catalog.call(CheckoutPaths.POOL_CHANGES, MessageCodec.toCbor(since), deadline);
+      if (!reply.ok()) {
+        throw new IOException("the catalog responded with status " + reply.status());
+      }
+      return MessageCodec.fromCbor(reply.body(), PoolChanges.Page.class);
+    };
+  }
+
+  /**
+   * Fetches all changes; see {@link PoolChanges.Since} for the parameters.
+   *
+   * @return the rows by name, with the asked ones
+   */
+  Function<String, @Nullable Article> refresh(
+      boolean current,
+      List<String> asked,
+      boolean contended,
+      @Nullable List<PoolChanges.Length> lengths,
+      Deadline deadline)
+      throws IOException {
+    while (true) {
+      PoolChanges.Page page =
+          catalog.changes(
+              new PoolChanges.Since(epoch, last, current, asked, contended, lengths), deadline);
+      if (!page.epoch().equals(epoch)) {
+        clear();
+      }
+      page.rows().forEach(this::put);
+      epoch = page.epoch();
+      last = page.last();
+      if (page.complete()) {
+        Map<String, Article> others = new HashMap<>();
+        page.asked().forEach(row -> others.put(row.name(), row));
+        return name -> rows.getOrDefault(name, others.get(name));
+      }
+    }
+  }
+
+  private void put(Stock stock) {
+    SaleTerms all = stock.saleTerms();
+    if (all.described().hasDoor()) {
+      withoutDoor.remove(stock.name());
+    } else {
+      withoutDoor.add(stock.name());
+    }
+    SaleTerms terms =
+        known(
+            knownTerms,
+            new SaleTerms(
+                all.pool(),
+                all.uses().stream().map(use -> known(knownUses, use)).toList(),
+                all.opensAtMs(),
+                all.closesAtMs(),
+                all.opened(),
+                all.closed(),
+                all.queue(),
+                all.pace(),
+                all.openings(),
+                null));
+    Article before =
+        rows.put(
+            stock.name(),
+            new Row(
+                stock.name(),
+                stock.priceCents(),
+                stock.onHand(),
+                stock.held(),
+                stock.retired(),
+                stock.unitsPerCustomer(),
+                terms));
+    if (before == null
+        || !before.saleTerms().equals(terms)
+        || before.retired() != stock.retired()) {
+      allTerms = new Object();
+      if (terms.queue() && terms.opened()) {
+        opened.add(stock.name());
+      }
+    }
+    changes++;
+  }
+
+  private static <T> T known(Map<T, T> values, T value) {
+    if (values.size() == MAX_KNOWN) {
+      values.clear();
+    }
+    return values.computeIfAbsent(value, each -> each);
+  }
+
+  /** Forgets the rows. */
+  void clear() {
+    rows.clear();
+    opened.clear();
+    epoch = null;
+    allTerms = new Object();
+    changes++;
+  }
+
+  /** Grows whenever a row changes. */
+  long changes() {
+    return changes;
+  }
+
+  /** An object that stays the same until a row comes, goes, retires or gets other terms. */
+  Object terms() {
+    return allTerms;
+  }
+
+  /** The pools with a queue that may have opened. The caller removes those that need no draw. */
+  Set<String> opened() {
+    return opened;
+  }
+
+  List<PoolUse> uses(String product) {
+    Article row = rows.get(product);
+    return row == null ? List.of() : row.saleTerms().uses();
+  }
+
+  boolean hasDoor(String pool) {
+    return !withoutDoor.contains(pool);
+  }
+
+  boolean hasQueue(String product) {
+    for (PoolUse use : uses(product)) {
+      Article pool = rows.get(use.name());
+      if (pool != null && pool.saleTerms().queue()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,95 @@
+package toystore.sales.order.scan;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import toystore.client.Deadline;
+import toystore.order.log.table.OrderLookup;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * One step through the orders. It ends after a short time, so that it occupies a core only briefly,
+ * and the client asks for the next step. Not thread-safe.
+ */
+final class OrderScan {
+  private static final int ROWS_PER_READ = 500;
+  private static final Duration STEP = Duration.ofMillis(50);
+
+  private final OrderLookup lookup;
+  private final long end;
+  private long last;
+
+  /**
+   * Prepares a step.
+   *
+   * @param after the number of the last order before the step
+   * @param end the number of orders in the store
+   */
+  OrderScan(OrderLookup lookup, long after, long end) {
+    this.lookup = lookup;
+    this.last = after;
+    this.end = end;
+  }
+
+  /**
+   * Shows the orders to a visitor, until it returns false or the time is up. A step always shows at
+   * least one order, if one follows.
+   *
+   * @throws ApiException with status 410 if the next order is archived
+   */
+  void run(Predicate<LoggedOrder> visitor) {
+    lookup.requireKept(last + 1);
+    Deadline enough = null;
+    while (hasMore()) {
+      List<LoggedOrder> orders = lookup.after(last, (int) Math.min(ROWS_PER_READ, end - last - 1));
+      lookup.requireKept(last + 1);
+      if (orders.isEmpty()) {
+        return;
+      }
+      // The time begins after the first read, so that a slow disk does not shrink a step to one
+      // order.
+      enough = enough == null ? Deadline.in(STEP) : enough;
+      for (LoggedOrder order : orders) {
+        last = order.number();
+        if (!visitor.test(order) || enough.passed()) {
+          return;
+        }
+      }
+    }
+  }
+
+  /** The number after which the next step begins. */
+  long last() {
+    return last;
+  }
+
+  boolean hasMore() {
+    return last + 1 < end;
+  }
+
+  /**
+   * Finds the last order before a time, or returns -1. Only a leader's clock that went back breaks
+   * the order of the times.
+   *
+   * @param first the first order that is not archived
+   * @throws ApiException with status 410 if an archived order may be from this time or later
+   */
+  static long lastBefore(OrderLookup lookup, long first, long end, long timeMs) {
+    long low = first;
+    long high = end;
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      LoggedOrder order = lookup.byNumber(middle);
+      lookup.requireKept(middle);
+      if (requireNonNull(order).placedAtMs() < timeMs) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    lookup.requireKept(Math.max(0, low - 1));
+    return low - 1;
+  }
+}

@@ -1,0 +1,100 @@
+package toystore.sales.order.ticket;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalBook;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.journal.TicketEntry;
+
+/**
+ * Reads the tickets of one order from the journal. A ticket to which nothing has happened has no
+ * record, and costs no query.
+ */
+public final class OrderTickets {
+  private final JournalBook journal;
+  private final long end;
+  private final UUID names;
+  private final int remaining;
+  private final @Nullable RefundRow lastRefund;
+
+  /** Reads the order with this number and quantity, while the log applies no other entry. */
+  public OrderTickets(JournalBook journal, long order, int quantity) {
+    this(journal, order, quantity, Long.MAX_VALUE);
+  }
+
+  /** Reads the order as it was before the record {@code end}, whatever the log adds meanwhile. */
+  OrderTickets(JournalBook journal, long order, int quantity, long end) {
+    this.journal = journal;
+    this.end = end;
+    this.names = TicketIndex.ofOrder(order);
+    long last = journal.value(names);
+    // No value names a cancellation from before tickets.
+    List<Long> found = last != 0 && last < end ? List.of(last) : list(OrderCancelled.of(order));
+    OrderCancelled newest =
+        found.isEmpty() ? null : (OrderCancelled) journal.entry(found.getLast());
+    this.remaining = newest == null ? quantity : newest.cancellation().remaining();
+    this.lastRefund = newest == null ? null : newest.row(found::size);
+  }
+
+  private List<Long> list(UUID name) {
+    List<Long> all = journal.list(name, -1, Integer.MAX_VALUE);
+    return all.isEmpty() || all.getLast() < end ? all : all.stream().filter(n -> n < end).toList();
+  }
+
+  /** The newest cancellation, or null if the order has none. */
+  @Nullable RefundRow lastRefund() {
+    return lastRefund;
+  }
+
+  /** What is left of the order's total. */
+  public long remainingCents(long unitPriceCents) {
+    return lastRefund == null ? unitPriceCents * remaining : lastRefund.remainingCents();
+  }
+
+  public int remaining() {
+    return remaining;
+  }
+
+  /** See {@link RefundRow#unusedFrom}. */
+  int unusedFrom() {
+    return lastRefund == null ? remaining + 1 : lastRefund.unusedFrom();
+  }
+
+  /** See {@link RefundRow#allFrom}. */
+  int allFrom() {
+    return lastRefund == null ? remaining + 1 : lastRefund.allFrom();
+  }
+
+  public TicketState ticket(int unit) {
+    List<Long> numbers = list(TicketIndex.ofUnit(names, unit));
+    List<Ticket.Admission> admissions = new ArrayList<>();
+    List<String> replacements = new ArrayList<>();
+    boolean used = false;
+    boolean named = false;
+    for (long number : numbers) {
+      JournalRecord record = requireNonNull(journal.record(number));
+      switch (record.entry()) {
+        case TicketEntry.TicketAdmitted made -> {
+          String time = Instant.ofEpochMilli(record.stamp().wallMs()).toString();
+          admissions.add(new Ticket.Admission(made.at(), time, made.by()));
+          used = true;
+        }
+        case TicketEntry.TicketUndone made ->
+            admissions.removeIf(each -> each.at().equals(made.at()));
+        case TicketEntry.TicketReplaced _ -> replacements.add(record.hash());
+        case OrderCancelled _ -> named = true;
+        default -> throw new IllegalStateException("record " + number + " concerns no ticket");
+      }
+    }
+    boolean cancelled = named || unit >= (used ? allFrom() : unusedFrom());
+    return new TicketState(cancelled, admissions, used, replacements, numbers.size());
+  }
+}

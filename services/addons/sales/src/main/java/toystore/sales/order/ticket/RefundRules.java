@@ -1,0 +1,314 @@
+package toystore.sales.order.ticket;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalBook;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.FeatureLevel;
+import toystore.sales.order.payment.Payments;
+import toystore.sales.order.payment.Refunds;
+
+/** Decides one cancellation: which tickets it takes, how much money it gives back, and who pays. */
+public final class RefundRules {
+
+  /** These rules as checkouts use them. */
+  public static final Refunds REFUNDS =
+      new Refunds() {
+        @Override
+        public CheckoutAnswer decide(
+            JournalBook journal,
+            JournalWriter writer,
+            CheckoutRequest.Cancel cancel,
+            BoughtOrder bought) {
+          return RefundRules.decide(journal, writer, cancel, bought);
+        }
+
+        @Override
+        public CheckoutAnswer atValue(
+            JournalBook journal, CheckoutRequest.Cancel cancel, BoughtOrder bought) {
+          return new RefundRules(journal, cancel, bought).atValue();
+        }
+      };
+
+  private final JournalBook journal;
+
+  private final CheckoutRequest.Cancel cancel;
+  private final BoughtOrder bought;
+  private final RefundTerms terms;
+  private final OrderTickets tickets;
+  private final long remainingCents;
+
+  /** The chosen tickets, but no more than a record can name. */
+  private final List<Integer> units = new ArrayList<>();
+
+  /** All chosen tickets. */
+  private final BitSet taken = new BitSet();
+
+  private int chosen;
+  private int unusedFrom;
+  private int allFrom;
+
+  private RefundRules(JournalBook journal, CheckoutRequest.Cancel cancel, BoughtOrder bought) {
+    this.journal = journal;
+
+    this.cancel = cancel;
+    this.bought = bought;
+    this.terms = termsFor(bought, requireNonNullElse(cancel.terms(), RefundTerms.DEFAULT));
+    this.tickets = new OrderTickets(journal, cancel.order(), bought.order().quantity());
+    this.remainingCents = tickets.remainingCents(bought.order().unitPriceCents());
+    this.unusedFrom = tickets.unusedFrom();
+    this.allFrom = tickets.allFrom();
+  }
+
+  /**
+   * A refund without a payer counts under the label of its order. But if only the difference of an
+   * exchange was free, the buyer gets real money.
+   */
+  private static RefundTerms termsFor(BoughtOrder bought, RefundTerms asked) {
+    Paid paid = bought.paid();
+    boolean waived = paid != null && paid.money() > 0 && PaidBy.isFree(bought.paidBy());
+    return waived && !asked.payBack() && asked.paidBy() == null
+        ? new RefundTerms(
+            asked.units(),
+            asked.ifUnused(),
+            asked.cents(),
+            false,
+            asked.once(),
+            PaidBy.COUNTER,
+            null)
+        : asked;
+  }
+
+  /** Adds a cancellation with a new key to the journal, or refuses it. */
+  public static CheckoutAnswer decide(
+      JournalBook journal,
+      JournalWriter writer,
+      CheckoutRequest.Cancel cancel,
+      BoughtOrder bought) {
+    return decide(journal, writer, cancel, bought, null);
+  }
+
+  /**
+   * Like the other {@code decide}.
+   *
+   * @param parts who has taken the amount, if the caller has worked it out
+   */
+  public static CheckoutAnswer decide(
+      JournalBook journal,
+      JournalWriter writer,
+      CheckoutRequest.Cancel cancel,
+      BoughtOrder bought,
+      @Nullable Paid parts) {
+    return new RefundRules(journal, cancel, bought).decide(writer, parts);
+  }
+
+  private long priceOf(int quantity) {
+    return bought.order().unitPriceCents() * quantity;
+  }
+
+  private CheckoutAnswer atValue() {
+    CheckoutAnswer refused =
+        cancel.quantity() > tickets.remaining()
+            ? new CheckoutAnswer.TooMany(tickets.remaining())
+            : take(requireNonNull(terms.units()));
+    if (refused != null) {
+      return refused;
+    }
+    TicketValues values = new TicketValues(journal, bought.order());
+    long cents = units.stream().mapToLong(values::of).sum();
+    Paid parts =
+        bought.paid() == null ? null : ofTaken(Payments.left(bought, journal, Long.MAX_VALUE));
+    return new CheckoutAnswer.Refunded(made(), bought, row(cents, parts), 0, false);
+  }
+
+  private CheckoutAnswer decide(JournalWriter writer, @Nullable Paid parts) {
+    // This comes first, so that whoever repeats a task learns that it is done.
+    String once = terms.once();
+    if (once != null && journal.byKey(TicketIndex.withLabel(cancel.order(), once)) != null) {
+      return refusal(Refusal.Reason.ALREADY_REFUNDED, 0);
+    }
+    if (cancel.quantity() > tickets.remaining()) {
+      return new CheckoutAnswer.TooMany(tickets.remaining());
+    }
+    if (journal.level() < FeatureLevel.TICKETS) {
+      return append(writer, null);
+    }
+    List<Integer> named = terms.units();
+    CheckoutAnswer refused = named == null ? choose() : take(named);
+    if (refused != null) {
+      return refused;
+    }
+    long cents =
+        requireNonNullElse(terms.cents(), Math.min(priceOf(cancel.quantity()), remainingCents));
+    if (cents > remainingCents) {
+      return refusal(Refusal.Reason.TOO_MUCH, 0);
+    }
+    return bought.paid() == null
+        ? append(writer, row(cents, null))
+        : pay(writer, parts == null ? divide(cents) : parts);
+  }
+
+  /**
+   * Says who pays an amount back (promise P17). The buyer gets nothing for what was free, unless
+   * the request names both the payer and the amount.
+   */
+  private Paid divide(long cents) {
+    Paid left = Payments.left(bought, journal, Long.MAX_VALUE);
+    Paid worth = cancel.quantity() == 0 ? left.moneyFirst(cents) : ofTaken(left);
+    boolean named = terms.divides() == null;
+    String payer = PaidBy.of(row(cents, null), bought::paidBy);
+    if (named && PaidBy.isFree(payer)) {
+      return Paid.under(payer, cents);
+    }
+    long due = Math.min(left.money(), Math.max(worth.money(), cents - worth.free()));
+    long money = named && terms.cents() != null ? cents : Math.min(cents, due);
+    long free = Math.min(worth.free(), Math.max(cents, worth.total()) - money);
+    Paid paid =
+        named
+            ? Paid.under(payer, money)
+            : (money == worth.money() ? worth : left).moneyFirst(money);
+    return paid.plus(new Paid(0, 0, free));
+  }
+
+  private Paid ofTaken(Paid left) {
+    var values = new TicketValues(journal, bought.order());
+    var payments = new TicketPayments(bought, left, tickets.remaining(), values);
+    return taken.stream().mapToObj(payments::of).reduce(Paid.NOTHING, Paid::plus);
+  }
+
+  /** Each part gets a record, so a reader of the feed finds one payer for each amount. */
+  private CheckoutAnswer pay(JournalWriter writer, Paid parts) {
+    RefundRow first = firstPart(parts);
+    CheckoutAnswer answer = append(writer, first);
+    var last = new OrderCancelled(cancel.key(), bought, made(), first);
+    if (first.cents() < parts.money()) {
+      last = last.rest(PaidBy.OWED, parts.staff());
+      writer.append(last);
+    }
+    if (Math.max(first.cents(), parts.money()) < parts.total()) {
+      writer.append(last.rest(PaidBy.FREE, parts.free()));
+    }
+    return answer;
+  }
+
+  private RefundRow firstPart(Paid parts) {
+    RefundRow asked = row(parts.total(), parts);
+    if (parts.money() == 0 && parts.free() > 0 && !Objects.equals(terms.cents(), 0L)) {
+      // A refund without a label counts under that of its order.
+      boolean asOrder = asked.paidBy() == null && PaidBy.isFree(bought.paidBy());
+      return asked.with(parts.free(), false, asOrder ? null : PaidBy.FREE, parts);
+    } else if (terms.divides() == null) {
+      return asked.with(parts.money(), asked.payBack(), asked.paidBy(), parts);
+    } else if (parts.shop() == 0 && parts.staff() > 0) {
+      return asked.with(parts.staff(), false, PaidBy.OWED, parts);
+    }
+    return asked.with(parts.shop(), parts.shop() > 0 || bought.paidBy() == null, null, parts);
+  }
+
+  /** Returns the refusal, or null if these tickets can be cancelled. */
+  private @Nullable CheckoutAnswer take(List<Integer> named) {
+    int quantity = bought.order().quantity();
+    int used = 0;
+    for (int unit : named) {
+      if (unit > quantity) {
+        return new CheckoutAnswer.Failed(
+            new ApiProblem(
+                400, "units names ticket " + unit + ", but the order has only " + quantity));
+      }
+      TicketState ticket = tickets.ticket(unit);
+      if (ticket.cancelled()) {
+        return refusal(Refusal.Reason.CANCELLED, unit);
+      }
+      used = used == 0 && ticket.used() ? unit : used;
+    }
+    units.addAll(named);
+    named.forEach(taken::set);
+    return used > 0 && terms.ifUnused() ? refusal(Refusal.Reason.ALREADY_ADMITTED, used) : null;
+  }
+
+  /** Takes unused tickets from the highest number down, and then used ones. Returns as above. */
+  private @Nullable CheckoutAnswer choose() {
+    while (chosen < cancel.quantity() && unusedFrom > 1) {
+      TicketState ticket = tickets.ticket(--unusedFrom);
+      if (!ticket.cancelled() && !ticket.used()) {
+        note(unusedFrom);
+      }
+    }
+    while (chosen < cancel.quantity()) {
+      TicketState ticket = tickets.ticket(--allFrom);
+      if (!ticket.cancelled() && ticket.used()) {
+        if (terms.ifUnused()) {
+          return refusal(Refusal.Reason.ALREADY_ADMITTED, allFrom);
+        }
+        note(allFrom);
+      }
+    }
+    return null;
+  }
+
+  private void note(int unit) {
+    taken.set(unit);
+    if (chosen++ < Refund.MAX_UNITS) {
+      units.add(unit);
+    }
+  }
+
+  private CheckoutAnswer refusal(Refusal.Reason reason, int unit) {
+    return new CheckoutAnswer.NotRefunded(reason, unit, remainingCents);
+  }
+
+  private RefundRow row(long cents, @Nullable Paid parts) {
+    RefundRow last = tickets.lastRefund();
+    return new RefundRow(
+        last == null ? 1 : last.number() + 1,
+        cancel.quantity() > Refund.MAX_UNITS ? null : units.stream().sorted().toList(),
+        terms.units() != null,
+        terms.ifUnused(),
+        cents,
+        remainingCents - cents,
+        terms.payBack(),
+        terms.once(),
+        cancel.by(),
+        unusedFrom,
+        allFrom,
+        terms.paidBy(),
+        null,
+        parts,
+        null);
+  }
+
+  private Cancellation made() {
+    return new Cancellation(
+        cancel.order(),
+        cancel.quantity(),
+        cancel.restock(),
+        cancel.reason(),
+        tickets.remaining() - cancel.quantity());
+  }
+
+  private CheckoutAnswer append(JournalWriter writer, @Nullable RefundRow row) {
+    Cancellation made = made();
+    writer.append(new OrderCancelled(cancel.key(), bought, made, row));
+    return row == null || cancel.terms() == null
+        ? new CheckoutAnswer.Cancelled(made, false)
+        : new CheckoutAnswer.Refunded(made, bought, row, writer.wallMs(), false);
+  }
+}

@@ -1,0 +1,59 @@
+package toystore.sales.order.ticket;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalBook;
+import toystore.order.journal.JournalWriter;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.TicketSecret;
+
+/** Tickets in one replica of the order log. Memory has only the secret. */
+public final class TicketFeature implements OrderFeature {
+  private final JournalBook journal;
+  private volatile @Nullable TicketSecret secret;
+
+  public TicketFeature(Journal journal) {
+    this.journal = journal.forLog();
+    long stored = this.journal.value(TicketIndex.SECRET);
+    this.secret = stored == 0 ? null : (TicketSecret) this.journal.entry(stored);
+  }
+
+  /** Whether the tickets have codes. This follows soon after {@link FeatureLevel#TICKETS}. */
+  public boolean hasSecret() {
+    return secret != null;
+  }
+
+  /** The codes for one thread. The store must have its secret. */
+  public TicketCodes codes() {
+    return new TicketCodes(requireNonNull(secret));
+  }
+
+  @Override
+  public List<TicketRules.Outcome> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
+    if (command instanceof OrderLogCommand.SetSecret set && secret == null) {
+      writer.append(set.secret());
+    }
+    return command instanceof OrderLogCommand.ChangeTickets change
+        ? change.steps().stream().map(new TicketRules(journal, writer)::decide).toList()
+        : List.of();
+  }
+
+  @Override
+  public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
+    new TicketIndex(journal).index(record, values, lists);
+  }
+
+  @Override
+  public void add(JournalRecord record) {
+    if (record.entry() instanceof TicketSecret made) {
+      secret = made;
+    }
+  }
+}

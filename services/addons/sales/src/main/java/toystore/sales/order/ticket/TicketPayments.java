@@ -1,0 +1,34 @@
+package toystore.sales.order.ticket;
+
+import java.util.stream.IntStream;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.Paid;
+import toystore.sales.order.payment.Payments;
+
+/** Who has taken the value of each ticket of an order. The tickets add up without a lost cent. */
+final class TicketPayments {
+  private final TicketValues values;
+  private final Paid all;
+
+  /** For each unit, the value of all tickets up to it. Only a mixed payment needs it. */
+  private final long[] upTo;
+
+  TicketPayments(BoughtOrder bought, Paid left, int remaining, TicketValues values) {
+    int quantity = bought.order().quantity();
+    this.values = values;
+    this.all = Payments.ofValid(bought, left, remaining, values.sum());
+    this.upTo =
+        IntStream.rangeClosed(0, all.hasSeveralParts() ? quantity : 0)
+            .mapToLong(values::of)
+            .toArray();
+    for (int unit = 1; unit < upTo.length; unit++) {
+      upTo[unit] += upTo[unit - 1];
+    }
+  }
+
+  Paid of(int unit) {
+    return all.hasSeveralParts()
+        ? all.share(upTo[unit]).minus(all.share(upTo[unit - 1]))
+        : all.share(values.of(unit));
+  }
+}

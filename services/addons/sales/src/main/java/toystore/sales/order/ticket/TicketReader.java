@@ -1,0 +1,107 @@
+package toystore.sales.order.ticket;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import toystore.order.log.JournalReads.Found;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.Paid;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.LoggedOrder;
+import toystore.sales.message.TicketAnswer;
+import toystore.sales.message.TicketCode;
+import toystore.sales.order.payment.Payments;
+
+/** Reads tickets for clients, as they were when this reader was made. Not thread-safe. */
+final class TicketReader {
+  /** A place in a list of tickets is the order's number and the unit. */
+  private static final Pattern PLACE = Pattern.compile("([0-9]{1,18})-([0-9]{1,7})");
+
+  private final OrderLog log;
+  private final TicketCodes codes;
+  private final long end;
+
+  TicketReader(OrderLog log) {
+    this.log = log;
+    this.end = log.counts().records();
+    this.codes = log.feature(TicketFeature.class).codes();
+  }
+
+  /** The ticket with a code. Throws the errors of the API. */
+  Ticket ticket(TicketCode code) {
+    LoggedOrder order = log.lookup().kept(code.order());
+    if (order == null) {
+      throw TicketCode.unknown();
+    }
+    int replacements = codes.replacementsBefore(code, order, log.journal());
+    TicketState state = ticketsOf(order).ticket(code.unit());
+    Ticket ticket = state.view(code, order, null);
+    if (replacements < state.replacements().size()) {
+      throw new TicketAnswer.Refused(Refusal.Reason.REPLACED, ticket).error(null);
+    }
+    return ticket;
+  }
+
+  private OrderTickets ticketsOf(LoggedOrder order) {
+    return new OrderTickets(log.journal(), order.number(), order.quantity(), end);
+  }
+
+  /**
+   * A page of the tickets of consecutive orders.
+   *
+   * @param after the place at which the previous page ended, or null
+   */
+  Found page(long firstOrder, int orders, @Nullable String after, int limit) {
+    long number = firstOrder;
+    int unit = 0;
+    if (after != null) {
+      Matcher place = PLACE.matcher(after);
+      number = place.matches() ? Long.parseLong(place.group(1)) : -1;
+      if (number < firstOrder || number - firstOrder >= orders) {
+        throw ApiException.badRequest(
+            "after must name a ticket of this list by its order and unit, such as "
+                + firstOrder
+                + "-1");
+      }
+      unit = Integer.parseInt(place.group(2));
+    }
+    List<Ticket> page = new ArrayList<>();
+    ByteBudget budget = new ByteBudget();
+    boolean divides = log.journal().level() >= FeatureLevel.PAYMENTS;
+    for (; number < firstOrder + orders; number++, unit = 0) {
+      LoggedOrder order = log.lookup().kept(number);
+      if (order == null) {
+        throw ApiException.notFound("order not found", Long.toString(number), null);
+      }
+      OrderTickets tickets = ticketsOf(order);
+      TicketValues values = new TicketValues(log.journal(), order.sale(), end);
+      BoughtOrder bought = Payments.withPayment(new BoughtOrder(order.sale(), null), log.journal());
+      var payments =
+          new TicketPayments(
+              bought, Payments.left(bought, log.journal(), end), tickets.remaining(), values);
+      while (++unit <= order.quantity()) {
+        TicketState state = tickets.ticket(unit);
+        // The records that a ticket makes this replica read also bound its admissions.
+        if (page.size() == limit || !budget.admits(ByteBudget.FIXED * state.changes())) {
+          return new Found(page, page.getLast().orderNumber() + "-" + page.getLast().unit());
+        }
+        Ticket ticket =
+            state
+                .view(codes.current(order, unit, state), order, null)
+                .listed(new Price(values.of(unit)), bought.paidBy());
+        Paid paid = payments.of(unit);
+        page.add(
+            divides ? ticket.takenBy(new Price(paid.shop()), new Price(paid.staff())) : ticket);
+      }
+    }
+    return new Found(page, null);
+  }
+}

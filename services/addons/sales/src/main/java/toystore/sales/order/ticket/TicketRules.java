@@ -1,0 +1,75 @@
+package toystore.sales.order.ticket;
+
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalBook;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.TicketEntry;
+import toystore.protocol.ticket.TicketStep;
+
+/**
+ * Decides admissions, undos and replacements (docs/internals/design/tickets.md). The rules use
+ * neither storage nor network, so that a model can drive them.
+ */
+public record TicketRules(JournalBook journal, JournalWriter writer) {
+  /** What the log has decided about a step. */
+  public sealed interface Outcome {}
+
+  /** The step has succeeded, now or earlier. This is the ticket afterwards. */
+  public record Changed(TicketState ticket, boolean replayed) implements Outcome {}
+
+  public record Denied(Refusal.Reason reason, TicketState ticket) implements Outcome {}
+
+  /** Another request has used the key. */
+  public record OtherBody() implements Outcome {}
+
+  public Outcome decide(TicketStep step) {
+    OrderTickets tickets = new OrderTickets(journal, step.order(), step.quantity());
+    TicketState ticket = tickets.ticket(step.unit());
+    JournalRecord first = journal.byKey(step.key().id());
+    if (first != null) {
+      return step.key().equals(first.entry().key()) ? new Changed(ticket, true) : new OtherBody();
+    }
+    Refusal.Reason reason = objection(step.scan(), ticket);
+    if (reason != null) {
+      return new Denied(reason, ticket);
+    }
+    writer.append(entry(step));
+    return new Changed(tickets.ticket(step.unit()), false);
+  }
+
+  /** Why a ticket refuses a scan, or else a replacement. Null if it does not. */
+  static Refusal.@Nullable Reason objection(TicketStep.@Nullable Scan scan, TicketState ticket) {
+    if (scan != null && scan.replacements() != ticket.replacements().size()) {
+      return Refusal.Reason.REPLACED;
+    }
+    if (scan != null && scan.undo()) {
+      return ticket.isAdmitted(scan.at()) ? null : Refusal.Reason.NOT_ADMITTED;
+    }
+    if (ticket.cancelled()) {
+      return Refusal.Reason.CANCELLED;
+    }
+    if (scan != null && scan.places() == 0) {
+      return Refusal.Reason.WRONG_PLACE;
+    }
+    if (scan != null && ticket.isAdmitted(scan.at())) {
+      return Refusal.Reason.ALREADY_ADMITTED;
+    }
+    // Each request about a ticket reads all its records.
+    return ticket.changes() >= Ticket.MAX_CHANGES ? Refusal.Reason.TOO_MANY : null;
+  }
+
+  private static TicketEntry entry(TicketStep step) {
+    TicketStep.Scan scan = step.scan();
+    if (scan == null) {
+      return new TicketEntry.TicketReplaced(step.key(), step.order(), step.unit(), step.by());
+    }
+    return scan.undo()
+        ? new TicketEntry.TicketUndone(
+            step.key(), step.order(), step.unit(), scan.at(), scan.places(), step.by())
+        : new TicketEntry.TicketAdmitted(
+            step.key(), step.order(), step.unit(), scan.at(), scan.places(), step.by());
+  }
+}

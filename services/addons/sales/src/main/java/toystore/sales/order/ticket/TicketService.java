@@ -1,0 +1,195 @@
+package toystore.sales.order.ticket;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.order.log.FullOrders;
+import toystore.order.log.OrderLog;
+import toystore.order.log.leader.OrderProposer;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.journal.TicketSecret;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.ticket.TicketStep;
+import toystore.sales.message.TicketAnswer;
+import toystore.sales.message.TicketCode;
+import toystore.sales.message.TicketRequest;
+
+/**
+ * Decides admissions, undos and replacements while this replica leads. It checks the codes, and the
+ * log decides the rest, with one entry for a batch. It also works while the catalog is down.
+ */
+public final class TicketService {
+  private static final TicketAnswer OTHER_BODY =
+      new TicketAnswer.Failed(ApiException.keyReused().problem());
+
+  private final OrderLog log;
+  private final OrderProposer proposer;
+  private final TicketFeature tickets;
+  private final Doors doors;
+
+  /** A request that names a ticket. */
+  private record Found(int position, LoggedOrder order, TicketStep step) {}
+
+  public TicketService(OrderLog log, OrderProposer proposer, Doors doors) {
+    this.doors = doors;
+    this.log = log;
+    this.proposer = proposer;
+    this.tickets = log.feature(TicketFeature.class);
+  }
+
+  /** Gives the store its secret once all replicas know tickets. Returns whether it has one. */
+  public boolean tryToBegin() throws Exception {
+    if (!tickets.hasSecret() && log.journal().level() >= FeatureLevel.TICKETS) {
+      SecureRandom random = new SecureRandom();
+      proposer.setSecret(
+          new TicketSecret(
+              new UUID(random.nextLong(), random.nextLong()),
+              new UUID(random.nextLong(), random.nextLong())));
+    }
+    return tickets.hasSecret();
+  }
+
+  /** Returns one answer for each request. If this method throws, all are undecided. */
+  public List<TicketAnswer> decide(List<TicketRequest> requests, Deadline deadline)
+      throws Exception {
+    TicketCodes codes = tickets.codes();
+    TicketAnswer[] answers = new TicketAnswer[requests.size()];
+    List<Found> found = find(requests, codes, answers);
+    if (found.size() < requests.size()) {
+      // A deposed leader lacks the newest orders and codes.
+      proposer.awaitEarlierEntries(deadline.timeLimit());
+      found = find(requests, codes, answers);
+    }
+    if (!found.isEmpty()) {
+      List<TicketStep> steps = new ArrayList<>();
+      for (Found one : found) {
+        steps.add(atDoor(one.step()));
+      }
+      List<?> outcomes = proposer.changeTickets(steps, deadline.timeLimit());
+      for (int i = 0; i < found.size(); i++) {
+        Found one = found.get(i);
+        answers[one.position()] =
+            answer(requests.get(one.position()), one, (TicketRules.Outcome) outcomes.get(i), codes);
+      }
+    }
+    return List.of(answers);
+  }
+
+  /**
+   * No ticket is valid where there is no door. The log refuses it, because only it knows a repeated
+   * key.
+   */
+  private TicketStep atDoor(TicketStep step) throws InterruptedException {
+    TicketStep.Scan scan = step.scan();
+    return scan == null || scan.undo() || doors.hasDoor(scan.at())
+        ? step
+        : new TicketStep(
+            step.key(),
+            step.order(),
+            step.quantity(),
+            step.unit(),
+            new TicketStep.Scan(scan.replacements(), scan.at(), 0, false),
+            step.by());
+  }
+
+  /** Answers the requests that name no ticket, and returns the others. */
+  private List<Found> find(
+      List<TicketRequest> requests, TicketCodes codes, TicketAnswer[] answers) {
+    FullOrders views = new FullOrders(log.journal());
+    List<Found> found = new ArrayList<>();
+    for (int i = 0; i < requests.size(); i++) {
+      TicketRequest request = requests.get(i);
+      try {
+        LoggedOrder order = orderOf(request);
+        TicketStep.Scan scan =
+            request instanceof TicketRequest.Scan(_, TicketCode code, String at, boolean undo, _)
+                ? new TicketStep.Scan(
+                    codes.replacementsBefore(code, order, log.journal()),
+                    at,
+                    places(views.bought(order), at),
+                    undo)
+                : null;
+        found.add(
+            new Found(
+                i,
+                order,
+                new TicketStep(
+                    request.key(),
+                    order.number(),
+                    order.quantity(),
+                    request.unit(),
+                    scan,
+                    request.by())));
+      } catch (ApiException e) {
+        if (e.status() >= 500) {
+          throw e;
+        }
+        answers[i] = new TicketAnswer.Failed(e.problem());
+      }
+    }
+    return found;
+  }
+
+  private LoggedOrder orderOf(TicketRequest request) {
+    LoggedOrder order = log.lookup().kept(request.order());
+    if (order != null && request.unit() <= order.quantity()) {
+      return order;
+    }
+    if (request instanceof TicketRequest.Scan) {
+      throw TicketCode.unknown();
+    }
+    throw order == null
+        ? ApiException.notFound("order not found", Long.toString(request.order()), null)
+        : ApiException.notFound(
+            "the order has only " + order.quantity() + " tickets",
+            Integer.toString(request.unit()),
+            null);
+  }
+
+  /** The units that a ticket took of a place, or 0 if it is not valid there. */
+  private static int places(BoughtOrder bought, String at) {
+    List<PoolUse> uses =
+        requireNonNullElse(
+            bought.uses(), List.of(new PoolUse(ProductName.canonical(bought.order().name()), 1)));
+    return uses.stream().filter(use -> use.name().equals(at)).mapToInt(PoolUse::quantity).sum();
+  }
+
+  private static TicketAnswer answer(
+      TicketRequest request, Found found, TicketRules.Outcome outcome, TicketCodes codes) {
+    TicketStep.Scan scan = found.step().scan();
+    return switch (outcome) {
+      case TicketRules.Changed(TicketState ticket, boolean replayed) ->
+          new TicketAnswer.Done(
+              view(request, found.order(), ticket, codes, scan == null ? null : scan.places()),
+              replayed);
+      case TicketRules.Denied(Refusal.Reason reason, TicketState ticket) ->
+          new TicketAnswer.Refused(reason, view(request, found.order(), ticket, codes, null));
+      case TicketRules.OtherBody _ -> OTHER_BODY;
+    };
+  }
+
+  /** The answer to a code never shows another one, because its sender may have stolen it. */
+  private static Ticket view(
+      TicketRequest request,
+      LoggedOrder order,
+      TicketState ticket,
+      TicketCodes codes,
+      @Nullable Integer places) {
+    TicketCode code =
+        request instanceof TicketRequest.Scan scan
+            ? scan.code()
+            : codes.current(order, request.unit(), ticket);
+    return ticket.view(code, order, places);
+  }
+}

@@ -1,0 +1,347 @@
+package toystore.sales.frontend.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static toystore.frontend.FrontendFixtures.error;
+import static toystore.frontend.FrontendFixtures.message;
+import static toystore.frontend.FrontendFixtures.orderLeader;
+import static toystore.frontend.FrontendFixtures.patient;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.message.NodeReply;
+
+class CheckoutSenderTest {
+  private static final UUID CHECKOUT = Uuids.fresh();
+  private static final CheckoutRequest RELEASE = new CheckoutRequest.Release(CHECKOUT);
+  private static final CheckoutRequest BASKET =
+      new CheckoutRequest.Create(
+          Uuids.fresh(), List.of(new Basket.Line("Tux", 1)), null, null, 60, null, false, null);
+  private static final CheckoutAnswer FINAL = new CheckoutAnswer.Ended(Checkout.State.CONFIRMED);
+
+  private final List<List<CheckoutRequest>> received = new CopyOnWriteArrayList<>();
+  private final Queue<CompletableFuture<NodeReply>> replies = new ConcurrentLinkedQueue<>();
+
+  /** Whether the leader runs release 1.3.0 in a store below level 5. */
+  private volatile boolean belowSeasons;
+
+  /** The paths on which that leader decides. */
+  private volatile List<String> olderPaths = List.of("/pool-requests");
+
+  /** Its leader first gives the prepared replies, and then final answers. */
+  private final CheckoutSender sender =
+      new CheckoutSender(
+          orderLeader(
+              CheckoutRequest.Batch.class,
+              (path, batch) -> {
+                if (!(belowSeasons ? olderPaths : List.of("/season-requests")).contains(path)) {
+                  return error(belowSeasons ? 501 : 404, "order-2 does not answer", null);
+                }
+                CompletableFuture<NodeReply> prepared = replies.poll();
+                received.add(batch.requests());
+                return prepared != null
+                    ? prepared
+                    : message(
+                        new CheckoutAnswer.Batch(
+                            Collections.nCopies(batch.requests().size(), FINAL)));
+              }),
+          patient());
+
+  @AfterEach
+  void close() {
+    sender.close();
+  }
+
+  private static CompletableFuture<NodeReply> answer(CheckoutAnswer answer) {
+    return message(new CheckoutAnswer.Batch(List.of(answer)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {403, 404, 501})
+  @DisplayName("A request that a node refuses at the first attempt gets status 503 at once")
+  void firstRefusalIsFinal(int status) {
+    belowSeasons = status == 501;
+    replies.add(error(status, "not now", null));
+
+    assertThatThrownBy(() -> sender.decide(RELEASE))
+        .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(503));
+    assertThat(received).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {403, 404, 501})
+  @DisplayName("A node's refusal does not end a request whose earlier attempt is undecided")
+  void laterRefusalIsNotFinal(int status) throws InterruptedException {
+    belowSeasons = status == 501;
+    replies.add(error(500, "internal error", null));
+    replies.add(error(status, "not now", null));
+    replies.add(answer(new CheckoutAnswer.Undecided("the leader has changed")));
+    replies.add(error(status, "not now", null));
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    assertThat(received).hasSize(5).containsOnly(List.of(RELEASE));
+  }
+
+  @Test
+  @DisplayName("In an upgraded store, a lost answer and a node that is behind do not end a request")
+  void nodeThatIsBehindDecidesNothing() throws InterruptedException {
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    replies.add(CompletableFuture.failedFuture(new IOException("connection reset")));
+    replies.add(error(501, "not all have answered yet", null));
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+  }
+
+  @Test
+  @DisplayName("A leader of release 1.3.0 gets a refund as it knows it")
+  void olderLeaderDividesNothing() throws InterruptedException {
+    var divided =
+        new CheckoutRequest.Cancel(CHECKOUT, 1, 1, false, null, RefundTerms.DEFAULT, null);
+    replies.add(error(400, "not a valid Batch message", null));
+
+    assertThat(sender.decide(divided)).isEqualTo(FINAL);
+    assertThat(received).containsExactly(List.of(divided), List.of(divided.undivided()));
+  }
+
+  @Test
+  @DisplayName("A confirm of an expired checkout goes on as an attempt to take its units again")
+  void lapsedCheckoutIsRetaken() throws InterruptedException {
+    CheckoutRequest confirm = new CheckoutRequest.Confirm(CHECKOUT, true);
+    replies.add(answer(new CheckoutAnswer.Lapsed()));
+    replies.add(answer(new CheckoutAnswer.NoRoom()));
+
+    assertThat(sender.decide(confirm)).isEqualTo(FINAL);
+    List<CheckoutRequest> retake = List.of(new CheckoutRequest.Retake(CHECKOUT));
+    assertThat(received).containsExactly(List.of(confirm), retake, retake);
+  }
+
+  @Test
+  @DisplayName(
+      "Below level 5, a leader of release 1.3.0 decides all requests but those that need it")
+  void olderLeaderDecidesWhatItKnows() throws Exception {
+    belowSeasons = true;
+    CompletableFuture<NodeReply> held = new CompletableFuture<>();
+    replies.add(held);
+    var _ = start(sender, BASKET);
+    await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
+    CheckoutRequest paid =
+        new CheckoutRequest.Create(
+            Uuids.fresh(),
+            List.of(new Basket.Line("Adult", 1)),
+            "ada",
+            null,
+            60,
+            null,
+            false,
+            null,
+            "cash");
+    FutureTask<CheckoutAnswer> refused = start(sender, paid);
+    FutureTask<CheckoutAnswer> decided = start(sender, BASKET);
+
+    held.complete(answer(FINAL).join());
+
+    assertThat(decided.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+    assertThatThrownBy(() -> refused.get(1, TimeUnit.MINUTES))
+        .hasMessageContaining("needs all replicas upgraded");
+    assertThat(received).containsOnly(List.of(BASKET));
+
+    belowSeasons = false;
+
+    assertThat(sender.decide(paid)).isEqualTo(FINAL);
+  }
+
+  @Test
+  @DisplayName(
+      "A request goes on if an upgraded leader replaces one of release 1.3.0 below level 5")
+  void leaderChangesBetweenThePaths() throws InterruptedException {
+    replies.add(error(501, "order-2 does not answer", null));
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    assertThat(received).containsExactly(List.of(RELEASE), List.of(RELEASE));
+  }
+
+  @Test
+  @DisplayName("A leader of release 1.3.0 gets the name of who cancels, unless it is below level 4")
+  void olderLeaderLearnsWhoCancels() throws InterruptedException {
+    CheckoutRequest cancel = new CheckoutRequest.Cancel(CHECKOUT, 7, 1, false, null, null, "ada");
+    belowSeasons = true;
+    assertThat(sender.decide(cancel)).isEqualTo(FINAL);
+    olderPaths = List.of("/pool-requests", "/refund-requests");
+    assertThat(sender.decide(cancel)).isEqualTo(FINAL);
+
+    assertThat(received).containsExactly(List.of(cancel.anonymous()), List.of(cancel));
+  }
+
+  @Test
+  @DisplayName("After an accepted batch, an older leader that is behind refuses no labelled sale")
+  void olderLeaderThatIsBehindRefusesNothing() throws InterruptedException {
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    replies.add(CompletableFuture.failedFuture(new IOException("connection reset")));
+    replies.add(error(501, "not all have answered yet", null));
+    List<Basket.Line> lines = List.of(new Basket.Line("Adult", 1));
+
+    assertThat(
+            sender.decide(
+                new CheckoutRequest.Create(
+                    Uuids.fresh(), lines, "ada", null, 60, null, false, null, "cash")))
+        .isEqualTo(FINAL);
+  }
+
+  /** Returns when the request waits for its answer. */
+  private static FutureTask<CheckoutAnswer> start(CheckoutSender sender, CheckoutRequest request) {
+    FutureTask<CheckoutAnswer> answer = new FutureTask<>(() -> sender.decide(request));
+    Thread buyer = Thread.ofVirtual().start(answer);
+    await()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> buyer.getState() == Thread.State.WAITING);
+    return answer;
+  }
+
+  @Test
+  @DisplayName(
+      "A confirm is answered before a crowd of confirms of large checkouts that came first")
+  void confirmPassesLargeCheckouts() throws Exception {
+    CheckoutRequest small = new CheckoutRequest.Confirm(CHECKOUT, false);
+    CompletableFuture<Boolean> allWait = new CompletableFuture<>();
+    CompletableFuture<Boolean> smallAnswered = new CompletableFuture<>();
+    // After the first call, this leader hangs at each large checkout until the small one is done.
+    Function<CheckoutRequest.Batch, CompletableFuture<NodeReply>> leader =
+        batch -> {
+          received.add(batch.requests());
+          int room = batch.requests().indexOf(small);
+          List<CheckoutAnswer> answers =
+              new ArrayList<>(
+                  Collections.nCopies(batch.requests().size(), new CheckoutAnswer.NoRoom()));
+          answers.set(Math.max(0, room), FINAL);
+          return (received.size() == 1 || room >= 0 ? allWait : smallAnswered)
+              .thenCompose(_ -> message(new CheckoutAnswer.Batch(answers)));
+        };
+    try (var crowded =
+        new CheckoutSender(orderLeader(CheckoutRequest.Batch.class, leader), patient())) {
+      List<FutureTask<CheckoutAnswer>> crowd = new ArrayList<>();
+      for (int i = 0; i < 30; i++) {
+        crowd.add(start(crowded, new CheckoutRequest.Confirm(Uuids.fresh(), false)));
+        await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
+      }
+      FutureTask<CheckoutAnswer> payment = start(crowded, small);
+      allWait.complete(true);
+
+      assertThat(payment.get(30, TimeUnit.SECONDS)).isEqualTo(FINAL);
+
+      smallAnswered.complete(true);
+      for (FutureTask<CheckoutAnswer> answer : crowd) {
+        assertThat(answer.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+      }
+      assertThat(received.stream().flatMap(List::stream))
+          .as("a large checkout is sent alone after four attempts")
+          .hasSizeLessThanOrEqualTo(1 + 5 * crowd.size());
+    }
+  }
+
+  @Test
+  @DisplayName("A small basket passes the large ones that wait before it")
+  void smallBasketGoesFirst() throws Exception {
+    CompletableFuture<NodeReply> held = new CompletableFuture<>();
+    replies.add(held);
+    List<Basket.Line> lines = Collections.nCopies(2_000, new Basket.Line("x".repeat(60), 1));
+    for (int i = 0; i < 4; i++) {
+      var _ =
+          start(
+              sender,
+              new CheckoutRequest.Create(Uuids.fresh(), lines, null, null, 60, null, false));
+      await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
+    }
+    CheckoutRequest small =
+        new CheckoutRequest.Create(CHECKOUT, lines.subList(0, 1), null, null, 60, null, false);
+    FutureTask<CheckoutAnswer> answer = start(sender, small);
+
+    held.complete(answer(FINAL).join());
+
+    assertThat(answer.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+    assertThat(received.get(1).equals(List.of(small))).as("the second call has it").isTrue();
+  }
+
+  @Test
+  @DisplayName("A confirm passes waiting baskets, and no call carries more than the byte budget")
+  void basketsWaitInTheirOwnLane() throws Exception {
+    CompletableFuture<NodeReply> held = new CompletableFuture<>();
+    replies.add(held);
+    List<Basket.Line> lines = Collections.nCopies(500, new Basket.Line("x".repeat(60), 1));
+    CheckoutRequest large =
+        new CheckoutRequest.Create(CHECKOUT, lines, null, null, 60, null, false);
+    List<FutureTask<CheckoutAnswer>> answers = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      answers.add(start(sender, large));
+      await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
+    }
+
+    assertThat(sender.decide(new CheckoutRequest.Confirm(CHECKOUT, false))).isEqualTo(FINAL);
+    held.complete(answer(FINAL).join());
+
+    for (FutureTask<CheckoutAnswer> answer : answers) {
+      assertThat(answer.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+    }
+    assertThat(3 * large.bytes()).isGreaterThan(ByteBudget.BYTES);
+    assertThat(received).allSatisfy(call -> assertThat(call).hasSizeLessThan(3));
+  }
+
+  @Test
+  @DisplayName("A release does not wait for a batch of baskets")
+  void releasePassesBaskets() throws Exception {
+    CompletableFuture<NodeReply> slow = new CompletableFuture<>();
+    replies.add(slow);
+    FutureTask<CheckoutAnswer> buying = start(sender, BASKET);
+    await().until(() -> received.size() == 1);
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+
+    assertThat(buying).isNotDone();
+    slow.complete(answer(FINAL).get());
+    assertThat(buying.get()).isEqualTo(FINAL);
+  }
+
+  @Test
+  @DisplayName("The path of release 1.3.0 gets no name of a client, no terms and no exchange")
+  void olderPathGetsOnlyPlainRequests() throws InterruptedException {
+    belowSeasons = true;
+    var plain = new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, null, "office");
+    List<Basket.Line> lines = List.of(new Basket.Line("Tux", 1));
+
+    assertThat(sender.decide(plain)).isEqualTo(FINAL);
+    for (CheckoutRequest request :
+        List.of(
+            new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, RefundTerms.DEFAULT, null),
+            new CheckoutRequest.Swap(
+                Uuids.fresh(), 0, List.of(1), lines, null, null, true, null))) {
+      assertThatThrownBy(() -> sender.decide(request))
+          .hasMessageContaining("needs all replicas upgraded: order-2 does not answer");
+    }
+
+    assertThat(received).containsExactly(List.of(plain.anonymous()));
+  }
+}

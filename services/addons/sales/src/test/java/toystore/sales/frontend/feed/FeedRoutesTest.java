@@ -1,0 +1,131 @@
+package toystore.sales.frontend.feed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.frontend.FrontendFixtures.SHIPPED;
+import static toystore.frontend.FrontendFixtures.error;
+import static toystore.frontend.FrontendFixtures.reply;
+
+import java.net.http.HttpResponse;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.frontend.FrontendFixtures;
+import toystore.frontend.leader.OrderReader;
+import toystore.node.http.NodeRoutes;
+import toystore.pages.stream.EventStreams;
+import toystore.pages.stream.StreamTestData;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.message.NodeReply;
+import toystore.tests.support.http.EventReader;
+
+/**
+ * The feed over a real connection. Its replica has nothing to show between the places a and b, nor
+ * from 0 over 1000 to b.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FeedRoutesTest {
+  private static final String EVENT = "{\"id\":\"c\",\"type\":\"order.placed\"}";
+
+  private static final String FULL = "{\"id\":\"d\",\"type\":\"pool.drawn\"}";
+
+  private final FeedRoutes feed =
+      new FeedRoutes(
+          new OrderReader((url, _, _) -> replica(url), FrontendFixtures::patient, _ -> false));
+  private final EventStreams streams = new EventStreams(new StreamTestData(SHIPPED), 4);
+  private final FrontendFixtures.Server server =
+      new FrontendFixtures.Server(
+          new NodeRoutes().get("/events", feed::page).get("/streams/events", feed.stream(streams)));
+
+  private static CompletableFuture<NodeReply> replica(String url) {
+    String after = url.substring(url.indexOf("after=") + "after=".length());
+    if (after.startsWith("mixed")) {
+      return error(CheckoutPaths.NOT_UPGRADED, "catalog runs an older version", null);
+    }
+    if (url.contains("/full/events")) {
+      return after.startsWith("old")
+          ? error(404, "no such path", "/full/events")
+          : reply(200, ("{\"data\":[" + FULL + "],\"next\":\"d\"}").getBytes(UTF_8));
+    }
+    if (after.matches("[0-9]+")) {
+      String next = after.equals("1000") ? "b" : String.valueOf(Integer.parseInt(after) + 1);
+      return reply(200, ("{\"data\":[],\"next\":\"" + next + "\"}").getBytes(UTF_8));
+    }
+    return switch (after.charAt(0)) {
+      case 'a' -> reply(200, "{\"data\":[],\"next\":\"b\"}".getBytes(UTF_8));
+      case 'b' -> reply(200, ("{\"data\":[" + EVENT + "],\"next\":\"c\"}").getBytes(UTF_8));
+      default -> error(410, "this place is archived", null);
+    };
+  }
+
+  @AfterAll
+  void stop() {
+    streams.close();
+    server.close();
+  }
+
+  @Test
+  @DisplayName("A page passes over places without events, and links to the next page")
+  void pageSkipsEmptyPlaces() throws Exception {
+    HttpResponse<String> page = server.get("/events?after=a", "X-Forwarded-Prefix", "/shop");
+
+    assertThat(page.body()).isEqualTo("{\"data\":[" + EVENT + "]}");
+    assertThat(page.headers().firstValue("Link")).hasValue("</shop/events?after=c>; rel=\"next\"");
+  }
+
+  @Test
+  @DisplayName("A stream resumes at its client's place, and ends when its next place is archived")
+  void streamResumesAndEnds() throws Exception {
+    try (EventReader stream = server.open("/streams/events?after=z", "Last-Event-ID", "a")) {
+      assertThat(stream.next())
+          .isNotNull()
+          .returns("c", EventReader.Event::id)
+          .returns("order.placed", EventReader.Event::name)
+          .returns(EVENT, EventReader.Event::data);
+      assertThat(stream.next("end")).contains("archived");
+    }
+    assertThat(server.get("/streams/events?after=c").statusCode()).isEqualTo(410);
+  }
+
+  @Test
+  @Timeout(60)
+  @DisplayName("A stream pauses only at the end of the feed, not after each page without events")
+  void streamPassesEmptyPlaces() throws Exception {
+    try (EventReader stream = server.open("/streams/events?after=0")) {
+      assertThat(stream.next()).isNotNull().returns("c", EventReader.Event::id);
+    }
+  }
+
+  @Test
+  @DisplayName("Pages and streams have the full view on request, and its link keeps the view")
+  void fullView() throws Exception {
+    HttpResponse<String> page = server.get("/events?view=full&after=a");
+
+    assertThat(page.body()).isEqualTo("{\"data\":[" + FULL + "]}");
+    assertThat(page.headers().firstValue("Link"))
+        .hasValue("</events?after=d&view=full>; rel=\"next\"");
+    try (EventReader stream = server.open("/streams/events?view=full&after=a")) {
+      assertThat(stream.next("pool.drawn")).isEqualTo(FULL);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/events", "/streams/events"})
+  @DisplayName("Another view gets 400, and the full view of an older replica a 503 that says why")
+  void refusesViews(String path) throws Exception {
+    HttpResponse<String> unknown = server.get(path + "?view=ful&after=a");
+    HttpResponse<String> older = server.get(path + "?view=full&after=old");
+
+    assertThat(unknown.statusCode()).isEqualTo(400);
+    assertThat(unknown.body()).contains("view must be full");
+    assertThat(older.statusCode()).isEqualTo(503);
+    assertThat(older.body()).contains("needs all replicas upgraded");
+    assertThat(server.get(path + "?view=full&after=mixed").body())
+        .contains("503", "catalog runs an older version");
+  }
+}

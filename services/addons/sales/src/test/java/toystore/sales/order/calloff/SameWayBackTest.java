@@ -1,0 +1,244 @@
+package toystore.sales.order.calloff;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.order.log.FullOrders;
+import toystore.protocol.api.CallOff;
+import toystore.protocol.api.Refund;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.FeatureLevel;
+import toystore.sales.order.report.StoreTakings;
+import toystore.sales.order.ticket.TicketValues;
+
+/** Promise P17: money goes back the way it came. */
+class SameWayBackTest {
+  /** It begins with the rules of release 1.3.0. */
+  private final PlayedSeason season;
+
+  SameWayBackTest(@TempDir Path directory) {
+    season = new PlayedSeason(directory, FeatureLevel.SEASONS);
+  }
+
+  @AfterEach
+  void close() {
+    season.close();
+  }
+
+  private MoneyLedger ledger() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("seed " + seed);
+    return new MoneyLedger(season, seed);
+  }
+
+  private void playRandomly() throws Exception {
+    MoneyLedger ledger = ledger();
+    for (int i = 0; i < 600; i++) {
+      ledger.step();
+    }
+    ledger.callEverythingOff();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("After random sales, exchanges and refunds, a call-off leaves everybody at zero")
+  void everybodyEndsAtZero() throws Exception {
+    season.upgrade();
+    playRandomly();
+  }
+
+  @Test
+  @DisplayName("The same ledger finds wrong money under the rules of release 1.3.0")
+  void releasedRulesFail() {
+    assertThatThrownBy(this::playRandomly)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageMatching("(?s).*\\[what .*");
+  }
+
+  @Test
+  @DisplayName("Exchanges of release 1.3.0 keep their takings, and are then paid back rightly")
+  void storedExchanges() throws Exception {
+    MoneyLedger ledger = ledger();
+    for (int i = 0; i < 40; i++) {
+      ledger.sellAndUpgrade();
+    }
+    Map<String, Long> before = StoreTakings.net(season.log.state());
+    season.failOver();
+    season.upgrade();
+
+    assertThat(StoreTakings.net(season.log.state())).isEqualTo(before);
+    for (int i = 0; i < 100; i++) {
+      ledger.step();
+    }
+    ledger.callEverythingOff();
+  }
+
+  private static List<CheckoutRow.Line> tickets(String product, int quantity, long cents) {
+    return List.of(new CheckoutRow.Line(product, quantity, cents, 1));
+  }
+
+  /** Order 1 has two passes at 30.00, for which the buyer gave back two tickets at 20.00. */
+  private void upgradeTickets(@Nullable String sale, String difference) throws Exception {
+    season.upgrade();
+    season.sell(tickets("Adult", 2, 2_000), sale);
+    season.exchange(0, List.of(1, 2), tickets("Pass", 2, 3_000), difference);
+  }
+
+  private List<Refund> refundsOf(long order) {
+    return season.journal().list(OrderCancelled.of(order), -1, 100).stream()
+        .map(number -> requireNonNull(season.journal().record(number)))
+        .map(record -> new FullOrders(season.journal()).refund(record, null))
+        .toList();
+  }
+
+  private String parts(long order) {
+    return String.join(
+        " + ",
+        refundsOf(order).stream()
+            .map(made -> made.amount() + " " + (made.payBack() ? "shop" : made.countsUnder()))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @DisplayName("A cancellation goes back the way it came, unless the request names who pays")
+  @CsvSource({
+    "    , cash, default,     , 20.00 shop + 10.00 owed",
+    "    , free, default,     , 20.00 shop + 10.00 free",
+    "    , Free, default,     , 20.00 shop + 10.00 free",
+    "free, cash, default,     , 10.00 owed + 20.00 free",
+    "cash, card, default,     , 30.00 owed",
+    "free, free, default,     , 30.00 free",
+    "    , cash, default, 1500, 10.00 shop + 5.00 owed",
+    "    , free, default, 1500, 15.00 shop + 10.00 free",
+    "    , cash, shop   ,     , 30.00 shop",
+    "    , cash, card   ,     , 30.00 card",
+    "    , free, cash   ,     , 20.00 cash + 10.00 free",
+    "    , free, cash   , 3000, 30.00 cash",
+    "    , cash, free   ,     , 30.00 free"
+  })
+  void cancellation(
+      @Nullable String sale, String difference, String payer, @Nullable Long cents, String expected)
+      throws Exception {
+    upgradeTickets(sale, difference);
+    boolean divides = payer.equals("default");
+    String label = divides || payer.equals("shop") ? null : payer;
+
+    season.cancel(
+        1,
+        1,
+        new RefundTerms(null, false, cents, label == null, null, label, divides ? true : null));
+
+    assertThat(parts(1)).isEqualTo(expected);
+    assertThat(new TicketValues(season.journal(), season.bought(1).order()).sum()).isEqualTo(3_000);
+  }
+
+  @ParameterizedTest
+  @DisplayName("What one ticket got back does not change what was paid for the other")
+  @CsvSource({
+    "true , 1500, 15.00 shop + 10.00 free + 20.00 shop + 10.00 free",
+    "true , 0   , 0.00 free + 10.00 free + 20.00 shop + 10.00 free",
+    "false, 2000, 20.00 counter + 10.00 free + 20.00 shop + 10.00 free",
+    "false,     , 20.00 counter + 10.00 free + 20.00 shop + 10.00 free"
+  })
+  void otherTicketKeepsItsPayment(boolean payBack, @Nullable Long cents, String expected)
+      throws Exception {
+    upgradeTickets(null, "free");
+
+    season.cancel(
+        1, 1, new RefundTerms(null, false, cents, payBack, null, null, payBack ? true : null));
+    season.callOff("Fri cancel");
+
+    assertThat(parts(1)).isEqualTo(expected);
+  }
+
+  @Test
+  @DisplayName("The answer says what is owed, and an older front end gets the released fields")
+  void answer() throws Exception {
+    upgradeTickets(null, "cash");
+
+    var made = (CheckoutAnswer.Refunded) season.cancel(1, 1, RefundTerms.DEFAULT);
+
+    assertThat(made.shown(true).view().owed()).isEqualByComparingTo("10");
+    assertThat(made.shown(false).row().parts()).isNull();
+    assertThat(made.shown(false).from().paid()).isNull();
+    assertThat(refundsOf(1)).extracting(Refund::partOf).containsExactly(null, 1);
+  }
+
+  @ParameterizedTest
+  @DisplayName("An exchange for cheaper tickets returns only what the buyer has paid")
+  @CsvSource({
+    "    , 2500, 0   , 25.00 free + 5.00 free",
+    "    , 1500, -500, 20.00 cash + 10.00 free",
+    "free, 1500, 0   , 15.00 free + 15.00 free"
+  })
+  void cheaperTickets(@Nullable String sale, long price, long difference, String expected)
+      throws Exception {
+    upgradeTickets(sale, "free");
+
+    var done =
+        (CheckoutAnswer.Done) season.exchange(1, List.of(1), tickets("Adult", 1, price), "cash");
+
+    assertThat(price - requireNonNull(done.exchanged()).row().cents()).isEqualTo(difference);
+    assertThat(parts(1)).isEqualTo(expected);
+  }
+
+  @Test
+  @DisplayName("The label free cannot keep a difference that the buyer should get")
+  void freeReturnsNothing() throws Exception {
+    upgradeTickets(null, "cash");
+    long records = season.journal().count();
+
+    var refused =
+        (CheckoutAnswer.Failed) season.exchange(1, List.of(1), tickets("Adult", 1, 2_000), "free");
+
+    assertThat(refused.problem().message()).startsWith("the buyer gets 10.00 back");
+    assertThat(season.journal().count()).isEqualTo(records);
+  }
+
+  @Test
+  @DisplayName(
+      "A call-off and its dry run name each part, and the fair share is one of what was paid")
+  void callOff() throws Exception {
+    upgradeTickets(null, "free");
+    season.exchange(1, List.of(1, 2), tickets("Pass", 2, 6_000), "cash");
+
+    CallOff preview = season.callOff("Sat fair dry");
+    CallOff made = season.callOff("Sat fair");
+
+    assertThat(parts(2)).isEqualTo("13.33 shop + 20.00 owed + 6.67 free");
+    assertThat(refundsOf(2)).extracting(Refund::calledOff).containsOnly("Sat");
+    assertThat(List.of(preview, made))
+        .map(sums -> sums.orders() + " " + sums.amount() + " " + sums.owed() + " " + sums.free())
+        .containsOnly("1 40.00 20.00 6.67");
+  }
+
+  @Test
+  @DisplayName("The fair share warns of a pass whose other doors have no date")
+  void undatedEvenings() throws Exception {
+    season.sell("Pass", 1, 7_500);
+    assertThat(season.callOff("Sat fair dry").warnings()).isEmpty();
+
+    season.evenings.retainAll(List.of("Sat"));
+
+    assertThat(season.callOff("Sat fair dry").warnings())
+        .singleElement()
+        .asString()
+        .startsWith("tickets of Pass also get in at Fri; Sun,");
+    assertThat(season.callOff("Sat Pass=2500 dry").warnings()).isEmpty();
+  }
+}

@@ -1,0 +1,59 @@
+package toystore.sales.order.queue;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.List;
+import toystore.client.Deadline;
+import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.order.log.InstantLog;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.replica.PeerReader;
+import toystore.runtime.call.NodeCaller;
+import toystore.sales.order.checkout.BasketClient;
+import toystore.sales.order.checkout.CheckoutService;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+
+/** The services of a new order leader, without threads, between a log and a played catalog. */
+final class PlayedLeader {
+  private static final StoreConfig CONFIG = StoreConfig.load(null);
+
+  private final BasketClient baskets;
+  private final CheckoutService sales;
+  final QueueService queues;
+
+  PlayedLeader(InstantLog log, PlayedCatalog catalog) {
+    NodeCaller caller = (_, body, _) -> catalog.call(requireNonNull(body));
+    baskets =
+        new BasketClient(
+            new LeaderClient(caller, () -> CONFIG, Role.CATALOG, LeaderObserver.NONE),
+            catalog,
+            log.state().journal());
+    var upgrade =
+        new LevelUpgrade(
+            log.state().journal(),
+            log.proposer(),
+            new PeerReader(caller, () -> CONFIG),
+            () -> CONFIG);
+    queues =
+        new QueueService(log.state(), log.proposer(), baskets, new SharedRows(catalog), upgrade);
+    sales = new CheckoutService(log.state(), log.proposer(), baskets, queues);
+  }
+
+  /** Does the leader's periodic work until nothing is left. */
+  void settle() throws Exception {
+    for (int calm = 0; calm < 2; ) {
+      baskets.update(Deadline.in(Duration.ofMinutes(1)));
+      queues.outdated();
+      calm = queues.poll() ? 0 : calm + 1;
+    }
+  }
+
+  List<CheckoutAnswer> decide(CheckoutRequest... requests) throws Exception {
+    return sales.decide(List.of(requests), Deadline.in(Duration.ofMinutes(1)));
+  }
+}

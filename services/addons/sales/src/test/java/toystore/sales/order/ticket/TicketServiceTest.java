@@ -1,0 +1,463 @@
+package toystore.sales.order.ticket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.client.Deadline;
+import toystore.order.log.FullOrders;
+import toystore.order.log.InstantLog;
+import toystore.order.log.JournalReads;
+import toystore.order.log.OrderLog;
+import toystore.order.log.OrderLogCommand;
+import toystore.order.log.TestBackup;
+import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.backup.JournalFile;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.codec.Json;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.TicketSecret;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.ticket.TicketStep;
+import toystore.sales.message.TicketAnswer;
+import toystore.sales.message.TicketCode;
+import toystore.sales.message.TicketRequest;
+import toystore.sales.order.feed.FeedGaps;
+import toystore.sales.order.feed.FeedReader;
+import toystore.sales.order.feed.FeedView;
+
+/** A leader with a real file. Order 0 has two passes, each for two people on two evenings. */
+class TicketServiceTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final Path directory;
+  private final Set<String> withoutDoor = new HashSet<>();
+  private InstantLog log;
+
+  TicketServiceTest(@TempDir Path directory) throws Exception {
+    this.directory = directory;
+    log = new InstantLog(directory);
+    assertThat(service().tryToBegin()).as("a replica may be older").isFalse();
+    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.TICKETS).encode()).join();
+    assertThat(service().tryToBegin()).isTrue();
+    List<PoolShare.Part> parts = List.of(new PoolShare.Part(0, 2));
+    var held =
+        new CheckoutStep.Held(
+            Uuids.fresh(),
+            1,
+            Uuids.fresh(),
+            List.of(new BasketHold.Terms(6_000, 1, 0), new BasketHold.Terms(500, 1, 0)),
+            Stream.of("Friday", "Saturday")
+                .map(pool -> new BasketHold.PoolTerms(new PoolShare(pool, 4, parts), 0))
+                .toList());
+    var lines = List.of(new Basket.Line("Pass", 2), new Basket.Line("Poster", 3));
+    var create = new CheckoutRequest.Create(Uuids.fresh(), lines, "ann", null, 60, null, true);
+    var _ = sell(new CheckoutStep(create, held, null));
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  private TicketService service() {
+    return new TicketService(log.state(), log.proposer(), pool -> !withoutDoor.contains(pool));
+  }
+
+  private CheckoutAnswer sell(CheckoutStep step) throws Exception {
+    return log.proposer().sell(List.of(step), List.of(), TIMEOUT).getFirst();
+  }
+
+  private CheckoutAnswer cancel(CheckoutRequest.Cancel cancel) throws Exception {
+    LoggedOrder order = requireNonNull(log.state().lookup().byNumber(cancel.order()));
+    return sell(
+        new CheckoutStep(cancel, null, new FullOrders(log.state().journal()).bought(order)));
+  }
+
+  private static CheckoutRequest.Cancel refund(int quantity, @Nullable RefundTerms terms) {
+    return new CheckoutRequest.Cancel(Uuids.fresh(), 0, quantity, false, null, terms, "office");
+  }
+
+  private void buyPoster() {
+    var entry = new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Poster", 1, 1, 1, 1);
+    log.submit(new OrderLogCommand.Place(1, 1L, List.of(entry)).encode()).join();
+  }
+
+  @SuppressWarnings("unchecked")
+  private static List<Ticket> tickets(JournalReads.Found page) {
+    return (List<Ticket>) page.data();
+  }
+
+  private TicketCode code(long order, int unit) {
+    return TicketCode.parse(
+        tickets(new TicketReader(log.state()).page(order, 1, null, 10)).get(unit - 1).code());
+  }
+
+  private static TicketRequest admit(TicketCode code, String at) {
+    return new TicketRequest.Scan(Uuids.fresh(), code, at, false, "north");
+  }
+
+  private static TicketRequest undo(TicketCode code, String at) {
+    return new TicketRequest.Scan(Uuids.fresh(), code, at, true, "north");
+  }
+
+  private static TicketRequest replace(long order, int unit) {
+    return new TicketRequest.Replace(Uuids.fresh(), order, unit, "office");
+  }
+
+  private TicketAnswer decide(TicketRequest request) throws Exception {
+    return service().decide(List.of(request), Deadline.in(TIMEOUT)).getFirst();
+  }
+
+  /** The answers to one batch. Also fails unless exactly the new successes add a record. */
+  private List<String> answers(TicketRequest... requests) throws Exception {
+    long before = log.state().journal().count();
+    List<String> answers =
+        service().decide(List.of(requests), Deadline.in(TIMEOUT)).stream()
+            .map(
+                answer ->
+                    switch (answer) {
+                      case TicketAnswer.Done done -> done.replayed() ? "again" : "done";
+                      case TicketAnswer.Refused refused -> refused.reason().toString();
+                      case TicketAnswer.Failed failed -> Integer.toString(failed.problem().code());
+                      case TicketAnswer.Undecided _ -> "undecided";
+                    })
+            .toList();
+    assertThat(log.state().journal().count() - before)
+        .isEqualTo(Collections.frequency(answers, "done"));
+    return answers;
+  }
+
+  private AdmissionCount count(String at) {
+    return new TicketIndex(log.state().journal()).admitted(at);
+  }
+
+  @Test
+  @DisplayName("A pool without a door admits nobody, but answers a repeated key and an undo")
+  void noDoorNoAdmission() throws Exception {
+    TicketRequest first = admit(code(0, 1), "Friday");
+    Ticket admitted = ((TicketAnswer.Done) decide(first)).ticket();
+    withoutDoor.add("Friday");
+
+    assertThat(decide(first)).isEqualTo(new TicketAnswer.Done(admitted, true));
+    assertThat(
+            answers(
+                admit(code(0, 2), "Friday"),
+                admit(code(0, 2), "Saturday"),
+                undo(code(0, 1), "Friday")))
+        .containsExactly("wrong_place", "done", "done");
+    assertThat(count("Friday")).isEqualTo(new AdmissionCount("Friday", 0, 0));
+  }
+
+  @Test
+  @DisplayName("A pass gets in once at each of its pools, also after a restart, until an undo")
+  void onceAtEachPlace() throws Exception {
+    TicketCode pass = code(0, 1);
+
+    assertThat(answers(admit(pass, "Friday"), admit(pass, "Friday"), admit(pass, "Saturday")))
+        .containsExactly("done", "already_admitted", "done");
+    log.restart();
+    assertThat(answers(admit(pass, "Friday"), admit(code(0, 2), "Friday")))
+        .containsExactly("already_admitted", "done");
+    assertThat(count("Friday")).isEqualTo(new AdmissionCount("Friday", 2, 4));
+    assertThat(answers(undo(pass, "Friday"), undo(pass, "Friday")))
+        .containsExactly("done", "not_admitted");
+    assertThat(count("Friday")).isEqualTo(new AdmissionCount("Friday", 1, 2));
+
+    Ticket ticket = ((TicketAnswer.Done) decide(admit(pass, "Friday"))).ticket();
+    assertThat(ticket.places()).isEqualTo(2);
+    assertThat(ticket.admissions().stream().map(each -> each.at() + " " + each.by()))
+        .containsExactly("Saturday north", "Friday north");
+  }
+
+  @Test
+  @DisplayName("Only a ticket that took no units of a pool is admitted at its own product")
+  void placeIsAPoolOrTheProduct() throws Exception {
+    assertThat(
+            answers(
+                admit(code(0, 1), "Pass"),
+                admit(code(0, 1), "Sunday"),
+                admit(code(1, 1), "Friday"),
+                admit(code(1, 1), "Poster")))
+        .containsExactly("wrong_place", "wrong_place", "wrong_place", "done");
+  }
+
+  @Test
+  @DisplayName("A repeated success changes nothing, even after an undo, and a key has one body")
+  void keysWork() throws Exception {
+    TicketCode pass = code(0, 1);
+    TicketRequest first = admit(pass, "Friday");
+
+    assertThat(
+            answers(
+                first,
+                first,
+                undo(pass, "Friday"),
+                first,
+                new TicketRequest.Scan(first.keyId(), code(0, 2), "Friday", false, "north")))
+        .containsExactly("done", "again", "done", "again", "422");
+    assertThat(((TicketAnswer.Done) decide(first)).ticket().admissions()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A refusal has the first reason that applies, and a cancelled ticket allows an undo")
+  void reasonsHaveTheirOrder() throws Exception {
+    TicketCode old = code(0, 2);
+    var _ = answers(admit(old, "Friday"), replace(0, 2));
+    TicketCode pass = code(0, 2);
+    assertThat(answers(admit(pass, "Friday"))).containsExactly("already_admitted");
+    var _ = cancel(refund(2, null));
+
+    assertThat(
+            answers(
+                admit(old, "Sunday"),
+                undo(old, "Friday"),
+                admit(pass, "Sunday"),
+                admit(pass, "Friday"),
+                replace(0, 2),
+                undo(pass, "Friday"),
+                admit(pass, "Friday")))
+        .containsExactly(
+            "replaced", "replaced", "cancelled", "cancelled", "cancelled", "done", "cancelled");
+  }
+
+  @Test
+  @DisplayName("No answer to a replaced code shows a newer one")
+  void replacedCodeLearnsNothing() throws Exception {
+    TicketCode first = code(0, 1);
+    TicketRequest admitted = admit(first, "Friday");
+    TicketRequest replaced = replace(0, 1);
+    var _ = answers(admitted, replaced);
+    TicketCode second = code(0, 1);
+    String third = ((TicketAnswer.Done) decide(replace(0, 1))).ticket().code();
+
+    assertThat(List.of(first.text(), second.text(), third)).doesNotHaveDuplicates();
+    assertThat(((TicketAnswer.Done) decide(admitted)).ticket().code()).isEqualTo(first.text());
+    assertThat(((TicketAnswer.Done) decide(replaced)).ticket().code()).isEqualTo(third);
+    for (TicketCode old : List.of(first, second)) {
+      assertThat(((TicketAnswer.Refused) decide(admit(old, "Saturday"))).ticket().code())
+          .isEqualTo(old.text());
+      assertThatThrownBy(() -> new TicketReader(log.state()).ticket(old))
+          .isInstanceOfSatisfying(
+              ApiException.class,
+              e ->
+                  assertThat(String.valueOf(e.refusal()))
+                      .contains("replaced", old.text())
+                      .doesNotContain(third));
+    }
+    assertThat(new TicketReader(log.state()).ticket(TicketCode.parse(third)).admissions())
+        .hasSize(1);
+  }
+
+  @Test
+  @DisplayName("A proof fits no other ticket, and an archived order has none")
+  void unknownCodes() throws Exception {
+    TicketCode pass = code(0, 1);
+    String proof = pass.proof();
+
+    assertThat(
+            answers(
+                admit(new TicketCode(proof, 0, 2), "Friday"),
+                admit(new TicketCode(proof, 0, 3), "Friday"),
+                admit(new TicketCode(proof, 1, 1), "Poster"),
+                admit(new TicketCode(proof, 9, 1), "Friday"),
+                replace(0, 3),
+                replace(9, 1),
+                admit(pass, "Friday")))
+        .containsExactly("404", "404", "404", "404", "404", "404", "done");
+
+    var _ = log.proposer().archive(0, 1, requireNonNull(log.state().lookup().byNumber(0)).hash());
+    assertThat(answers(admit(pass, "Saturday"), replace(0, 1))).containsExactly("410", "410");
+    assertThatThrownBy(() -> code(0, 1)).hasMessageContaining("archived");
+  }
+
+  @Test
+  @DisplayName("A leader looks for a ticket again after it has applied all earlier entries")
+  void lateOrderIsFound() throws Exception {
+    log.atBarrier(this::buyPoster);
+
+    assertThat(answers(replace(2, 1))).containsExactly("done");
+  }
+
+  @Test
+  @DisplayName("A restore keeps the codes of its backup, and never issues a lost one again")
+  void restoreLosesCodesForEver() throws Exception {
+    Path backup = Files.createDirectory(directory.resolve("backup"));
+    OrderLog state = log.state();
+    long records = state.journal().count();
+    TestBackup.write(
+        backup,
+        state.lookup().after(-1, 10),
+        2,
+        state.head().hash(),
+        state.applied().index(),
+        JournalFile.write(
+            backup, records, from -> state.journal().page(from, records), new JournalChain()));
+    TicketCode kept = code(0, 1);
+    TicketRequest replace = replace(0, 1);
+    var _ = answers(replace);
+    buyPoster();
+    List<TicketCode> lost = List.of(code(0, 1), code(2, 1));
+
+    log.close();
+    log = new InstantLog(Files.createDirectory(directory.resolve("restored")));
+    log.restore(backup);
+    log.proposer().beginJournal(TIMEOUT);
+    assertThat(service().tryToBegin()).isTrue();
+
+    assertThat(answers(admit(kept, "Friday"), replace)).containsExactly("done", "done");
+    buyPoster();
+    assertThat(answers(admit(lost.get(0), "Saturday"), admit(lost.get(1), "Poster")))
+        .containsExactly("404", "404");
+  }
+
+  @Test
+  @DisplayName("The store keeps its first secret, and a code keeps its formula")
+  void secretAndFormulaStay() throws Exception {
+    TicketCode before = code(0, 1);
+    TicketSecret other = new TicketSecret(new UUID(1, 2), new UUID(3, 4));
+
+    log.proposer().setSecret(other);
+
+    assertThat(code(0, 1)).isEqualTo(before);
+    LoggedOrder order =
+        new LoggedOrder(
+            41, new UUID(0, 0), new UUID(0, 0), "Pass", 2, 1, 1, 1, 1, RunningHash.START);
+    TicketState fresh = new TicketState(false, List.of(), false, List.of(), 0);
+    assertThat(new TicketCodes(other).current(order, 2, fresh).text())
+        .isEqualTo("11C2DZQYZ2NVV1219");
+  }
+
+  @Test
+  @DisplayName("Pages of a checkout's tickets follow its lines and units, without gaps")
+  void pagesFollowTheLines() {
+    TicketReader reader = new TicketReader(log.state());
+    for (int limit = 1; limit <= 6; limit++) {
+      List<String> all = new ArrayList<>();
+      String after = null;
+      do {
+        JournalReads.Found page = reader.page(0, 2, after, limit);
+        assertThat(tickets(page)).hasSizeBetween(1, limit);
+        tickets(page).forEach(ticket -> all.add(ticket.name() + " " + ticket.unit()));
+        after = page.next();
+      } while (after != null);
+
+      assertThat(all).containsExactly("Pass 1", "Pass 2", "Poster 1", "Poster 2", "Poster 3");
+    }
+    assertThatThrownBy(() -> reader.page(0, 1, "1-1", 5)).hasMessageContaining("after must");
+  }
+
+  @Test
+  @DisplayName("Only the view all has tickets and amounts, and no event has a code")
+  void feedHasThemInOneView() throws Exception {
+    String start =
+        new FeedReader(log.state(), new FeedGaps(log.state().journal()), FeedReader.NOW).id();
+    TicketCode pass = code(0, 1);
+    var _ = answers(admit(pass, "Friday"), undo(pass, "Friday"), replace(0, 1));
+    var _ = cancel(refund(0, new RefundTerms(null, false, 2_000L, false, "rain")));
+    var _ = cancel(refund(1, null));
+
+    for (FeedView view : List.of(FeedView.PLAIN, FeedView.FULL)) {
+      assertThat(events(view, start))
+          .extracting(FeedEvent::type)
+          .containsExactly("order.cancelled");
+    }
+    List<FeedEvent> all = events(FeedView.ALL, start);
+    assertThat(all)
+        .extracting(FeedEvent::type)
+        .containsExactly(
+            "ticket.admitted",
+            "ticket.undone",
+            "ticket.replaced",
+            "order.refunded",
+            "order.cancelled");
+    assertThat(new String(Json.toJson(all), UTF_8))
+        .contains(
+            "\"amount\":20.00,\"pay_back\":false,\"once\":\"rain\"",
+            "\"units\":[2]",
+            "\"by\":\"office\"")
+        .doesNotContain(pass.proof(), code(0, 1).proof());
+  }
+
+  private List<FeedEvent> events(FeedView view, String after) {
+    return new FeedReader(log.state(), new FeedGaps(log.state().journal()), view, after).next(100);
+  }
+
+  @Test
+  @DisplayName("A cancellation is repeated in its own form, whether or not it names its client")
+  void repeatedCancellation() throws Exception {
+    CheckoutRequest.Cancel plain = refund(1, null);
+    CheckoutRequest.Cancel withTerms = refund(1, RefundTerms.DEFAULT);
+    var _ = cancel(plain);
+    Refund first = ((CheckoutAnswer.Refunded) cancel(withTerms)).view();
+
+    assertThat(cancel(plain.anonymous()))
+        .isEqualTo(new CheckoutAnswer.Cancelled(new Cancellation(0, 1, false, null, 0), true));
+    assertThat((CheckoutAnswer.Refunded) cancel(withTerms))
+        .returns(first, CheckoutAnswer.Refunded::view)
+        .returns(true, CheckoutAnswer.Refunded::replayed);
+  }
+
+  @Test
+  @DisplayName("After its last allowed change, a ticket only allows an undo")
+  void changesAreLimited() {
+    TicketState worn =
+        new TicketState(
+            false,
+            List.of(new Ticket.Admission("Friday", "", null)),
+            true,
+            List.of(),
+            Ticket.MAX_CHANGES);
+
+    assertThat(TicketRules.objection(null, worn)).isEqualTo(Refusal.Reason.TOO_MANY);
+    assertThat(TicketRules.objection(new TicketStep.Scan(0, "Saturday", 1, false), worn))
+        .isEqualTo(Refusal.Reason.TOO_MANY);
+    assertThat(TicketRules.objection(new TicketStep.Scan(0, "Friday", 1, true), worn)).isNull();
+  }
+
+  @Test
+  @DisplayName("A reader shows the tickets of one moment, whatever the log adds meanwhile")
+  void readerHasOneMoment() throws Exception {
+    var _ = answers(admit(code(0, 1), "Friday"));
+    var _ = cancel(refund(1, null));
+    TicketReader reader = new TicketReader(log.state());
+    List<Ticket> before = tickets(reader.page(0, 1, null, 5));
+
+    var _ = cancel(refund(1, null));
+    var _ = answers(undo(code(0, 1), "Friday"));
+
+    assertThat(tickets(reader.page(0, 1, null, 5))).isEqualTo(before);
+    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, 5))).isNotEqualTo(before);
+  }
+}

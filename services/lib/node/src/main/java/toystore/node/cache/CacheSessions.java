@@ -1,0 +1,219 @@
+package toystore.node.cache;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.CacheLeaseMessages;
+
+/**
+ * The catalog's side of the leases of product caches (Gray &amp; Cheriton 1989). From the first
+ * lease of a session on, the catalog sends that session every invalidation. A session whose lease
+ * has expired has ended; its front end begins another session with an empty cache and a new id. The
+ * catalog never accepts the id of an ended session again. If its answer that the session has ended
+ * is lost, the front end repeats the request and gets the same answer.
+ *
+ * <p>This class makes decisions and sends nothing. docs/internals/design/cache.md has the
+ * invariants.
+ *
+ * <p>The steps of a lease:
+ *
+ * <ol>
+ *   <li>After each third of the lease time, the front end reads its clock and asks for a lease.
+ *   <li>The catalog proves that it leads ({@code LeadershipProof}), and grants the lease. If it
+ *       does not know the session, it answers not continued.
+ *   <li>For the front end, the lease runs from the time of step 1, less {@code
+ *       cache.drift-allowance}. After not continued, it drops its cache and begins another session.
+ *   <li>The catalog extends no lease of a session that has left an invalidation unanswered for a
+ *       quarter of the lease time.
+ *   <li>A front end that stops drops its cache and returns its lease.
+ * </ol>
+ */
+public class CacheSessions {
+  /**
+   * The number of ended sessions whose ids are remembered. That is enough because a renewal request
+   * is in transit for seconds at most.
+   */
+  private static final int MAX_ENDED = 10_000;
+
+  /** A session that must receive an invalidation, and the address of its front end. */
+  record Recipient(UUID session, String url) {}
+
+  /** Identifies this catalog process. Front ends repeat it in each renewal. */
+  private final UUID catalogId;
+
+  private final Ticker ticker;
+  private final Duration lease;
+  final Map<UUID, GrantedSession> sessions = new HashMap<>();
+  final Set<UUID> endedIds = new LinkedHashSet<>();
+
+  /** Whether sessions may begin. */
+  private boolean open;
+
+  private long closedNanos;
+
+  /** Creates a set of sessions that is closed: none may begin before {@link #open} is called. */
+  public CacheSessions(Ticker ticker, Duration lease) {
+    this(ticker, lease, Uuids::fresh);
+  }
+
+  CacheSessions(Ticker ticker, Duration lease, Supplier<UUID> ids) {
+    this.catalogId = ids.get();
+    this.ticker = ticker;
+    this.lease = lease;
+    this.closedNanos = ticker.read();
+  }
+
+  /** Creates a copy, for tests that explore several continuations of one state. */
+  CacheSessions(CacheSessions other) {
+    this.catalogId = other.catalogId;
+    this.ticker = other.ticker;
+    this.lease = other.lease;
+    this.open = other.open;
+    this.closedNanos = other.closedNanos;
+    this.endedIds.addAll(other.endedIds);
+    other.sessions.forEach((id, session) -> sessions.put(id, new GrantedSession(session)));
+  }
+
+  /**
+   * Ends all sessions and lets none begin, because this catalog has started or stopped leading.
+   * Front ends learn from their next renewal that their session has ended. A catalog that was just
+   * deposed might still have to answer purchases. So each change still waits until every session
+   * has acknowledged the invalidation or its lease has expired.
+   */
+  public synchronized void close() {
+    open = false;
+    closedNanos = ticker.read();
+    sessions.values().forEach(s -> s.ended = true);
+  }
+
+  /**
+   * How long a new leader must still wait before it publishes products. The wait ends one full
+   * lease after the last {@link #close}. Until then, caches can contain products that an earlier
+   * leader published and that are older than the state of this leader.
+   */
+  public synchronized Duration untilOpen() {
+    return Duration.ofNanos(closedNanos + lease.toNanos() - ticker.read());
+  }
+
+  /** From now on, sessions can begin, and all sessions receive each invalidation. */
+  public synchronized void open() {
+    open = true;
+  }
+
+  /**
+   * Remembers the id of an ended session. Always returns true, so that {@link #removeExpired} can
+   * call this method in a condition.
+   */
+  private boolean rememberEnded(UUID id) {
+    endedIds.add(id);
+    if (endedIds.size() > MAX_ENDED) {
+      endedIds.remove(endedIds.iterator().next());
+    }
+    return true;
+  }
+
+  boolean hasEnded(UUID id) {
+    return endedIds.contains(id);
+  }
+
+  /**
+   * Renews a lease, or begins a session (step 2). A session that has left an invalidation
+   * unacknowledged for a quarter of its lease gets no new lease (step 4). A front end that can send
+   * renewals but cannot receive invalidations therefore delays purchases only once, by little more
+   * than one lease.
+   *
+   * <p>Call this only if this catalog has proved that it leads. A deposed catalog must not extend a
+   * lease, even before it learns that it is deposed: its successor waits for one lease only,
+   * counted from the time at which the successor began to lead.
+   *
+   * @param proofAge how long before the arrival of the request the proof began, at most
+   */
+  public synchronized CacheLeaseMessages.Grant renew(
+      CacheLeaseMessages.Renewal renewal, Duration proofAge) {
+    long now = ticker.read();
+    Duration length = lease.minus(proofAge);
+    GrantedSession session = sessions.get(renewal.session());
+    if (session == null) {
+      if (!open || renewal.catalog() != null || hasEnded(renewal.session())) {
+        return grant(Duration.ZERO, false);
+      }
+      removeExpired(now);
+      sessions.put(renewal.session(), new GrantedSession(renewal.url(), now + lease.toNanos()));
+      return grant(length, true);
+    }
+    if (renewal.catalog() != null && !renewal.catalog().equals(catalogId)) {
+      // Another catalog process granted the first lease of this session. The session also began
+      // here, because a delayed copy of its first request reached this catalog.
+      session.ended = true;
+    }
+    if (session.ended || session.hasExpired(now)) {
+      session.ended = true;
+      return grant(Duration.ZERO, false);
+    }
+    if (session.isLateWithAcknowledgement(now, lease.toNanos() / 4)) {
+      return grant(Duration.ZERO, true);
+    }
+    session.expiresNanos = now + lease.toNanos();
+    return grant(length, true);
+  }
+
+  private CacheLeaseMessages.Grant grant(Duration length, boolean continued) {
+    return new CacheLeaseMessages.Grant(length.toMillis(), continued, catalogId);
+  }
+
+  private void removeExpired(long now) {
+    sessions
+        .entrySet()
+        .removeIf(entry -> entry.getValue().hasExpired(now) && rememberEnded(entry.getKey()));
+  }
+
+  /** Begins an invalidation, and returns the sessions that have to acknowledge it. */
+  synchronized List<Recipient> beginInvalidation() {
+    List<Recipient> recipients = recipients();
+    long now = ticker.read();
+    sessions.values().forEach(session -> session.invalidationSent(now));
+    return recipients;
+  }
+
+  /** The sessions whose leases have not expired. */
+  synchronized List<Recipient> recipients() {
+    removeExpired(ticker.read());
+    List<Recipient> recipients = new ArrayList<>();
+    sessions.forEach((id, session) -> recipients.add(new Recipient(id, session.url)));
+    return recipients;
+  }
+
+  /** Records that a session has removed the invalidated products. */
+  synchronized void acknowledged(UUID id) {
+    GrantedSession session = sessions.get(id);
+    if (session != null) {
+      session.acknowledged();
+    }
+  }
+
+  /** Records that a front end has dropped this session and its cache. */
+  public synchronized void dropped(UUID id) {
+    sessions.remove(id);
+    var _ = rememberEnded(id);
+  }
+
+  /** The remaining lease of a session; zero or negative if the lease has expired. */
+  synchronized Duration remainingLease(UUID id) {
+    GrantedSession session = sessions.get(id);
+    return session == null ? Duration.ZERO : Duration.ofNanos(session.expiresNanos - ticker.read());
+  }
+
+  /** The number of sessions whose leases have not expired. */
+  public synchronized int size() {
+    removeExpired(ticker.read());
+    return sessions.size();
+  }
+}

@@ -1,0 +1,121 @@
+package toystore.node.cache;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import toystore.client.Deadline;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.CacheLeaseMessages;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+
+/** Renews the lease of a product cache after each third of the lease time (lease steps 1 and 3). */
+public final class LeaseRenewer implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(LeaseRenewer.class.getName());
+
+  /** Short, because the catalog may be stopping too. */
+  private static final Duration RETURN_TIME = Duration.ofMillis(200);
+
+  private final ProductCache cache;
+  private final LeaderClient catalog;
+  private final String url;
+  private final Duration lease;
+  private final ScheduledThreadPoolExecutor timer;
+
+  /**
+   * Whether the catalog accepted the last renewal. Only the thread of the timer uses this field.
+   */
+  private boolean hasSession;
+
+  /** Whether the lease was valid when the thread of the timer last looked. */
+  private boolean hadLease;
+
+  /**
+   * Starts to renew the lease.
+   *
+   * @param url the address at which the catalog reaches this front end
+   */
+  public LeaseRenewer(ProductCache cache, LeaderClient catalog, String url, Duration lease) {
+    this.cache = cache;
+    this.catalog = catalog;
+    this.url = url;
+    this.lease = lease;
+    this.timer =
+        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("lease").factory());
+    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    timer.execute(this::renewAndRepeat);
+  }
+
+  /** The time counts from the request, as the lease does. A slow answer leaves no gap then. */
+  private void renewAndRepeat() {
+    long dueNanos = System.nanoTime() + lease.toNanos() / 3;
+    try {
+      renew();
+    } finally {
+      countLoss();
+      timer.schedule(this::renewAndRepeat, dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void countLoss() {
+    boolean hasLease = cache.leaseValid();
+    if (hadLease && !hasLease && !timer.isShutdown()) {
+      cache.lostLeases.increment();
+    }
+    hadLease = hasLease;
+  }
+
+  private void renew() {
+    try {
+      // The cache reads the clock before the first attempt. If the call is repeated, the lease ends
+      // earlier here than necessary, but never too late.
+      ProductCache.PendingRenewal renewal = cache.beginRenewal(url);
+      // A call that ends without an answer also ends its connection. During a rush, the next one
+      // would need a handshake. So the call waits as long as the answer can be of use.
+      NodeReply reply =
+          catalog.call(ApiPaths.LEASE, MessageCodec.toCbor(renewal.message()), Deadline.in(lease));
+      if (reply.ok()) {
+        // The grant would hide that the lease has expired in the meantime.
+        countLoss();
+        boolean continues =
+            cache.processGrant(
+                renewal, MessageCodec.fromCbor(reply.body(), CacheLeaseMessages.Grant.class));
+        if (hasSession && !continues) {
+          LOG.log(Level.INFO, "the catalog has ended this session: the cache is dropped");
+        }
+        hasSession = continues;
+      }
+    } catch (ApiException | IOException e) {
+      LOG.log(Level.DEBUG, "the lease could not be renewed", e);
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, "the lease could not be renewed", e);
+    }
+  }
+
+  /**
+   * Drops the cache and returns its lease (lease step 5). Otherwise, purchases at other front ends
+   * would wait until the lease has expired.
+   */
+  @Override
+  public void close() {
+    timer.shutdown();
+    UUID session = cache.session.id;
+    cache.drop();
+    try {
+      var _ =
+          catalog.call(
+              ApiPaths.LEASE_RETURN,
+              MessageCodec.toCbor(new CacheLeaseMessages.Return(session)),
+              Deadline.in(RETURN_TIME));
+    } catch (ApiException e) {
+      LOG.log(Level.DEBUG, "the lease could not be returned, so it will expire", e);
+    }
+  }
+}

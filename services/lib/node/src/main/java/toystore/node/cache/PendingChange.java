@@ -1,0 +1,78 @@
+package toystore.node.cache;
+
+import java.util.Collection;
+import java.util.Set;
+import toystore.protocol.api.Product;
+
+/**
+ * A change of products that is not published yet. The catalog announces a change before it proposes
+ * the change to the log. From the announcement until the end of the change, caches must not store
+ * the affected products. All caches remove these products while the log makes the change durable.
+ * Then the catalog publishes the change, and the change ends. If the command is refused or its
+ * outcome is unknown, the change ends without being published.
+ */
+class PendingChange {
+  /** The progress of a change. */
+  enum Stage {
+    ANNOUNCED,
+    /** No cache contains the products. A change of products that nobody has read begins here. */
+    INVALIDATED,
+    ENDED
+  }
+
+  final Set<String> names;
+  private final PublishedProducts published;
+  private Stage stage;
+
+  PendingChange(PublishedProducts published, Collection<String> names) {
+    this.published = published;
+    this.names = Set.copyOf(names);
+    this.stage = published.beginChange(this.names) ? Stage.ANNOUNCED : Stage.INVALIDATED;
+  }
+
+  /** Creates a copy, for tests that explore several continuations of one state. */
+  PendingChange(PendingChange other, PublishedProducts published) {
+    this.published = published;
+    this.names = other.names;
+    this.stage = other.stage;
+  }
+
+  synchronized Stage stage() {
+    return stage;
+  }
+
+  /** Records that each cache has removed these products or has lost its lease. */
+  synchronized void invalidated() {
+    if (stage == Stage.ANNOUNCED) {
+      stage = Stage.INVALIDATED;
+      published.removedFromCaches(names);
+    }
+  }
+
+  /**
+   * Publishes the products and ends this change. The caller must have made their new state durable.
+   *
+   * @throws IllegalStateException if a cache may still contain an older state
+   */
+  synchronized void publish(Collection<Product.Versioned> products) {
+    if (stage != Stage.INVALIDATED) {
+      throw new IllegalStateException("a change in stage " + stage + " cannot be published");
+    }
+    for (Product.Versioned product : products) {
+      if (!names.contains(product.product().name())) {
+        throw new IllegalStateException("caches removed " + names + ", not " + products);
+      }
+    }
+    // Publish first, then end the change: a front end that reads in between gets the new state, but
+    // does not cache it.
+    published.publish(products);
+    end();
+  }
+
+  synchronized void end() {
+    if (stage != Stage.ENDED) {
+      stage = Stage.ENDED;
+      published.endChange(names);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package toystore.node.cache;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Product;
+import toystore.protocol.api.Spelling;
+import toystore.protocol.message.ProductReadRequest;
+
+/** The products that readers see, their pending changes, and which of them caches may contain. */
+class PublishedProducts {
+  /**
+   * If there are more products than this, the answer for an unknown name suggests no similar name.
+   * The search takes about 50 ns for each product, and many clients can request unknown names.
+   */
+  private static final int MAX_SEARCHED = 10_000;
+
+  final Map<String, Product.Versioned> published = new ConcurrentHashMap<>();
+
+  /** The number of pending changes of each product that has any. */
+  final Map<String, Integer> pendingChanges = new HashMap<>();
+
+  /**
+   * The products that a front end was allowed to cache after their last invalidation. No cache
+   * contains any other product. The lock of this object guards this set and the pending changes.
+   */
+  final Set<String> perhapsCached = new HashSet<>();
+
+  PublishedProducts() {}
+
+  /** Creates a copy, for tests that explore several continuations of one state. */
+  PublishedProducts(PublishedProducts other) {
+    published.putAll(other.published);
+    pendingChanges.putAll(other.pendingChanges);
+    perhapsCached.addAll(other.perhapsCached);
+  }
+
+  Product.@Nullable Versioned product(String name) {
+    return published.get(name);
+  }
+
+  /** Whether this version of a product is newer than the published one. */
+  boolean isNewer(Product.Versioned product) {
+    Product.Versioned now = published.get(product.product().name());
+    return now == null || now.version() < product.version();
+  }
+
+  /** Publishes products. A product that is already published in a newer version stays as it is. */
+  void publish(Collection<Product.Versioned> products) {
+    for (Product.Versioned product : products) {
+      published.merge(product.product().name(), product, PublishedProducts::newer);
+    }
+  }
+
+  private static Product.Versioned newer(Product.Versioned one, Product.Versioned other) {
+    return one.version() >= other.version() ? one : other;
+  }
+
+  /** The answer to a front end that does not have a product in its cache. */
+  ProductReadRequest.Answer read(String name) {
+    boolean cacheable;
+    Product.Versioned product;
+    // No change may begin or end between these steps. Otherwise, the front end could cache an old
+    // state, and would receive no invalidation for it.
+    synchronized (this) {
+      cacheable = cacheable(name);
+      product = published.get(name);
+      if (cacheable && product != null) {
+        perhapsCached.add(name);
+      }
+    }
+    return new ProductReadRequest.Answer(
+        product, cacheable, product == null ? similarName(name) : null);
+  }
+
+  /** The name of a published product that is similar to this name, or null. */
+  private @Nullable String similarName(String name) {
+    return published.size() > MAX_SEARCHED ? null : Spelling.nearest(name, published.keySet());
+  }
+
+  /**
+   * Whether a front end may cache the product. While a change of the product is pending, the front
+   * end must not cache the product: the front end might already have processed the invalidation, or
+   * its session might have begun too late to receive one. No further invalidation would remove the
+   * product from the cache.
+   */
+  synchronized boolean cacheable(String name) {
+    return !pendingChanges.containsKey(name);
+  }
+
+  /**
+   * Records a pending change of these products.
+   *
+   * @return whether a cache may contain one of them, so that the change needs an invalidation
+   */
+  synchronized boolean beginChange(Collection<String> names) {
+    names.forEach(name -> pendingChanges.merge(name, 1, Integer::sum));
+    return !Collections.disjoint(perhapsCached, names);
+  }
+
+  /** Records that all caches have removed these products while a change of them was pending. */
+  synchronized void removedFromCaches(Collection<String> names) {
+    names.forEach(perhapsCached::remove);
+  }
+
+  synchronized void endChange(Collection<String> names) {
+    names.forEach(
+        name -> pendingChanges.computeIfPresent(name, (n, count) -> count == 1 ? null : count - 1));
+  }
+}

@@ -1,0 +1,83 @@
+package toystore.replica;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import toystore.db.log.ReplicatedLog;
+
+/**
+ * Waits in the background until a member has applied all entries that were committed when the
+ * member started.
+ */
+final class CatchUpMonitor implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(CatchUpMonitor.class.getName());
+  private static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
+
+  private final ReplicatedLog log;
+
+  /** Completes with the first barrier that succeeds, however long that barrier has taken. */
+  private final CompletableFuture<Boolean> passed = new CompletableFuture<>();
+
+  private volatile boolean caughtUp;
+  private volatile boolean closed;
+
+  CatchUpMonitor(ReplicatedLog log) {
+    this.log = log;
+  }
+
+  /**
+   * Starts a virtual thread that waits until this member has caught up.
+   *
+   * @param onCaughtUp runs once, when this member has caught up and before {@link #caughtUp}
+   *     returns true
+   */
+  void start(Runnable onCaughtUp) {
+    Thread.ofVirtual().name("catch-up").start(() -> run(onCaughtUp));
+  }
+
+  private void run(Runnable onCaughtUp) {
+    try {
+      while (!closed) {
+        if (passesBarrier()) {
+          try {
+            onCaughtUp.run();
+          } finally {
+            caughtUp = true;
+          }
+          return;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean passesBarrier() throws InterruptedException {
+    try {
+      CompletableFuture<Void> barrier = log.barrier().thenRun(() -> passed.complete(true));
+      CompletableFuture.anyOf(passed, barrier)
+          .get(BARRIER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (ExecutionException e) {
+      LOG.log(Level.DEBUG, "no leader confirms the commit index yet", e);
+      Thread.sleep(RETRY_PAUSE);
+      return false;
+    } catch (TimeoutException e) {
+      return false;
+    }
+  }
+
+  /** Whether this member has applied all entries that were committed when it started. */
+  boolean caughtUp() {
+    return caughtUp;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,246 @@
+package toystore.replica;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.ReplicatedState;
+import toystore.db.log.StoredFiles;
+import toystore.db.log.files.DurableFiles;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Database;
+import toystore.db.storage.Migrations;
+import toystore.db.storage.OpeningRecord;
+import toystore.db.storage.Quarantine;
+import toystore.db.storage.StorageException;
+import toystore.db.storage.WriteBehind;
+import toystore.node.SharedProcess;
+
+/**
+ * The H2 file of a node, and the state that is loaded from the file. The node can find damage when
+ * it opens the file, when it loads the state, or when it reads the file later. If a later read
+ * finds damage, the node writes a damage record beside the H2 file. The next start then treats the
+ * H2 file as damaged.
+ *
+ * @param <S> the type of the state to which the log applies its entries
+ */
+final class DataFile<S extends ReplicatedState> {
+  private static final System.Logger LOG = System.getLogger(DataFile.class.getName());
+
+  private final Path file;
+  private final Path damageRecord;
+  private final OpeningRecord openingRecord;
+  private final Migrations migrations;
+  private final Database.Sizes sizes;
+  private final WriteBehind.FlushPolicy flushPolicy;
+  private final BiFunction<Database, WriteBehind.FlushPolicy, S> loadState;
+  private final Consumer<Throwable> onFatal;
+
+  /** Whether this process is opening the file now. */
+  private volatile boolean opening;
+
+  /** An open H2 file and the state that was loaded from it. */
+  record Opened<S>(Database database, S state) {}
+
+  /**
+   * Creates an object for an H2 file without opening the file.
+   *
+   * @param file the path of the H2 file without H2's suffix
+   * @param loadState loads the state from the open file
+   * @param onFatal called once, with the exception of the first write that fails or the first read
+   *     that finds damage
+   */
+  DataFile(
+      Path file,
+      Migrations migrations,
+      Database.Sizes sizes,
+      WriteBehind.FlushPolicy flushPolicy,
+      BiFunction<Database, WriteBehind.FlushPolicy, S> loadState,
+      Consumer<Throwable> onFatal) {
+    this.file = file;
+    this.damageRecord = damageRecord(file);
+    this.openingRecord = new OpeningRecord(file);
+    this.migrations = migrations;
+    this.sizes = sizes;
+    this.flushPolicy = flushPolicy;
+    this.loadState = loadState;
+    this.onFatal = onFatal;
+  }
+
+  private static Path damageRecord(Path file) {
+    return file.resolveSibling(file.getFileName() + ".damaged");
+  }
+
+  /** The path of the H2 file, with H2's suffix. */
+  Path path() {
+    return file.resolveSibling(file.getFileName() + Database.FILE_SUFFIX);
+  }
+
+  boolean exists() {
+    return StoredFiles.exists(path());
+  }
+
+  void recordDamage(String damage) {
+    recordDamage(file, damage);
+  }
+
+  /** Writes the damage record of an H2 file, so that the next start treats the file as damaged. */
+  static void recordDamage(Path file, String damage) {
+    Path damageRecord = damageRecord(file);
+    try {
+      DurableFiles.replace(damageRecord, (damage + "\n").getBytes(UTF_8));
+    } catch (IOException e) {
+      LOG.log(Level.ERROR, "cannot write " + damageRecord, e);
+    }
+  }
+
+  /**
+   * Opens the H2 file, or creates it if it does not exist, and loads the state.
+   *
+   * @throws DamagedFileException if the file or its content is damaged, or if a damage record
+   *     exists
+   */
+  Opened<S> open() {
+    if (StoredFiles.exists(damageRecord)) {
+      throw new DamagedFileException(path() + ": " + recordedDamage());
+    }
+    beginOpening();
+    Opened<S> opened;
+    try {
+      opened = openAndLoad();
+    } catch (RuntimeException | Error e) {
+      // The opening record matters only if the process ends. This process still runs and can report
+      // the exception, so delete the record.
+      endOpening(e);
+      throw e;
+    }
+    endOpening(null);
+    return opened;
+  }
+
+  private void beginOpening() {
+    try {
+      if (openingRecord.showsDamage()) {
+        throw new DamagedFileException(
+            path()
+                + ": the last process that opened this file ended because a damaged length in the"
+                + " file needed more memory than the heap had");
+      }
+      // In a shared process, the file of another node could cause the heap dump. The supervisor
+      // separates the nodes after such an end, and the damaged one then finds out by itself.
+      if (!SharedProcess.isActive()) {
+        openingRecord.begin();
+      }
+      opening = true;
+    } catch (IOException e) {
+      throw new StorageException("cannot write the opening record of " + path(), e);
+    }
+  }
+
+  private void endOpening(@Nullable Throwable failure) {
+    opening = false;
+    try {
+      openingRecord.end();
+    } catch (IOException e) {
+      if (failure == null) {
+        throw new StorageException("cannot delete the opening record of " + path(), e);
+      }
+      failure.addSuppressed(e);
+    }
+  }
+
+  /**
+   * Reports a fatal failure, which ends the process. If this happens during an opening, deletes the
+   * opening record first, because the reason is known.
+   */
+  private void fail(Throwable failure) {
+    if (opening) {
+      endOpening(failure);
+    }
+    onFatal.accept(failure);
+  }
+
+  private Opened<S> openAndLoad() {
+    Database database = Database.open(file, migrations, sizes, this::fail);
+    try {
+      migrations.requireTables(database);
+      return new Opened<>(database, loadState.apply(database, flushPolicy));
+    } catch (RuntimeException e) {
+      database.close();
+      // Other failures, for example too many open files, do not show that the file is damaged.
+      throw !(e instanceof DamagedFileException) && Database.isDamageAtOpening(e)
+          ? new DamagedFileException(String.valueOf(e.getMessage()), e)
+          : e;
+    }
+  }
+
+  /** Opens the file in spite of damage, which then halts nothing. Returns null if H2 cannot. */
+  @Nullable Database openRemains() {
+    try {
+      return exists() ? Database.open(file, migrations, sizes, _ -> {}) : null;
+    } catch (DamagedFileException e) {
+      LOG.log(Level.WARNING, "no row of " + path() + " can be read", e);
+      return null;
+    }
+  }
+
+  /** A file of the same kind in another directory. */
+  DataFile<S> in(Path directory) {
+    return new DataFile<>(
+        directory.resolve(file.getFileName()), migrations, sizes, flushPolicy, loadState, onFatal);
+  }
+
+  /** Quarantines this file for another one. Both are closed. At any moment, one has this name. */
+  void replaceBy(DataFile<S> other) throws IOException {
+    if (exists()) {
+      DurableFiles.keepAside(path());
+    }
+    DurableFiles.rename(other.path(), path());
+    quarantine("the H2 file was rebuilt", List.of(trace(), damageRecord));
+  }
+
+  private Path trace() {
+    return file.resolveSibling(file.getFileName() + ".trace.db");
+  }
+
+  private String recordedDamage() {
+    try {
+      return Files.readString(damageRecord, UTF_8).strip();
+    } catch (IOException e) {
+      return "an earlier process found damage in this file";
+    }
+  }
+
+  /**
+   * Quarantines (renames) the H2 file, H2's trace file and the damage record, and deletes the
+   * opening record.
+   */
+  void quarantine(String reason) {
+    quarantine(reason, List.of(path(), trace(), damageRecord));
+  }
+
+  private void quarantine(String reason, List<Path> parts) {
+    for (Path part : parts) {
+      if (Files.exists(part)) {
+        Path quarantined = Quarantine.setAside(part);
+        LOG.log(
+            Level.WARNING,
+            "{0} was quarantined as {1}: {2}",
+            part,
+            quarantined.getFileName(),
+            reason);
+      }
+    }
+    try {
+      openingRecord.delete();
+    } catch (IOException e) {
+      throw new StorageException("cannot delete the opening record of " + path(), e);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package toystore.replica;
+
+import java.io.IOException;
+import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.ReplicatedState;
+import toystore.db.storage.StorageException;
+import toystore.replica.StartDecision.RefusedException;
+import toystore.replica.engine.LogEngines;
+import toystore.replica.engine.LogMove;
+import toystore.settings.ReplicationSettings.Engine;
+
+/**
+ * A member's part of {@code toyctl engine convert}.
+ *
+ * @param <S> the type of the state to which the log applies its entries
+ */
+final class EngineConversion<S extends ReplicatedState> {
+  private final MemberStorage<S> storage;
+  private final ReplicaRemains<S> remains;
+
+  EngineConversion(MemberStorage<S> storage, ReplicaRemains<S> remains) {
+    this.storage = storage;
+    this.remains = remains;
+  }
+
+  /**
+   * Moves the log of this member to another engine. The member stays stopped.
+   *
+   * @throws StorageException if the member must not start with its files, or needs entries of other
+   *     members first
+   */
+  void moveLog(LogMove move, LogEngines engines, Engine target) throws IOException {
+    try {
+      if (!move.isDone(target)) {
+        moveIntactLog(move, engines, target);
+      }
+    } catch (RefusedException e) {
+      throw remains.withRemedy(e);
+    }
+  }
+
+  private void moveIntactLog(LogMove move, LogEngines engines, Engine target) throws IOException {
+    CheckedLogFiles found = storage.openLog();
+    boolean wasMember = storage.marker().exists();
+    storage.policy().decide(found, storage.dataState(), wasMember).requireAllowed();
+    if (!(found instanceof CheckedLogFiles.Intact log)) {
+      // This node has never started, so it has no log.
+      return;
+    }
+    DataFile.Opened<S> opened = storage.data().open();
+    try {
+      StartDecision decision = storage.policy().decide(log, storage.openState(opened), wasMember);
+      if (decision instanceof StartDecision.FetchMissing missing) {
+        throw new StorageException(
+            storage.node()
+                + " lacks the entries up to "
+                + missing.index()
+                + ", which only another member can provide. Start the store once with its present"
+                + " engine");
+      }
+      decision.requireAllowed();
+      move.move(storage.group(), log, opened.state().recoveredPosition(), engines, target);
+    } finally {
+      opened.database().close();
+    }
+  }
+}

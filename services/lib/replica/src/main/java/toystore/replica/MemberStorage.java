@@ -1,0 +1,67 @@
+package toystore.replica;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.nio.file.Path;
+import java.util.UUID;
+import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.LogEngine;
+import toystore.db.log.LogGroup;
+import toystore.db.log.ReplicatedState;
+import toystore.db.storage.LogPositionTable;
+import toystore.node.LogDirectory;
+
+/**
+ * The files of a member that has not started yet: its Raft log, its membership marker and its H2
+ * file.
+ *
+ * @param configured the group as the settings describe it
+ * @param raft the directory of the member's Raft log
+ * @param <S> the type of the state to which the log applies its entries
+ */
+record MemberStorage<S extends ReplicatedState>(
+    LogEngine engine, LogGroup configured, Path raft, MembershipMarker marker, DataFile<S> data) {
+  /**
+   * The open files of a member that may start.
+   *
+   * @param log the files of the member's own Raft log
+   */
+  record Ready<S>(DataFile.Opened<S> opened, CheckedLogFiles.Intact log) {}
+
+  String node() {
+    return configured.self().name();
+  }
+
+  /** The group to which the log belongs now. */
+  LogGroup group() {
+    return group(requireNonNullElse(LogDirectory.groupIn(home()), configured.id()));
+  }
+
+  /** The same members in a group with this id. */
+  LogGroup group(UUID id) {
+    return new LogGroup(id, configured.self(), configured.members(), configured.changed());
+  }
+
+  /** The directory of the node. */
+  Path home() {
+    return raft.toAbsolutePath().resolveSibling("");
+  }
+
+  StartPolicy policy() {
+    return new StartPolicy(configured, raft, data.path());
+  }
+
+  CheckedLogFiles openLog() {
+    return engine.open(group(), raft);
+  }
+
+  DataFileState dataState() {
+    return data.exists() ? new DataFileState.Unopened() : new DataFileState.Absent();
+  }
+
+  DataFileState openState(DataFile.Opened<S> opened) {
+    return new DataFileState.Open(
+        opened.state().recoveredPosition(),
+        opened.database().read(LogPositionTable::readInstalled));
+  }
+}

@@ -1,0 +1,72 @@
+package toystore.replica;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import toystore.db.log.StoredFiles;
+import toystore.db.log.files.DurableFiles;
+import toystore.db.storage.StorageException;
+
+/**
+ * The membership marker: the file {@code members/NODE} beside the directories of the nodes. The
+ * marker records that the node has been a member of its group and may have voted. The marker
+ * remains if the node's directory is lost. Without a marker, a member that has lost its directory
+ * would look like a new member.
+ */
+record MembershipMarker(Path file) {
+  static MembershipMarker of(Path nodeDirectory) {
+    Path directory = nodeDirectory.toAbsolutePath();
+    return new MembershipMarker(
+        directory.resolveSibling("members").resolve(directory.getFileName()));
+  }
+
+  private static final String JOINING = " has no files, and joins its group\n";
+
+  boolean exists() {
+    return StoredFiles.exists(file);
+  }
+
+  /**
+   * Whether the node found at an earlier start that it may have lost its files, and has not
+   * rejoined its group since. The node then has no vote and no log, and each start may try again.
+   */
+  boolean isJoining() {
+    try {
+      return exists() && new String(StoredFiles.read(file), UTF_8).endsWith(JOINING);
+    } catch (IOException e) {
+      throw new StorageException("cannot read the membership marker " + file, e);
+    }
+  }
+
+  /** Records durably that the node must rejoin its group before it may vote. */
+  void createForJoining() {
+    write(JOINING);
+  }
+
+  /**
+   * Creates the marker and syncs it to disk. After this call the node may vote.
+   *
+   * <p>Writes an existing marker again, because the process that created it may have failed to sync
+   * it.
+   */
+  void create() {
+    write(" has been a member of its group\n");
+  }
+
+  private void write(String fact) {
+    try {
+      Path directory = Objects.requireNonNull(file.getParent());
+      if (!Files.isDirectory(directory)) {
+        Files.createDirectories(directory);
+        DurableFiles.syncDirectory(Objects.requireNonNull(directory.getParent()));
+      }
+      String text = file.getFileName() + fact;
+      DurableFiles.replace(file, text.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw new StorageException("cannot create the membership marker " + file, e);
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package toystore.replica;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import toystore.db.storage.Database;
+import toystore.protocol.api.Uuids;
+
+/**
+ * Recognizes ids that the log does not contain yet, without a query to the H2 file. Nearly all ids
+ * in log entries are new, and a query that finds no row costs as much as a query that finds a row.
+ *
+ * <p>A time-ordered id (UUIDv7) contains the time of its creation. The filter covers a range of
+ * creation times: every id in the log with a creation time in this range is also in memory. An id
+ * with a creation time in the range is therefore new if it is not in memory. The filter is correct
+ * even if the clocks of the nodes that create ids disagree. For an id outside of the range, or for
+ * a UUID that is not time-ordered, the caller must query the H2 file.
+ *
+ * <p>The filter keeps one number for each id, in a sorted array. It keeps no objects, because the
+ * garbage collector would copy each of them several times. Thread-safe.
+ */
+public final class NewIdFilter {
+  private static final int VERSION = 7;
+
+  /** The end of the range of creation times: the beginning of the year 2100. */
+  private static final long END_MS = 4_102_444_800_000L;
+
+  /** The maximum number of ids that one query reads from the H2 file. */
+  private static final int PAGE = 1_000;
+
+  /** Reads ids from the H2 file in descending order. */
+  @FunctionalInterface
+  public interface DescendingIds {
+    /** Returns up to {@code limit} ids: the largest that are not greater than {@code id}. */
+    List<UUID> upTo(UUID id, int limit);
+  }
+
+  /**
+   * Returns a reader for the ids in an indexed column. The reader uses the database connection that
+   * is reserved for the thread that applies log entries.
+   */
+  public static DescendingIds in(Database database, String table, String column) {
+    String query =
+        "SELECT "
+            + column
+            + " FROM "
+            + table
+            + " WHERE "
+            + column
+            + " <= ? ORDER BY "
+            + column
+            + " DESC LIMIT ?";
+    return (id, limit) ->
+        database.readForLog(
+            connection -> {
+              try (PreparedStatement select = connection.prepareStatement(query)) {
+                select.setObject(1, id);
+                select.setInt(2, limit);
+                List<UUID> found = new ArrayList<>();
+                try (ResultSet rows = select.executeQuery()) {
+                  while (rows.next()) {
+                    found.add(rows.getObject(1, UUID.class));
+                  }
+                }
+                return found;
+              }
+            });
+  }
+
+  /** The first {@link #size} elements are the keys of the ids in memory, in ascending order. */
+  private final long[] keys;
+
+  private int size;
+
+  /** The range of creation times begins after this time, in milliseconds since 1970. */
+  private long aboveMs = -1;
+
+  private NewIdFilter(int capacity) {
+    this.keys = new long[capacity];
+  }
+
+  /**
+   * Creates a filter for the ids in an H2 file, and loads the largest ids into memory. The range
+   * begins after the smallest id that was loaded. If the range began after the largest id, and this
+   * id came from a clock that was far ahead, all ids from correct clocks would be outside of the
+   * range for a long time.
+   *
+   * @param capacity the maximum number of ids in memory
+   */
+  public static NewIdFilter beyond(DescendingIds file, int capacity) {
+    NewIdFilter filter = new NewIdFilter(capacity);
+    filter.load(file, (capacity + 1) / 2);
+    Arrays.sort(filter.keys, 0, filter.size);
+    return filter;
+  }
+
+  /** Loads the largest UUIDv7 ids of the file, and skips ids of other UUID versions. */
+  private void load(DescendingIds file, int wanted) {
+    UUID next = Uuids.smallestAt(END_MS);
+    while (true) {
+      List<UUID> page = file.upTo(next, PAGE);
+      for (UUID id : page) {
+        if (id.version() == VERSION) {
+          keys[size++] = key(id);
+          if (size >= wanted) {
+            aboveMs = timeMs(id);
+            return;
+          }
+        }
+      }
+      if (page.size() < PAGE) {
+        return;
+      }
+      next = page.getLast();
+    }
+  }
+
+  private static long timeMs(UUID id) {
+    return id.getMostSignificantBits() >>> 16;
+  }
+
+  private boolean isInRange(UUID id) {
+    long timeMs = timeMs(id);
+    return id.version() == VERSION && timeMs > aboveMs && timeMs < END_MS;
+  }
+
+  /**
+   * The creation time of an id, followed by 16 bits that depend on the whole id. If a new id has
+   * the key of a known one, the caller only makes an unnecessary query.
+   */
+  private static long key(UUID id) {
+    return (timeMs(id) << 16) | (id.hashCode() & 0xffff);
+  }
+
+  /** Adds an id. {@link #isNew} returns false for this id from then on. */
+  public synchronized void add(UUID id) {
+    if (size == keys.length) {
+      forgetOlderHalf();
+    }
+    long key = key(id);
+    int place = -search(key) - 1;
+    if (place >= 0 && isInRange(id)) {
+      System.arraycopy(keys, place, keys, place + 1, size - place);
+      keys[place] = key;
+      size++;
+    }
+  }
+
+  private void forgetOlderHalf() {
+    int forgotten = (size + 1) / 2;
+    aboveMs = keys[forgotten - 1] >>> 16;
+    size -= forgotten;
+    System.arraycopy(keys, forgotten, keys, 0, size);
+  }
+
+  private int search(long key) {
+    return Arrays.binarySearch(keys, 0, size, key);
+  }
+
+  /**
+   * Whether the id is certainly new: the id was never added, and the H2 file does not contain it.
+   * If the result is false, the id can still be new.
+   */
+  public synchronized boolean isNew(UUID id) {
+    return isInRange(id) && search(key(id)) < 0;
+  }
+}

@@ -1,0 +1,76 @@
+package toystore.replica;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import toystore.runtime.cluster.MemberGroup;
+
+/**
+ * Notices that a member without a leader has another history than others. The engines keep such a
+ * member out of the group, but it would still answer reads from its own rows.
+ */
+final class OtherHistoryMonitor implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(OtherHistoryMonitor.class.getName());
+
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+
+  private final Supplier<MemberGroup> own;
+  private final BooleanSupplier hasLeader;
+  private final Supplier<Collection<MemberGroup>> others;
+  private final Thread thread = Thread.ofPlatform().daemon().name("history").unstarted(this::run);
+
+  private volatile boolean doubtful;
+
+  OtherHistoryMonitor(
+      Supplier<MemberGroup> own,
+      BooleanSupplier hasLeader,
+      Supplier<Collection<MemberGroup>> others) {
+    this.own = own;
+    this.hasLeader = hasLeader;
+    this.others = others;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Whether this member has seen another history since it last had a leader. */
+  boolean isDoubtful() {
+    return doubtful;
+  }
+
+  void check() {
+    if (hasLeader.getAsBoolean()) {
+      doubtful = false;
+    } else if (!doubtful) {
+      List<String> differing =
+          others.get().stream().filter(one -> !one.fits(own.get())).map(MemberGroup::node).toList();
+      if (!differing.isEmpty()) {
+        doubtful = true;
+        LOG.log(
+            Level.WARNING,
+            "this replica has no leader, and another history than {0}; see ''toyctl status''",
+            String.join(" and ", differing));
+      }
+    }
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        Thread.sleep(INTERVAL);
+        check();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,179 @@
+package toystore.replica;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import toystore.node.Node;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiPaths;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.Role;
+
+/**
+ * Checks periodically whether this member reaches the services that it needs as the leader, and
+ * reports the result to the log. If the network separates a leader from these services but not from
+ * the other members, the log can then choose another leader.
+ */
+public final class ReachabilityMonitor implements AutoCloseable, LeadershipListener {
+  private static final System.Logger LOG = System.getLogger(ReachabilityMonitor.class.getName());
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofMillis(250);
+
+  /**
+   * A follower that reaches everything checks only once in this number of intervals. A leader
+   * reports a failure only after as many checks, so the followers notice first if it affects all
+   * members.
+   */
+  static final int PATIENCE = 3;
+
+  /** Finds out whether a service answers. */
+  @FunctionalInterface
+  public interface Probe {
+    boolean answers() throws InterruptedException;
+  }
+
+  /** A service that this member needs as the leader. */
+  public record Service(String name, Probe probe) {}
+
+  private final Consumer<Boolean> report;
+  private final List<Service> needed;
+  private final Duration interval;
+  private final Thread thread;
+  private final Runnable findOtherLeader;
+  private volatile boolean leads;
+
+  /** Starts to check the other group and the front ends. */
+  public static ReachabilityMonitor start(
+      Node node, Replica<?> replica, NodeCaller caller, String otherName, LeaderClient other) {
+    ReachabilityMonitor monitor =
+        new ReachabilityMonitor(
+            replica.log()::setAbleToServe,
+            List.of(
+                unlessAlone(
+                    node,
+                    () ->
+                        new Service(
+                            otherName,
+                            () -> other.hasAnsweredWithin(INTERVAL) || other.leaderAnswers())),
+                unlessAlone(
+                    node,
+                    () -> anyNode("the front ends", caller, node.config().urls(Role.FRONTEND)))),
+            INTERVAL,
+            other::findLeaderLater);
+    replica.onLeadership(monitor);
+    return monitor;
+  }
+
+  /** The only member of a group checks nothing, because no other member could lead. */
+  private static Service unlessAlone(Node node, Supplier<Service> present) {
+    return new Service(
+        present.get().name(),
+        () ->
+            node.config().nodes(node.self().role()).size() == 1 || present.get().probe().answers());
+  }
+
+  ReachabilityMonitor(
+      Consumer<Boolean> report, List<Service> needed, Duration interval, Runnable findOtherLeader) {
+    this.findOtherLeader = findOtherLeader;
+    this.report = report;
+    this.needed = List.copyOf(needed);
+    this.interval = interval;
+    this.thread = Thread.ofVirtual().name("reachability").start(this::run);
+  }
+
+  /** A service that answers if at least one of its nodes does, whatever the answer is. */
+  static Service anyNode(String name, NodeCaller caller, List<String> urls) {
+    return new Service(
+        name,
+        () -> {
+          for (String url : urls) {
+            if (answers(caller, url)) {
+              return true;
+            }
+          }
+          return false;
+        });
+  }
+
+  private static boolean answers(NodeCaller caller, String url) throws InterruptedException {
+    Duration timeout = caller.patience().stretch(TIMEOUT);
+    try {
+      caller
+          .call(url + ApiPaths.STATUS, null, timeout)
+          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.log(Level.DEBUG, url + " does not answer", e);
+      return false;
+    }
+  }
+
+  /** The other group may have lost its leader with the same host. */
+  @Override
+  public void leadershipStarted(long term) {
+    leads = true;
+    findOtherLeader.run();
+  }
+
+  @Override
+  public void leadershipEnded() {
+    leads = false;
+  }
+
+  private void run() {
+    String missingBefore = "";
+    int failures = 0;
+    try {
+      while (true) {
+        // The first check waits too, so that it does not slow down the start of the node.
+        Thread.sleep(leads || failures > 0 ? interval : interval.multipliedBy(PATIENCE));
+        String missing = findMissing();
+        if (missing == null) {
+          continue;
+        }
+        failures = missing.isEmpty() ? 0 : Math.min(failures + 1, PATIENCE);
+        boolean reportsFailure = !leads || failures == PATIENCE || !missingBefore.isEmpty();
+        if (missing.isEmpty() || reportsFailure) {
+          if (!missing.equals(missingBefore)) {
+            LOG.log(
+                Level.INFO,
+                missing.isEmpty()
+                    ? "this node reaches all services that a leader needs"
+                    : "this node cannot serve clients as the leader: no answer from " + missing);
+          }
+          missingBefore = missing;
+          report.accept(missing.isEmpty());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The names of the services that do not answer, or null if a check has failed. */
+  private @Nullable String findMissing() throws InterruptedException {
+    try {
+      StringBuilder missing = new StringBuilder();
+      for (Service service : needed) {
+        if (!service.probe().answers()) {
+          missing.append(missing.isEmpty() ? "" : " and ").append(service.name());
+        }
+      }
+      return missing.toString();
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, "could not check the services that a leader needs", e);
+      return null;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

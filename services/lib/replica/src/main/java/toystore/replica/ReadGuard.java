@@ -1,0 +1,163 @@
+package toystore.replica;
+
+import io.helidon.webserver.http.Handler;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.db.log.IndeterminateException;
+import toystore.db.log.NotLeaderException;
+import toystore.db.log.ReplicatedLog;
+import toystore.node.failure.MisdirectedException;
+import toystore.node.rpc.MessageHandler;
+import toystore.protocol.api.ApiException;
+
+/**
+ * Decides whether this member of a group may answer a request. There are four rules:
+ *
+ * <ul>
+ *   <li><b>Changes</b>: only the leader answers ({@link #leaderOnly}).
+ *   <li><b>Reads of rows that never change</b>: any member answers. A member without the row first
+ *       applies all committed entries ({@link #findImmutable}).
+ *   <li><b>Listings of rows that never change</b>: any member answers after it has applied all
+ *       committed entries ({@link #awaitAllCommitted}).
+ *   <li><b>Reads of rows that change</b>: only the leader answers, after the group has confirmed
+ *       its leadership ({@link #leaderReads}).
+ * </ul>
+ *
+ * <p>These rules do not apply to requests that compare or copy replicas, because such a request
+ * asks for the rows of one particular replica.
+ *
+ * <p>For products, the leader must have led in one term from the start of the request until a
+ * barrier completed. A deposed leader may have applied changes that it has not published.
+ */
+public final class ReadGuard {
+  private final String node;
+  private final ReplicatedLog log;
+  private final BooleanSupplier differs;
+  private final BooleanSupplier isOfStore;
+
+  /**
+   * @param isOfStore whether this member is known to have the history of the store
+   * @param differs whether it has other rows than the majority
+   */
+  ReadGuard(String node, ReplicatedLog log, BooleanSupplier isOfStore, BooleanSupplier differs) {
+    this.isOfStore = isOfStore;
+    this.node = node;
+    this.log = log;
+    this.differs = differs;
+  }
+
+  /**
+   * Must precede each read for a client that any member may answer.
+   *
+   * @throws ApiException with status 503 if this member has other rows than the majority. A front
+   *     end then asks the next member
+   */
+  public void admitClient() {
+    if (differs.getAsBoolean()) {
+      throw ApiException.unavailable(node + " has diverged, so ask another replica");
+    }
+  }
+
+  /** Finds a row in the state of this member. */
+  @FunctionalInterface
+  public interface Lookup<T> {
+    /** Returns the row, or null if this member does not have the row. */
+    @Nullable T find();
+  }
+
+  /**
+   * Reads a row that never changes. If this member does not have the row, it might not have applied
+   * the latest entries yet. This method then waits until the member has applied all entries that
+   * were committed when the method was called, and looks for the row again. So does a member that
+   * may have missed a restore, because the store gives its numbers to other rows.
+   *
+   * @return the row, or null if the row did not exist when this method was called
+   * @throws ApiException with status 503 if no leader confirms the commit index within the timeout
+   */
+  public <T> @Nullable T findImmutable(Lookup<T> lookup, Duration timeout)
+      throws InterruptedException {
+    T row = isOfStore.getAsBoolean() ? lookup.find() : null;
+    if (row != null) {
+      return row;
+    }
+    awaitAllCommitted(timeout);
+    return lookup.find();
+  }
+
+  /**
+   * Waits until this member has applied all entries that were committed when this method was
+   * called.
+   *
+   * @throws ApiException with status 503 if no leader confirms the commit index within the timeout
+   */
+  public void awaitAllCommitted(Duration timeout) throws InterruptedException {
+    awaitAllCommitted(log, timeout);
+  }
+
+  /** Like {@link #awaitAllCommitted}, but returns false instead of throwing status 503. */
+  public boolean isCurrentWithin(Duration timeout) throws InterruptedException {
+    try {
+      awaitAllCommitted(timeout);
+      return true;
+    } catch (ApiException _) {
+      return false;
+    }
+  }
+
+  static void awaitAllCommitted(ReplicatedLog log, Duration timeout) throws InterruptedException {
+    try {
+      var _ = Deadline.in(timeout).await(log.barrier());
+    } catch (ExecutionException | TimeoutException e) {
+      throw new ApiException(503, "no leader confirmed the commit index in time", e);
+    }
+  }
+
+  /**
+   * Creates the check for reads of rows that change.
+   *
+   * @param open waits until the service on this member may show its rows to clients
+   * @param timeout the maximum wait for each condition of the check
+   */
+  public LeaderReadCheck leaderReads(LeaderReadCheck.Condition open, Duration timeout) {
+    return new LeaderReadCheck(log::status, open, this::awaitAllCommitted, timeout);
+  }
+
+  /**
+   * Wraps a handler of HTTP requests. If this member does not lead, the wrapped handler responds
+   * with status 421 and the name of the leader.
+   */
+  public Handler leaderOnly(Handler handler) {
+    return (request, response) ->
+        ifLeading(
+            () -> {
+              handler.handle(request, response);
+              return response;
+            });
+  }
+
+  /**
+   * Returns a handler that calls the given handler if this member leads. Otherwise, it responds
+   * with status 421 and the name of the leader.
+   */
+  public <T> MessageHandler<T> leaderOnly(MessageHandler<T> handler) {
+    return message -> ifLeading(() -> handler.answer(message));
+  }
+
+  private <T> T ifLeading(Callable<T> work) throws Exception {
+    if (!log.leads()) {
+      throw new MisdirectedException(node, log.status().leader());
+    }
+    try {
+      return work.call();
+    } catch (NotLeaderException e) {
+      throw new MisdirectedException(node, e.leader());
+    } catch (IndeterminateException | TimeoutException e) {
+      throw new ApiException(503, "the outcome is unknown; a retry is safe", e);
+    }
+  }
+}

@@ -1,0 +1,204 @@
+package toystore.replica;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.BulkInsert;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.Coded;
+import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.codec.RecordShape;
+
+/**
+ * Reads and writes records as the rows of a table. Each field is the column with its name in snake
+ * case. A nested record contributes its own columns, unless it may be null: then it must be a
+ * {@link CborRecord}, and is one binary column. A {@link Coded} enum is a number.
+ *
+ * @param <R> the type of a row
+ */
+public final class RecordTable<R extends Record> {
+  private final String table;
+  private final Class<R> type;
+  private final Map<String, String> renamed;
+  private final Set<String> binary;
+  private final String select;
+  private final String merge;
+  private final BulkInsert<R> insert;
+
+  public RecordTable(String table, Class<R> type) {
+    this(table, type, Map.of(), Set.of());
+  }
+
+  private RecordTable(
+      String table, Class<R> type, Map<String, String> renamed, Set<String> binary) {
+    this.table = table;
+    this.type = type;
+    this.renamed = renamed;
+    this.binary = binary;
+    List<String> names = columns(type).map(name -> renamed.getOrDefault(name, name)).toList();
+    String columns = String.join(", ", names);
+    this.select = "SELECT " + columns + " FROM " + table + " ";
+    this.merge =
+        "MERGE INTO "
+            + table
+            + "("
+            + columns
+            + ") VALUES (?"
+            + ", ?".repeat(names.size() - 1)
+            + ")";
+    this.insert = new BulkInsert<>(table, columns, this::bind);
+  }
+
+  /** Gives fields other columns, for example because SQL reserves their names. */
+  public RecordTable<R> withColumns(Map<String, String> columnByField) {
+    return new RecordTable<>(table, type, Map.copyOf(columnByField), binary);
+  }
+
+  /** Names the fields that are hex digits in the record and bytes in the table. */
+  public RecordTable<R> withBinary(String... fields) {
+    return new RecordTable<>(table, type, renamed, Set.of(fields));
+  }
+
+  /** Inserts rows whose keys the table does not contain. */
+  public void insert(Connection transaction, List<R> rows) throws SQLException {
+    insert.write(transaction, rows);
+  }
+
+  /** Inserts rows, or replaces the rows with the same primary keys. */
+  public void merge(Connection transaction, Collection<R> rows) throws SQLException {
+    if (rows.isEmpty()) {
+      return;
+    }
+    try (PreparedStatement statement = transaction.prepareStatement(merge)) {
+      for (R row : rows) {
+        bind(statement, 1, row);
+        statement.addBatch();
+      }
+      statement.executeBatch();
+    }
+  }
+
+  /**
+   * Reads rows.
+   *
+   * @param clauses the SQL after the name of the table, with a question mark for each parameter
+   */
+  public List<R> select(Connection connection, String clauses, Object... parameters)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(select + clauses)) {
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setObject(i + 1, parameters[i]);
+      }
+      List<R> found = new ArrayList<>();
+      try (ResultSet rows = statement.executeQuery()) {
+        while (rows.next()) {
+          found.add(type.cast(new RowReader(rows).record(type)));
+        }
+      }
+      return found;
+    }
+  }
+
+  /** Like {@link #select} for clauses that at most one row meets. Returns null if none does. */
+  public @Nullable R find(Connection connection, String clauses, Object... parameters)
+      throws SQLException {
+    List<R> found = select(connection, clauses, parameters);
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  private static Stream<String> columns(Class<?> record) {
+    return RecordShape.of(record).fields().stream()
+        .flatMap(
+            field ->
+                field.type() instanceof Class<?> nested && nested.isRecord() && !field.nullable()
+                    ? columns(nested)
+                    : Stream.of(field.column()));
+  }
+
+  /** Returns the index of the parameter after those of this record. */
+  private int bind(PreparedStatement statement, int first, Record row) throws SQLException {
+    int next = first;
+    for (RecordShape.Field field : RecordShape.of(row.getClass()).fields()) {
+      Object value = field.of(row);
+      if (value instanceof CborRecord nested && field.nullable()) {
+        statement.setBytes(next++, CborWriter.bytes(nested));
+      } else if (value instanceof Record nested) {
+        next = bind(statement, next, nested);
+      } else if (value instanceof String hex && binary.contains(field.column())) {
+        statement.setBytes(next++, HexFormat.of().parseHex(hex));
+      } else {
+        statement.setObject(next++, value instanceof Coded coded ? (Object) coded.code() : value);
+      }
+    }
+    return next;
+  }
+
+  private @Nullable Object decoded(byte @Nullable [] bytes, Class<?> record) throws SQLException {
+    try {
+      return bytes == null ? null : CborReader.read(bytes, 0, in -> RecordCodec.read(in, record));
+    } catch (IOException e) {
+      throw new SQLDataException("a row of " + table + " cannot be decoded: " + e.getMessage(), e);
+    }
+  }
+
+  /** Reads the columns of one row from left to right. */
+  private final class RowReader {
+    private final ResultSet row;
+    private int column;
+
+    RowReader(ResultSet row) {
+      this.row = row;
+    }
+
+    Object record(Class<?> record) throws SQLException {
+      RecordShape shape = RecordShape.of(record);
+      @Nullable Object[] values = new Object[shape.fields().size()];
+      for (int i = 0; i < values.length; i++) {
+        values[i] = value(shape.fields().get(i));
+      }
+      return shape.create(values);
+    }
+
+    private @Nullable Object value(RecordShape.Field field) throws SQLException {
+      Class<?> wanted = (Class<?>) field.type();
+      if (wanted.isRecord() && !field.nullable()) {
+        return record(wanted);
+      }
+      column++;
+      if (wanted.isRecord()) {
+        return decoded(row.getBytes(column), wanted);
+      }
+      if (wanted == long.class) {
+        return row.getLong(column);
+      }
+      if (wanted == int.class) {
+        return row.getInt(column);
+      }
+      if (wanted == boolean.class) {
+        return row.getBoolean(column);
+      }
+      if (wanted.isEnum()) {
+        int code = row.getInt(column);
+        return row.wasNull() ? null : Coded.of(wanted, code).orElseThrow();
+      }
+      if (binary.contains(field.column())) {
+        byte[] bytes = row.getBytes(column);
+        return bytes == null ? null : HexFormat.of().formatHex(bytes);
+      }
+      return row.getObject(column, wanted);
+    }
+  }
+}

@@ -1,0 +1,402 @@
+package toystore.replica;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.LogStorageException;
+import toystore.db.log.ReplicatedLog;
+import toystore.db.log.ReplicatedState;
+import toystore.db.log.tls.PeerRole;
+import toystore.db.storage.Database;
+import toystore.db.storage.Migrations;
+import toystore.db.storage.StorageException;
+import toystore.db.storage.WriteBehind;
+import toystore.node.DiskUsage;
+import toystore.node.LogDirectory;
+import toystore.node.Node;
+import toystore.node.SharedProcess;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.rpc.CallAdmission;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.NodeStatus;
+import toystore.replica.engine.LogEngines;
+import toystore.replica.start.PeerGroups;
+import toystore.runtime.call.SocketNodeCaller;
+import toystore.runtime.cluster.MemberGroup;
+import toystore.runtime.notes.Rescues;
+import toystore.settings.Founding;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecoveryFiles;
+import toystore.settings.StorageSettings;
+import toystore.settings.Topology;
+
+/**
+ * A member of a replicated group: its state, its log, and the parts that depend on both. If the H2
+ * file or the log fails, the process halts.
+ *
+ * @param <S> the type of the state to which the log applies its entries
+ */
+public final class Replica<S extends ReplicatedState> implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(Replica.class.getName());
+  private static final Duration FENCE_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration MAX_DECLINE = Duration.ofHours(1);
+
+  private final Node node;
+  private final StorageFailureHandler storageFailure;
+  private final S state;
+  private final long logEnd;
+  private final ReplicaEvents events;
+  private final CallAdmission log;
+  private final Database database;
+  private final ReplicaMetrics metrics;
+  private final ReadGuard readGuard;
+  private final CatchUpMonitor catchUp;
+  private final LeadershipDecline decline;
+  private final DiskUsage disk;
+  private final ReplicaStatus status;
+  private final ReplicaFiles files;
+  private final FileLossMonitor fileLoss;
+  private final Founding founding;
+  private final UUID groupId;
+  private final OtherHistoryMonitor otherHistory;
+  private volatile boolean differs;
+
+  private Replica(
+      Node node,
+      ReplicaGroup group,
+      StorageFailureHandler storageFailure,
+      MemberStorage.Ready<S> ready) {
+    this.node = node;
+    this.storageFailure = storageFailure;
+    this.state = ready.opened().state();
+    this.logEnd = ready.log().lastIndex();
+    this.database = ready.opened().database();
+    this.metrics = new ReplicaMetrics(node.metrics(), group.settings().patience());
+    this.events = new ReplicaEvents(node.name(), node::halt, metrics::synced, this::serves);
+    ReplicatedLog started = ready.log().start(group.settings(), metrics.measured(state), events);
+    this.files =
+        new ReplicaFiles(
+            Path.of(database.file() + Database.FILE_SUFFIX),
+            node.directory().resolve(LogDirectory.NAME),
+            started::hasFiles);
+    SocketNodeCaller caller = node.onStop("monitors' caller", node.newCaller(CONNECT_TIMEOUT));
+    this.fileLoss =
+        new FileLossMonitor(node.self(), node::config, files::missing, caller, this::leave);
+    ChangeGate gate =
+        new ChangeGate(metrics.measured(started), () -> fileLoss.loss() != null, state::isFence);
+    events.add(gate);
+    this.log = new CallAdmission(node.name(), gate, System::nanoTime, node.metrics());
+    this.catchUp = new CatchUpMonitor(log);
+    this.founding = Founding.read(node.directory());
+    this.groupId = Objects.requireNonNull(LogDirectory.groupIn(node.directory()));
+    PeerGroups peers = new PeerGroups(node.self(), node.self().role(), caller);
+    this.otherHistory =
+        new OtherHistoryMonitor(
+            this::memberGroup,
+            () -> started.status().leader() != null,
+            () -> peers.poll(node.config()).values());
+    this.readGuard = new ReadGuard(node.name(), log, this::isOfStore, this::differs);
+    this.decline = new LeadershipDecline(log);
+    this.disk = new DiskUsage(node.directory(), node.directory().resolve(LogDirectory.NAME));
+    this.status = new ReplicaStatus(node, log, catchUp, events, disk);
+  }
+
+  /**
+   * Opens the H2 file of a node and starts the node's log. Rebuilds damaged or missing files if a
+   * rebuild is safe. Some arguments of the process ask for other work on the files, and end the
+   * process ({@link ReplicaOpening}).
+   *
+   * @param engines the engines, of which the settings select one
+   * @param name the name of the H2 file in the node's directory
+   * @param state a function that loads the state. Its arguments are the open H2 file and the policy
+   *     for writing changes to the file
+   */
+  public static <S extends ReplicatedState> Replica<S> open(
+      Node node,
+      LogEngines engines,
+      String name,
+      Migrations migrations,
+      BiFunction<Database, WriteBehind.FlushPolicy, S> state,
+      ReplicaRecovery.Reconciliation<S> reconciliation) {
+    Path file = node.directory().resolve(name);
+    boolean changed = node.hasChangedMembers();
+    ReplicaGroup group = ReplicaGroup.of(node.config(), node.self(), changed, node.certificate());
+    StorageSettings storage = node.config().storage();
+    StorageFailureHandler storageFailure = new StorageFailureHandler(node, file);
+    DataFile<S> data =
+        new DataFile<>(
+            file,
+            migrations,
+            ReplicaGroup.sizes(storage),
+            ReplicaGroup.flushPolicy(storage),
+            state,
+            storageFailure);
+    MemberStorage.Ready<S> ready;
+    Path raft = node.directory().resolve(LogDirectory.NAME);
+    try (SocketNodeCaller caller = node.newCaller(CONNECT_TIMEOUT)) {
+      ready =
+          new ReplicaOpening<>(node, engines, reconciliation).open(group.log(), raft, data, caller);
+    } catch (IOException e) {
+      throw new StorageException("the Raft directory " + raft + " cannot be used", e);
+    }
+    Database database = node.onStop("database", ready.opened().database());
+    node.onStop("compaction", FileCompaction.start(database));
+    Replica<S> replica = node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
+    node.skipClosingIf(() -> replica.fileLoss.findLoss() != null);
+    replica.fileLoss.start();
+    replica.otherHistory.start();
+    return replica;
+  }
+
+  private MemberGroup memberGroup() {
+    return MemberGroup.of(node.config(), node.self(), founding, groupId);
+  }
+
+  /** Only a leader shows that a majority has the history of this member. */
+  private boolean isOfStore() {
+    return (catchUp.caughtUp() && !otherHistory.isDoubtful()) || log.status().leader() != null;
+  }
+
+  public UUID groupId() {
+    return groupId;
+  }
+
+  private void leave(String loss) {
+    try {
+      files.quarantineCopiedLog();
+    } catch (IOException | LogStorageException e) {
+      LOG.log(Level.WARNING, "cannot quarantine the copy of the Raft log", e);
+    }
+    String heal = new Rescues(node.config(), ReplicaOpening.dataDirectory(node)).heal(node.self());
+    node.haltAlone(
+        loss
+            + ", but the other replicas have all changes. It can rejoin while they run: '"
+            + (SharedProcess.isActive() ? "toyctl down && " + heal + " && toyctl up" : heal)
+            + "'");
+  }
+
+  /**
+   * Halts this node, and keeps the store from starting until an operator heals it. Does nothing in
+   * a store with further replicas.
+   *
+   * @param loss what shows that the order replica has lost acknowledged changes
+   */
+  public void requireHeal(String loss) {
+    Rescues rescues = new Rescues(node.config(), ReplicaOpening.dataDirectory(node));
+    if (rescues.healsBothGroups()) {
+      try {
+        // New records would soon hide the loss from the next start.
+        new RecoveryFiles(ReplicaOpening.dataDirectory(node)).writePlan(NodeChanges.NONE);
+        node.halt(
+            loss
+                + ". Take from the last backup what it has, and continue without the rest: '"
+                + rescues.resume()
+                + "'",
+            null);
+      } catch (IOException e) {
+        node.halt(loss, e);
+      }
+      throw new StorageException(loss);
+    }
+  }
+
+  /** Whether {@link #requireHeal} has an effect in this store. */
+  public boolean haltsAtLoss() {
+    return new Rescues(node.config(), ReplicaOpening.dataDirectory(node)).healsBothGroups();
+  }
+
+  /**
+   * Halts this node because its H2 file is damaged. The next start rebuilds the file if possible.
+   */
+  public void damaged(StorageException found) {
+    storageFailure.accept(found);
+  }
+
+  /**
+   * The index of the last entry in this node's own log when the node started, or -1 if the log was
+   * empty.
+   */
+  public long logEnd() {
+    return logEnd;
+  }
+
+  /** The name of the leader if another member leads, otherwise null. */
+  public @Nullable String otherLeader() {
+    String leader = log.status().leader();
+    return node.name().equals(leader) ? null : leader;
+  }
+
+  /** Adds handlers for the requests and messages that every member of a group answers. */
+  public NodeRoutes withMemberRoutes(NodeRoutes routes) {
+    MemberRoutes members = new MemberRoutes(node, log);
+    return routes
+        .admitBy(log)
+        .get(ApiPaths.NODES, members::listNodeChanges)
+        .post(ApiPaths.NODES, members::learnNodeChanges)
+        .post(ApiPaths.MEMBERS, members::change)
+        .get(ApiPaths.MEMBERS, members::list)
+        .get(
+            MemberGroup.PATH,
+            (request, response) -> ApiResponses.sendJson(request, response, memberGroup()))
+        .post(ApiPaths.LEADERSHIP, this::setDeclinesLeadership)
+        .message(
+            ApiPaths.LOST_FILES,
+            FileLossMonitor.Notice.class,
+            Set.of(PeerRole.ORDER, PeerRole.CATALOG),
+            fileLoss::answer)
+        .message(
+            ApiPaths.REJOIN,
+            RejoinPeers.Fence.class,
+            Set.of(PeerRole.valueOf(node.self().role().name())),
+            readGuard.leaderOnly(this::fence));
+  }
+
+  /**
+   * Makes this member leave leadership to other members for {@code declines} seconds, and
+   * afterwards as long as the member {@code leader} leads. Without this parameter, the declining
+   * ends after these seconds, or after an hour if that is less. With {@code declines=0}, the member
+   * accepts leadership at once.
+   */
+  private void setDeclinesLeadership(ServerRequest request, ServerResponse response) {
+    long seconds = RequestParameters.number(request, "declines", -1);
+    if (seconds < 0) {
+      throw ApiException.badRequest("declines must be a number of seconds");
+    }
+    String leader = request.query().contains("leader") ? request.query().get("leader") : null;
+    if (leader != null
+        && node.config().nodes(node.self().role()).stream()
+            .noneMatch(member -> member.name().equals(leader))) {
+      throw ApiException.badRequest("leader must be a member of the group of " + node.name());
+    }
+    LOG.log(
+        Level.INFO,
+        "an operator asked {0} to {1} leadership",
+        node.name(),
+        seconds > 0 ? "decline" : "accept");
+    decline.set(Duration.ofSeconds(Math.min(seconds, MAX_DECLINE.toSeconds())), leader);
+    ApiResponses.sendJson(request, response, List.of());
+  }
+
+  private RejoinPeers.Committed fence(RejoinPeers.Fence request) throws Exception {
+    try {
+      ReplicatedLog.Applied applied =
+          log.commitNoOp().get(FENCE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return new RejoinPeers.Committed(node.name(), applied.index());
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof Exception cause ? cause : e;
+    }
+  }
+
+  /** Adds a listener, and notifies it at once if this member already leads. */
+  public void onLeadership(LeadershipListener listener) {
+    events.add(listener);
+  }
+
+  /** Whether this member has applied all entries that were committed when it started. */
+  public boolean caughtUp() {
+    return catchUp.caughtUp();
+  }
+
+  /**
+   * Sets whether this member has other rows than the majority. It then leaves the lead and the
+   * reads of clients to the others, but still votes and stores.
+   */
+  public void setDiffers(boolean differs) {
+    this.differs = differs;
+  }
+
+  public boolean differs() {
+    return differs;
+  }
+
+  private boolean serves() {
+    return node.listens() && !differs;
+  }
+
+  public S state() {
+    return state;
+  }
+
+  public ReplicatedLog log() {
+    return log;
+  }
+
+  /** Returns the object that decides which requests this member may answer. */
+  public ReadGuard readGuard() {
+    return readGuard;
+  }
+
+  /**
+   * Waits in the background until this member has applied all entries that were committed when it
+   * started. Until the member has applied these entries, the status of the node is "starting".
+   *
+   * @param onCaughtUp runs when this member has applied all these entries
+   */
+  public void onceCaughtUp(Runnable onCaughtUp) {
+    catchUp.start(onCaughtUp);
+  }
+
+  /**
+   * The current status of this node.
+   *
+   * @param open whether the service of this node can answer requests; if not, the status is
+   *     "starting"
+   * @param leaderRole the role to report while this member leads
+   * @param followerRole the role to report while this member does not lead
+   * @param orders the number of orders in this replica, or null if the service stores no orders
+   * @param hash the running hash of the orders, or null if the service stores no orders
+   * @param missed a description of the orders that this member missed before its start, or null if
+   *     it missed none
+   */
+  public NodeStatus status(
+      boolean open,
+      String leaderRole,
+      String followerRole,
+      @Nullable Long orders,
+      @Nullable String hash,
+      @Nullable String missed) {
+    return status.build(open, leaderRole, followerRole, orders, hash, missed, fileLoss.loss());
+  }
+
+  /**
+   * Registers the gauges of this member.
+   *
+   * @param pendingRows the number of applied rows that are not in the H2 file yet
+   */
+  public void showMetrics(Supplier<Number> pendingRows) {
+    metrics.show(log);
+    node.withEachNodeList(
+        () ->
+            node.config().nodes(node.self().role()).stream()
+                .map(Topology.Node::name)
+                .filter(name -> !name.equals(node.name()))
+                .forEach(peer -> metrics.showLag(log, peer)));
+    metrics.show(database, disk, pendingRows);
+  }
+
+  @Override
+  public void close() {
+    events.closing();
+    fileLoss.close();
+    otherHistory.close();
+    catchUp.close();
+    decline.close();
+    log.close();
+  }
+}

@@ -1,0 +1,76 @@
+package toystore.replica;
+
+import java.lang.System.Logger.Level;
+import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.LogPosition;
+import toystore.db.log.ReplicatedState;
+import toystore.db.storage.StorageException;
+import toystore.replica.MemberStorage.Ready;
+import toystore.replica.StartDecision.RefusedException;
+
+/**
+ * The start that {@code toyctl heal} requests for a member whose normal start is refused.
+ *
+ * @param <S> the type of the state to which the log applies its entries
+ */
+final class ReplicaHeal<S extends ReplicatedState> {
+  private static final System.Logger LOG = System.getLogger(ReplicaHeal.class.getName());
+
+  private final MemberStorage<S> storage;
+  private final ReplicaStartup<S> startup;
+  private final ReplicaJoin<S> join;
+  private final ReplicaRemains<S> remains;
+
+  ReplicaHeal(
+      MemberStorage<S> storage,
+      ReplicaStartup<S> startup,
+      ReplicaJoin<S> join,
+      ReplicaRemains<S> remains) {
+    this.storage = storage;
+    this.startup = startup;
+    this.join = join;
+    this.remains = remains;
+  }
+
+  /**
+   * Prepares the files of a member that has lost its log. Only an operator may request such a
+   * start.
+   *
+   * @throws StorageException if the member cannot be healed now
+   */
+  Ready<S> heal() {
+    // The marker is created first, so that a normal start after a failed attempt creates no new
+    // member.
+    if (storage.group().hasOneMember()) {
+      storage.marker().create();
+      return healOnlyMember();
+    }
+    storage.marker().createForJoining();
+    return join.rejoin();
+  }
+
+  /**
+   * Starts the only member of a group with what is left of its files: the H2 file, and the intact
+   * entries of the log that continue it. Later changes are lost.
+   */
+  private Ready<S> healOnlyMember() {
+    try {
+      return startup.open();
+    } catch (RefusedException e) {
+      LOG.log(Level.WARNING, String.valueOf(e.getMessage()));
+    }
+    DataFileState dataState = remains.requireHealable(_ -> {});
+    LogPosition applied = ReplicaRemains.applied(dataState);
+    CheckedLogFiles.Intact log =
+        storage.engine().replaceDamaged(storage.group(), storage.raft(), applied);
+    if (dataState instanceof DataFileState.Damaged damaged) {
+      storage.data().quarantine(damaged.reason());
+    }
+    LOG.log(
+        Level.WARNING,
+        "{0} continues after entry {1}; later entries are lost",
+        storage.node(),
+        Long.toString(Math.max(log.lastIndex(), applied.index())));
+    return new Ready<>(storage.data().open(), log);
+  }
+}

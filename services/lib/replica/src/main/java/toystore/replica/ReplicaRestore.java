@@ -1,0 +1,66 @@
+package toystore.replica;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.LogContent;
+import toystore.db.log.LogPosition;
+import toystore.db.log.ReplicatedState;
+import toystore.db.storage.StorageException;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.message.OrderHead;
+import toystore.settings.Founding;
+
+/** A member's part of the restore of a backup. */
+final class ReplicaRestore {
+  private ReplicaRestore() {}
+
+  /** Is the same for backups from which the members get the same rows at the same position. */
+  static String moment(BackupManifest backup) {
+    OrderHead head = backup.head();
+    List<Object> ends =
+        List.of(
+            head.index(),
+            head.orderHash(),
+            head.recordHash(),
+            backup.products().logIndex(),
+            backup.changes().count(),
+            backup.taken() == null ? "" : backup.taken().lastChange());
+    UUID digest = UUID.nameUUIDFromBytes(ends.toString().getBytes(UTF_8));
+    return head.orders() + " orders (" + Long.toHexString(digest.getMostSignificantBits()) + ")";
+  }
+
+  /**
+   * Creates the files of a new member from a backup. The state of the member reads the backup in
+   * {@link ReplicatedState#install}. The member stays stopped, and gets its group at its first
+   * start.
+   *
+   * @throws StorageException if the member already has files, or if the backup is damaged
+   */
+  static <S extends ReplicatedState> void restore(MemberStorage<S> storage, String moment) {
+    if (storage.data().exists() || !(storage.openLog() instanceof CheckedLogFiles.Absent)) {
+      throw new StorageException(
+          storage.node() + " already has files, which a restore would replace");
+    }
+    DataFile.Opened<S> opened = storage.data().open();
+    try {
+      LogPosition restored = opened.state().install("the backup");
+      Founding own = Founding.proposed(moment);
+      own.write(storage.home());
+      // The log is created last: the member refuses to start with an H2 file but without a log.
+      storage
+          .engine()
+          .createCopy(
+              storage.group(own.id()),
+              storage.raft(),
+              new LogContent(restored.term(), null, restored, receiver -> {}));
+    } catch (IOException e) {
+      throw new StorageException(storage.node() + " cannot be restored", e);
+    } finally {
+      opened.database().close();
+    }
+  }
+}

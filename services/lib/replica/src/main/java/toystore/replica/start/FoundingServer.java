@@ -1,0 +1,90 @@
+package toystore.replica.start;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Status;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeServer;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.NodeStatus;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.cluster.MemberGroup;
+import toystore.settings.Founding;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
+
+/**
+ * Exchanges the records of a founding over HTTP. Listens on the API port of the member, because the
+ * listeners of the node start only after the member has a group. Answers requests for the status of
+ * the node too, so that an operator sees what the node waits for.
+ */
+public final class FoundingServer implements GroupFounding.Peers {
+  private final StoreConfig config;
+  private final Topology.Node self;
+  private final PeerGroups peers;
+  private final PeerGroups catalogs;
+  private final Supplier<NodeStatus> status;
+  private final NodeServer server;
+
+  private volatile @Nullable MemberGroup shown;
+
+  /**
+   * Starts to listen.
+   *
+   * @param status supplies the status of this node
+   * @throws toystore.node.failure.StartRefusedException if the port is in use
+   */
+  public FoundingServer(
+      StoreConfig config, Topology.Node self, NodeCaller caller, Supplier<NodeStatus> status) {
+    this.config = config;
+    this.self = self;
+    this.peers = new PeerGroups(self, self.role(), caller);
+    this.catalogs = new PeerGroups(self, Role.CATALOG, caller);
+    this.status = status;
+    this.server = NodeServer.startTemporary(config, self, this::answer);
+  }
+
+  private void answer(ServerRequest request, ServerResponse response) {
+    String path = request.prologue().uriPath().rawPath();
+    MemberGroup own = shown;
+    if (path.equals(MemberGroup.PATH) && own != null) {
+      ApiResponses.sendJson(request, response, own);
+    } else if (path.equals(ApiPaths.STATUS)) {
+      ApiResponses.sendJson(request, response, status.get());
+    } else {
+      response.status(Status.SERVICE_UNAVAILABLE_503).header(HeaderNames.RETRY_AFTER, "1").send();
+    }
+  }
+
+  @Override
+  public Map<String, MemberGroup> exchange(Founding own, UUID supported) {
+    shown = MemberGroup.of(config, self, own, supported);
+    return awaitsCatalog(own) ? Map.of() : peers.poll(config);
+  }
+
+  /**
+   * Nobody outvotes the only catalog if its host has missed the restore, and the store would sell
+   * from its old stock. It cannot sell without that catalog either, so the wait costs nothing.
+   */
+  private boolean awaitsCatalog(Founding own) {
+    List<Topology.Node> all = config.nodes(Role.CATALOG);
+    return own.restored()
+        && !own.agreed()
+        && all.size() == 1
+        && !all.getFirst().host().equals(self.host())
+        && catalogs.poll(config).values().stream()
+            .noneMatch(catalog -> catalog.founding().moment().equals(own.moment()));
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

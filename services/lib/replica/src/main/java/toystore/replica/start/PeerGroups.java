@@ -1,0 +1,70 @@
+package toystore.replica.start;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
+import toystore.runtime.cluster.MemberGroup;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
+
+/**
+ * Asks the other replicas of one role for their groups. A silent member delays no answer of another
+ * one.
+ */
+public final class PeerGroups {
+  /** At the first start of a store, all its processes compete for the processors. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  private final Topology.Node self;
+  private final Role role;
+  private final NodeCaller caller;
+  private Deadline fresh = Deadline.in(Duration.ZERO);
+  private final Set<String> asked = ConcurrentHashMap.newKeySet();
+  private final Map<String, MemberGroup> answers = new ConcurrentHashMap<>();
+
+  public PeerGroups(Topology.Node self, Role role, NodeCaller caller) {
+    this.role = role;
+    this.self = self;
+    this.caller = caller;
+  }
+
+  /** Asks again, and returns the latest answers at once. Forgets those from before a long pause. */
+  public Map<String, MemberGroup> poll(StoreConfig config) {
+    Duration timeout = caller.patience().stretch(TIMEOUT);
+    if (fresh.passed()) {
+      answers.clear();
+    }
+    fresh = Deadline.in(timeout);
+    for (Topology.Node other : config.nodes(role)) {
+      if (!other.name().equals(self.name()) && asked.add(other.name())) {
+        var _ =
+            caller
+                .call(config.url(other) + MemberGroup.PATH, null, timeout)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete(
+                    (reply, _) -> {
+                      answers.compute(other.name(), (_, _) -> parse(config, other, reply));
+                      asked.remove(other.name());
+                    });
+      }
+    }
+    return Map.copyOf(answers);
+  }
+
+  private static @Nullable MemberGroup parse(
+      StoreConfig config, Topology.Node other, @Nullable NodeReply reply) {
+    try {
+      return reply == null ? null : MemberGroup.parseOwn(config, other, reply);
+    } catch (IOException _) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,12 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.5.0</version><relativePath>../../../pom.xml</relativePath></parent>
+  <artifactId>toystore-runtime</artifactId>
+  <description>What nodes and toyctl both need, without a web server: connections to nodes, the state that nodes report, notes on backups, the certificate authority, tokens, log files and the tuning of the heap.</description>
+  <dependencies>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,25 @@
+package toystore.runtime.authority;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import toystore.db.log.tls.PemFile;
+
+/**
+ * What decides how long a certificate remains usable.
+ *
+ * @param issuer the distinguished name of the authority that has issued it
+ * @param expiryMs its end, in milliseconds since 1970
+ */
+public record CertificateSummary(String issuer, long expiryMs) {
+  public static CertificateSummary of(X509Certificate certificate) {
+    return new CertificateSummary(
+        certificate.getIssuerX500Principal().getName(),
+        certificate.getNotAfter().toInstant().toEpochMilli());
+  }
+
+  /** Describes the first certificate in a file. */
+  public static CertificateSummary read(Path file) throws IOException {
+    return of(PemFile.read(file).certificates().getFirst());
+  }
+}

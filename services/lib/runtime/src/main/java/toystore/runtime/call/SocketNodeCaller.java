@@ -1,0 +1,259 @@
+package toystore.runtime.call;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.db.log.patience.Patience;
+import toystore.protocol.message.MessageFrames;
+import toystore.protocol.message.NodeReply;
+
+/**
+ * Calls other nodes over blocking sockets. The thread that waits for a response also reads the
+ * response from the socket.
+ *
+ * <p>Nodes call each other for every purchase. The cost of a call depends mostly on the number of
+ * threads that take part in the call and on the amount of code that they run. These are median
+ * times of one exchange (a request and its response, 150 bytes) with a Helidon server on the same
+ * machine with two cores:
+ *
+ * <ul>
+ *   <li>HTTP client of the JDK: 281 µs (400 µs of CPU time)
+ *   <li>HTTP client of Helidon: 148 µs (120 µs of CPU time)
+ *   <li>HTTP on blocking sockets: 45 µs (23 µs of CPU time)
+ * </ul>
+ *
+ * <p>The differences between these clients are larger on a JVM that has not warmed up. Messages
+ * ({@link MessageFrames}) need even less code than HTTP on both sides.
+ */
+public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
+  private static final long GUARD_INTERVAL_MS = 200;
+
+  /** The time until the next check if the guard has found no exchange in progress. */
+  private static final long GUARD_REST_MS = 1_000;
+
+  /** The connections to one node. */
+  private static final class Callee {
+    final String authority;
+    final ConnectionPool forMessages;
+    final ConnectionPool forHttp;
+
+    Callee(String base, @Nullable SSLContext context) {
+      NodeAddress address = NodeAddress.of(base).with(context);
+      this.authority = base.substring(base.lastIndexOf('/') + 1);
+      this.forMessages = new ConnectionPool(address, true);
+      this.forHttp = new ConnectionPool(address, false);
+    }
+
+    void closeOldest() {
+      forMessages.closeOldest();
+      forHttp.closeOldest();
+    }
+
+    void closeAll() {
+      forMessages.closeAll();
+      forHttp.closeAll();
+    }
+  }
+
+  private final Duration connectTimeout;
+  private final @Nullable SSLContext context;
+  private final Patience patience;
+  private final Map<String, Callee> callees = new ConcurrentHashMap<>();
+  private final Set<PersistentConnection> busy = ConcurrentHashMap.newKeySet();
+  private final ScheduledThreadPoolExecutor guard;
+  private volatile boolean closed;
+
+  /**
+   * Creates a caller with its own connections.
+   *
+   * @param connectTimeout the maximum time that a call waits for a new connection, for example if
+   *     the host of the other node is down
+   */
+  public SocketNodeCaller(Duration connectTimeout) {
+    this(connectTimeout, null);
+  }
+
+  /** Creates a caller that presents the certificate in this context, or the default one if null. */
+  public SocketNodeCaller(Duration connectTimeout, @Nullable SSLContext context) {
+    this(connectTimeout, context, Patience.ofThisMachine());
+  }
+
+  private SocketNodeCaller(
+      Duration connectTimeout, @Nullable SSLContext context, Patience patience) {
+    this.patience = patience;
+    this.connectTimeout = connectTimeout;
+    this.context = context;
+    guard =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("call-guard").factory());
+    guard.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    scheduleGuard();
+  }
+
+  /** Creates a caller with connections of its own, which shares the patience of this one. */
+  public SocketNodeCaller withOwnConnections() {
+    return new SocketNodeCaller(connectTimeout, context, patience);
+  }
+
+  private void scheduleGuard() {
+    guard.schedule(
+        () -> {
+          closeOverdue();
+          scheduleGuard();
+        },
+        busy.isEmpty() ? GUARD_REST_MS : GUARD_INTERVAL_MS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Closes connections whose exchange has passed its deadline, and connections that have been idle
+   * for too long. A read has a time limit, but a write has none. If the other node is paused and
+   * its buffers are full, a write blocks until this method closes the connection.
+   */
+  private void closeOverdue() {
+    long now = System.nanoTime();
+    for (PersistentConnection connection : busy) {
+      // A read ends by itself at the deadline, and its connection may still be of use.
+      if (now - connection.markNanos > TimeUnit.MILLISECONDS.toNanos(GUARD_INTERVAL_MS)) {
+        connection.close();
+      }
+    }
+    callees.values().forEach(Callee::closeOldest);
+  }
+
+  @Override
+  public Patience patience() {
+    return patience;
+  }
+
+  @Override
+  public CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
+    CompletableFuture<NodeReply> reply = new CompletableFuture<>();
+    // Messages are too many for a platform thread each.
+    boolean platform = body == null && CallThreads.callerIsPlatform();
+    CallThreads.start(
+        "call",
+        platform,
+        () -> {
+          try {
+            SilentNodePolicy silence =
+                new SilentNodePolicy(Duration.ofMillis(GUARD_INTERVAL_MS), () -> !reply.isDone());
+            reply.complete(send(url, body, timeout, silence));
+          } catch (IOException | RuntimeException | Error e) {
+            reply.completeExceptionally(e);
+          }
+        });
+    return reply;
+  }
+
+  @Override
+  public NodeReply send(
+      String url, byte @Nullable [] body, Duration timeout, SilentNodePolicy silence)
+      throws IOException {
+    Deadline deadline = Deadline.in(timeout);
+    int pathStart = NodeAddress.endOfAuthority(url);
+    Callee callee =
+        callees.computeIfAbsent(url.substring(0, pathStart), base -> new Callee(base, context));
+    String path = url.substring(pathStart);
+    byte[] request =
+        body == null
+            ? HttpConnection.get(callee.authority, path)
+            : MessageFrames.request(path, body);
+    ConnectionPool pool = body == null ? callee.forHttp : callee.forMessages;
+    while (!deadline.passed()) {
+      PersistentConnection kept = pool.take();
+      PersistentConnection connection = kept != null ? kept : open(pool, deadline, silence);
+      try {
+        return exchange(connection, request, deadline, silence, pool);
+      } catch (PersistentConnection.StaleException e) {
+        // The other node has closed the idle connection, or has been restarted. A new connection
+        // might work.
+        if (kept == null) {
+          throw e;
+        }
+      }
+    }
+    throw new SocketTimeoutException("no time is left for a call to " + url);
+  }
+
+  private NodeReply exchange(
+      PersistentConnection connection,
+      byte[] request,
+      Deadline deadline,
+      SilentNodePolicy silence,
+      ConnectionPool pool)
+      throws IOException {
+    connection.markNanos = deadline.nanoTime();
+    busy.add(connection);
+    boolean late = false;
+    try {
+      NodeReply reply = connection.exchange(request, deadline, silence);
+      pool.answered();
+      return reply;
+    } catch (PersistentConnection.UnansweredException e) {
+      late = true;
+      throw e;
+    } finally {
+      busy.remove(connection);
+      if (late) {
+        pool.putBackLate(connection);
+      } else {
+        pool.putBack(connection);
+      }
+    }
+  }
+
+  /** The pool connects on another thread, so that the policy can end the wait for a silent host. */
+  private PersistentConnection open(
+      ConnectionPool pool, Deadline deadline, SilentNodePolicy silence) throws IOException {
+    while (!closed) {
+      await(pool.grow((int) patience.stretch(connectTimeout).toMillis()), deadline, silence);
+      PersistentConnection connection = pool.take();
+      if (connection != null) {
+        return connection;
+      }
+    }
+    throw new IOException("the connections to other nodes are closed");
+  }
+
+  private static void await(
+      CompletableFuture<?> opened, Deadline deadline, SilentNodePolicy silence) throws IOException {
+    while (!deadline.passed()) {
+      try {
+        opened.get(deadline.atMost(silence.interval()).toNanos(), TimeUnit.NANOSECONDS);
+        return;
+      } catch (TimeoutException _) {
+        if (!silence.keepWaiting().getAsBoolean()) {
+          break;
+        }
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted while connecting");
+      }
+    }
+    throw new SocketTimeoutException("the node does not accept a connection");
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    guard.shutdownNow();
+    busy.forEach(PersistentConnection::close);
+    callees.values().forEach(Callee::closeAll);
+  }
+}

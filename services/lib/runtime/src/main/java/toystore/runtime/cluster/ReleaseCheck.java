@@ -1,0 +1,92 @@
+package toystore.runtime.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+import toystore.runtime.call.NodeCaller;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+
+/**
+ * Finds running nodes with which this release cannot work: those that are older than the release
+ * before. A node that does not answer counts as stopped.
+ */
+public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
+  public static final String RELEASE = "1.5.0";
+  public static final String RELEASE_BEFORE = "1.4.0";
+
+  /** With this parameter, {@code GET /status} returns a {@link Told}. */
+  public static final String PARAMETER = "release";
+
+  /** The two ways to upgrade a store that the check refuses. */
+  public static final String STEPS =
+      "Upgrade all hosts to release "
+          + RELEASE_BEFORE
+          + " first, and then to this one. Or stop the store on all hosts with the old version's"
+          + " 'toyctl down', and then start it with this version's 'toyctl up'";
+
+  public record Told(String node, String cluster, String release) {}
+
+  /**
+   * Asks these nodes at the same time.
+   *
+   * @return which of them are too old and why that matters, or null if none is
+   */
+  public @Nullable String obstacle(List<Node> nodes, Duration limit) throws InterruptedException {
+    Duration timeout = caller.patience().stretch(limit);
+    List<CompletableFuture<NodeReply>> statuses =
+        nodes.stream()
+            .map(node -> config.url(node) + ApiPaths.STATUS + "?" + PARAMETER + "=true")
+            .map(url -> caller.call(url, null, timeout))
+            .toList();
+    List<String> old = new ArrayList<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      if (isTooOld(nodes.get(i), statuses.get(i))) {
+        old.add(nodes.get(i).name());
+      }
+    }
+    return old.isEmpty()
+        ? null
+        : "%s %s a release before %s, and release %s works together only with %3$s"
+            .formatted(
+                String.join(", ", old), old.size() == 1 ? "runs" : "run", RELEASE_BEFORE, RELEASE);
+  }
+
+  private boolean isTooOld(Node node, CompletableFuture<NodeReply> call)
+      throws InterruptedException {
+    try {
+      JsonNode status = Json.tree(call.get().body());
+      if (!status.path("node").asText().equals(node.name())
+          || !status.path("cluster").asText().equals(config.cluster())) {
+        return false;
+      }
+      if (status.has(PARAMETER)) {
+        return Arrays.compare(numbers(status.path(PARAMETER).asText()), numbers(RELEASE_BEFORE))
+            < 0;
+      }
+      // Nodes up to release 1.3.0 tell no release, nor does a replica that has no group yet.
+      boolean waitsForGroup =
+          node.role() != Role.FRONTEND
+              && status.path("state").asText().equals("starting")
+              && !status.hasNonNull("term");
+      return !waitsForGroup;
+    } catch (ExecutionException | IOException _) {
+      return false;
+    }
+  }
+
+  private static int[] numbers(String release) {
+    return Stream.of(release.split("[.]")).mapToInt(Integer::parseInt).toArray();
+  }
+}

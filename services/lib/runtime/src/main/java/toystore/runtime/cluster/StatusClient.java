@@ -1,0 +1,160 @@
+package toystore.runtime.cluster;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.NodeStatus;
+import toystore.protocol.message.RehearsalState;
+import toystore.protocol.message.ReplicaHashes;
+import toystore.runtime.call.HttpConnection;
+import toystore.runtime.call.NodeAddress;
+import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.notes.BackupState;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+
+/** Requests the status of individual nodes. */
+public final class StatusClient {
+  /** Sends one status request. */
+  @FunctionalInterface
+  public interface StatusCall {
+    /**
+     * Sends the request.
+     *
+     * @throws IOException if no valid response arrives within the limit
+     */
+    NodeReply send(Node node, Duration limit) throws IOException, InterruptedException;
+  }
+
+  private final StoreConfig config;
+  private final StatusCall call;
+
+  /**
+   * Creates a client that opens a plain connection for each request. This is fast in a process that
+   * has just started, because it takes long to create an HTTP client.
+   */
+  public StatusClient(StoreConfig config) {
+    this(config, (node, limit) -> overNewConnection(config.url(node), ApiPaths.FULL_STATUS, limit));
+  }
+
+  /** Creates a client that sends its requests with {@code call}. */
+  public StatusClient(StoreConfig config, StatusCall call) {
+    this.config = config;
+    this.call = call;
+  }
+
+  private static NodeReply overNewConnection(String url, String path, Duration limit)
+      throws IOException {
+    Deadline deadline = Deadline.in(limit);
+    try (HttpConnection connection =
+        new HttpConnection(NodeAddress.of(url), (int) limit.toMillis())) {
+      return connection.exchange(
+          HttpConnection.get(URI.create(url).getRawAuthority(), path),
+          deadline,
+          SilentNodePolicy.NONE);
+    }
+  }
+
+  /**
+   * Requests the status of a node, and measures the time. If the request fails, the result
+   * describes the failure.
+   */
+  public NodeAnswer ask(Node node, Duration limit) throws InterruptedException {
+    long begunMs = System.currentTimeMillis();
+    long begunNanos = System.nanoTime();
+    ProbeResult result = probe(node, limit);
+    long tookNanos = System.nanoTime() - begunNanos;
+    // The node read its clock about halfway through the request.
+    Long clockAheadMs =
+        result instanceof ProbeResult.Answered answer
+            ? Long.valueOf(answer.status().clockMs() - begunMs - tookNanos / 2_000_000)
+            : null;
+    return new NodeAnswer(node, result, Math.round(tookNanos / 1e4) / 1e2, clockAheadMs);
+  }
+
+  /**
+   * Requests the status of a node. If the request fails, this method returns a result that
+   * describes the failure.
+   */
+  public ProbeResult probe(Node node, Duration limit) throws InterruptedException {
+    try {
+      NodeReply answer = call.send(node, limit);
+      if (!answer.ok()) {
+        return new ProbeResult.Silent("status " + answer.status());
+      }
+      NodeStatus status = Json.fromJson(answer.body(), NodeStatus.class);
+      return status.node().equals(node.name()) && status.cluster().equals(config.cluster())
+          ? new ProbeResult.Answered(status)
+          : new ProbeResult.Silent(
+              "another node answered: "
+                  + status.node()
+                  + " of the cluster '"
+                  + status.cluster()
+                  + "'");
+    } catch (ConnectException | NoRouteToHostException | UnknownHostException _) {
+      return new ProbeResult.Refused();
+    } catch (SocketTimeoutException _) {
+      return new ProbeResult.Silent("no answer within " + limit.toMillis() + " ms");
+    } catch (IOException e) {
+      // A socket also throws an IOException if its virtual thread is interrupted.
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return new ProbeResult.Silent(FailureText.reason(e), FailureText.isRefusedCertificate(e));
+    }
+  }
+
+  /** The status of whichever node listens at the address of this one, also of another store. */
+  public Optional<NodeStatus> anyStatus(Node node, Duration limit) {
+    return get(config.url(node), ApiPaths.STATUS, NodeStatus.class, limit);
+  }
+
+  /** Requests the settings of a node. Empty if it does not answer, or runs an earlier release. */
+  public Optional<NodeSettings> settings(Node node, Duration limit) {
+    return get(config.observeUrl(node), NodeSettings.PATH, NodeSettings.class, limit);
+  }
+
+  /** Requests the rehearsal of a front end. Empty in the same cases as {@link #settings}. */
+  public Optional<RehearsalState> rehearsal(Node node, Duration limit) {
+    return get(config.observeUrl(node), RehearsalState.PATH, RehearsalState.class, limit);
+  }
+
+  /** Asks an order replica about backups. Empty in the same cases as {@link #settings}. */
+  public Optional<BackupState> backups(Node node, Duration limit) {
+    return get(config.observeUrl(node), BackupState.PATH, BackupState.class, limit);
+  }
+
+  /** Asks a replica for its group. Empty if it does not answer. */
+  public Optional<MemberGroup> group(Node node, Duration limit) {
+    try {
+      NodeReply answer = overNewConnection(config.url(node), MemberGroup.PATH, limit);
+      return Optional.of(MemberGroup.parseOwn(config, node, answer));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Asks an order replica for its hashes. Empty in the same cases as {@link #settings}. */
+  public Optional<ReplicaHashes> hashes(Node node, Duration limit) {
+    return get(config.url(node), ReplicaHashes.PATH, ReplicaHashes.class, limit);
+  }
+
+  private static <T> Optional<T> get(String url, String path, Class<T> type, Duration limit) {
+    try {
+      NodeReply answer = overNewConnection(url, path, limit);
+      return answer.ok() ? Optional.of(Json.fromJson(answer.body(), type)) : Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package toystore.runtime.logs;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import toystore.settings.LogFileSettings;
+
+/**
+ * Continues the output of this process in a new file when the log file is full. The process
+ * redirects its own standard output and standard error. So no line is lost, and no other process
+ * has to run. The output of the JVM itself, such as a thread dump, also goes to the new file.
+ */
+public final class OutputRotation {
+  /** The environment variable with the path of the file that receives the output of a process. */
+  public static final String LOG_FILE = "TOYCTL_LOG_FILE";
+
+  private static final System.Logger LOG = System.getLogger(OutputRotation.class.getName());
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final Path file;
+  private final RotatedLog log;
+  private final LogFileSettings settings;
+
+  /** Identifies the file to which this process writes, whatever its name is now. */
+  private @Nullable Object written;
+
+  private OutputRotation(Path file, LogFileSettings settings) {
+    this.file = file;
+    this.log = new RotatedLog(file);
+    this.settings = settings;
+    this.written = identity(file);
+  }
+
+  /**
+   * Checks the size of the log file every second, until the process ends. Does nothing if toyctl
+   * has not started this process, because the output then belongs to another program.
+   */
+  public static void start(LogFileSettings settings) {
+    start(settings, INTERVAL);
+  }
+
+  static void start(LogFileSettings settings, Duration interval) {
+    String file = System.getenv(LOG_FILE);
+    if (file != null) {
+      OutputRotation rotation = new OutputRotation(Path.of(file), settings);
+      var _ = Thread.ofPlatform().daemon().name("log-rotation").start(() -> rotation.run(interval));
+    }
+  }
+
+  private void run(Duration interval) {
+    String failure = "";
+    while (true) {
+      try {
+        Thread.sleep(interval);
+        if (!Files.exists(file) || log.isFull(settings)) {
+          continueIn(log.createNext());
+        } else if (!Objects.equals(identity(file), written)) {
+          // logrotate has moved the file, and has created another one.
+          continueIn(file);
+        }
+        failure = "";
+      } catch (InterruptedException _) {
+        return;
+      } catch (IOException e) {
+        // The disk may work again later.
+        if (!failure.equals(e.toString())) {
+          failure = e.toString();
+          LOG.log(Level.WARNING, "the log cannot be continued in a new file", e);
+        }
+      }
+    }
+  }
+
+  /**
+   * Everything that can fail for lack of space or file descriptors comes before the files get their
+   * new names. Until the output is redirected, the process writes to the old file, whatever its
+   * name.
+   */
+  private void continueIn(Path next) throws IOException {
+    Object opened = identity(next);
+    int descriptor = CLibrary.open(next);
+    try {
+      if (!next.equals(file)) {
+        log.replaceNewest();
+      }
+      CLibrary.redirect(descriptor, 1);
+      CLibrary.redirect(descriptor, 2);
+      written = opened;
+    } finally {
+      CLibrary.close(descriptor);
+    }
+    log.deleteOldest(settings);
+  }
+
+  private static @Nullable Object identity(Path file) {
+    try {
+      return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    } catch (IOException _) {
+      return null;
+    }
+  }
+}

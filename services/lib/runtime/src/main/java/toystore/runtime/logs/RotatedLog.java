@@ -1,0 +1,224 @@
+package toystore.runtime.logs;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import toystore.settings.LogFileSettings;
+
+/**
+ * The output of a process, in several files. The newest output is in the file {@code NODE.log}.
+ * Older output is in files such as {@code NODE.log.6553600}. The number is the <em>offset</em> of
+ * the first byte of the file, counted from the beginning of the whole output. So an offset remains
+ * valid when the process continues its log in a new file.
+ */
+public final class RotatedLog {
+  /** No full file is as short as the numbers that logrotate appends, as in {@code NODE.log.1}. */
+  private static final Pattern NUMBER = Pattern.compile("\\.(0|\\d{4,18})");
+
+  private final Path newest;
+
+  public RotatedLog(Path newest) {
+    this.newest = newest;
+  }
+
+  /** A file with a part of the output. */
+  private record Part(Path file, long start, long end) {}
+
+  /** The older files, oldest first. */
+  private List<Path> older() throws IOException {
+    Path directory = newest.toAbsolutePath().getParent();
+    if (directory == null || !Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> start(file) >= 0)
+          .sorted(Comparator.comparingLong(this::start))
+          .toList();
+    }
+  }
+
+  /** The offset in the name of an older file, or -1 if another log or program made the file. */
+  private long start(Path file) {
+    String name = String.valueOf(file.getFileName());
+    String prefix = String.valueOf(newest.getFileName());
+    Matcher number =
+        NUMBER.matcher(name).region(Math.min(prefix.length(), name.length()), name.length());
+    return name.startsWith(prefix) && number.matches() ? Long.parseLong(number.group(1)) : -1;
+  }
+
+  private static long size(Path file) throws IOException {
+    try {
+      return Files.size(file);
+    } catch (NoSuchFileException _) {
+      return 0;
+    }
+  }
+
+  /** All files with their offsets, oldest first. The last one is the newest file. */
+  private List<Part> parts() throws IOException {
+    while (true) {
+      List<Path> before = older();
+      // The newest file is measured first. If it already has content, then the process no longer
+      // writes to the older files, so their sizes are final.
+      long newestSize = size(newest);
+      List<Part> parts = new ArrayList<>();
+      long end = 0;
+      for (Path file : before) {
+        end = start(file) + size(file);
+        parts.add(new Part(file, start(file), end));
+      }
+      parts.add(new Part(newest, end, end + newestSize));
+      if (older().equals(before)) {
+        return parts;
+      }
+    }
+  }
+
+  /** The offset of the oldest byte that still exists. */
+  public long start() throws IOException {
+    return parts().getFirst().start();
+  }
+
+  /** The offset at which the newest file begins. */
+  public long newestStart() throws IOException {
+    return parts().getLast().start();
+  }
+
+  /** The offset after the newest byte. */
+  public long end() throws IOException {
+    return parts().getLast().end();
+  }
+
+  /**
+   * Reads output from an offset on. If the output at this offset no longer exists, the result
+   * begins with the oldest output that exists.
+   *
+   * @return at most {@code limit} bytes; empty if there is no output after the offset
+   */
+  public Section read(long from, int limit) throws IOException {
+    while (true) {
+      List<Path> before = older();
+      try {
+        Section section = read(parts(), from, limit);
+        if (older().equals(before)) {
+          return section;
+        }
+      } catch (EOFException | NoSuchFileException e) {
+        if (older().equals(before)) {
+          throw e;
+        }
+      }
+      // The process has continued its log in a new file, so this method may have read a wrong file.
+    }
+  }
+
+  private static Section read(List<Part> parts, long from, int limit) throws IOException {
+    long start = Math.max(from, parts.getFirst().start());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    for (Part part : parts) {
+      long next = start + bytes.size();
+      int length = (int) Math.min(limit - bytes.size(), part.end() - next);
+      if (length > 0) {
+        try (InputStream file = Files.newInputStream(part.file())) {
+          file.skipNBytes(next - part.start());
+          bytes.writeBytes(file.readNBytes(length));
+        }
+      }
+    }
+    return new Section(start, bytes.toByteArray());
+  }
+
+  /** A piece of the output, which begins at this offset. */
+  public record Section(long start, byte[] bytes) {}
+
+  /** Whether the newest file has reached its full size. */
+  boolean isFull(LogFileSettings settings) throws IOException {
+    return size(newest) >= settings.fileBytes();
+  }
+
+  /**
+   * Gives the newest file the name of an older file if it is full. No process may be writing to the
+   * log.
+   */
+  public void rotateBeforeStart(LogFileSettings settings) throws IOException {
+    if (isFull(settings)) {
+      rename();
+      deleteOldest(settings);
+    }
+  }
+
+  /**
+   * Copies the newest file to an older file and empties the newest file, if it is full. This works
+   * while a program that does not rotate its own log appends to the newest file. Lines that the
+   * program writes between the copy and the emptying are lost.
+   */
+  public void rotateByCopy(LogFileSettings settings) throws IOException {
+    if (isFull(settings)) {
+      long start = parts().getLast().start();
+      Files.copy(newest, next(), StandardCopyOption.REPLACE_EXISTING);
+      Files.move(next(), older(start), StandardCopyOption.ATOMIC_MOVE);
+      Files.newOutputStream(newest, StandardOpenOption.TRUNCATE_EXISTING).close();
+      deleteOldest(settings);
+    }
+  }
+
+  /** The file with the older output that begins at this offset. */
+  private Path older(long start) {
+    return newest.resolveSibling(newest.getFileName() + "." + start);
+  }
+
+  private Path next() {
+    return newest.resolveSibling(newest.getFileName() + ".next");
+  }
+
+  /** Creates an empty file for {@link #replaceNewest}. */
+  Path createNext() throws IOException {
+    Files.deleteIfExists(next());
+    return Files.createFile(next());
+  }
+
+  /** Puts the empty file in the place of the newest file, which becomes an older file. */
+  void replaceNewest() throws IOException {
+    rename();
+    Files.move(next(), newest, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private void rename() throws IOException {
+    if (Files.exists(newest)) {
+      Files.move(newest, older(parts().getLast().start()));
+    }
+  }
+
+  /** Deletes the oldest files, so that the files have room for another full one. */
+  void deleteOldest(LogFileSettings settings) throws IOException {
+    List<Part> parts = parts();
+    long kept = settings.maxBytes() - settings.fileBytes();
+    for (Part part : parts.subList(0, parts.size() - 1)) {
+      if (parts.getLast().start() - part.start() > kept) {
+        Files.deleteIfExists(part.file());
+      }
+    }
+  }
+
+  /** Deletes all files of this log. */
+  public void delete() throws IOException {
+    for (Path file : older()) {
+      Files.deleteIfExists(file);
+    }
+    Files.deleteIfExists(next());
+    Files.deleteIfExists(newest);
+  }
+}

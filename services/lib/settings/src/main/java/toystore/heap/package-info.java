@@ -1,5 +1,0 @@
-/** Keeps the heap of a long-running process small. */
-@NullMarked
-package toystore.heap;
-
-import org.jspecify.annotations.NullMarked;

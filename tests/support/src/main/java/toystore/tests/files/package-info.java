@@ -1,5 +1,0 @@
-/** Keeps the files of failed tests. */
-@NullMarked
-package toystore.tests.files;
-
-import org.jspecify.annotations.NullMarked;

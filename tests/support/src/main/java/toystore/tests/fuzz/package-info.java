@@ -1,5 +1,0 @@
-/** Calls code that reads bytes with inputs that nobody has foreseen. */
-@NullMarked
-package toystore.tests.fuzz;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Searches all states of a protocol model. The tests of several modules use this search. */
-@NullMarked
-package toystore.tests.models;
-
-import org.jspecify.annotations.NullMarked;

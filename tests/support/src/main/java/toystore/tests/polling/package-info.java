@@ -1,5 +1,0 @@
-/** How long tests poll, and what a pause of their JVM means. */
-@NullMarked
-package toystore.tests.polling;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A real server of S3 for the tests of backups. */
-@NullMarked
-package toystore.tests.s3;
-
-import org.jspecify.annotations.NullMarked;

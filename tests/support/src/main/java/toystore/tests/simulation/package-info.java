@@ -1,8 +1,0 @@
-/**
- * Deterministic simulation of unchanged production classes: a class loader redirects their threads,
- * locks, clocks, random numbers, sockets and syncs to one seeded scheduler.
- */
-@NullMarked
-package toystore.tests.simulation;
-
-import org.jspecify.annotations.NullMarked;

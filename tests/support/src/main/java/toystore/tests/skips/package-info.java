@@ -1,5 +1,0 @@
-/** Tells the user which tests a build has skipped. */
-@NullMarked
-package toystore.tests.skips;
-
-import org.jspecify.annotations.NullMarked;

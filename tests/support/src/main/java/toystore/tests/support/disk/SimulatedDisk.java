@@ -1,0 +1,248 @@
+package toystore.tests.support.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A disk in memory with a file system. Code that uses {@link Path} runs on it unchanged. The page
+ * cache of the kernel hides from running processes what the disk contains; {@link #afterPowerLoss}
+ * reveals it. Thread-safe.
+ */
+public final class SimulatedDisk {
+  private static final int NEVER = Integer.MAX_VALUE;
+
+  /**
+   * The names of all files and directories after one change. A directory has no content.
+   *
+   * @param changed the directory in which the change was made
+   * @param dropped whether a failed sync has dropped this change, so that only a later change of
+   *     the same directory can make it durable
+   */
+  private record Names(
+      Map<String, @Nullable SimulatedFile> files, String changed, boolean dropped) {
+    Names drop(String directory) {
+      return changed.equals(directory) ? new Names(files, changed, true) : this;
+    }
+  }
+
+  private final SimulatedFileSystem fileSystem = new SimulatedFileSystem(this);
+
+  /** The names on the disk, and then the names after each later change. */
+  private final List<Names> names = new ArrayList<>();
+
+  private Runnable beforeChange = () -> {};
+  private int syncsBeforeFailure = NEVER;
+  private boolean writesFail;
+  private boolean hangs;
+
+  public SimulatedDisk() {
+    Map<String, @Nullable SimulatedFile> root = new TreeMap<>();
+    root.put("/", null);
+    names.add(new Names(root, "/", false));
+  }
+
+  private SimulatedDisk(Names left) {
+    names.add(left);
+  }
+
+  /** The root directory of this disk. */
+  public Path root() {
+    return fileSystem.getPath("/");
+  }
+
+  /** Runs this action before each write, sync, and change of a directory. */
+  public synchronized void beforeEachChange(Runnable action) {
+    beforeChange = action;
+  }
+
+  /**
+   * Makes syncs fail after this number of successful ones. Like Linux, the disk treats the unsynced
+   * pages of a failed sync as written: reads still return them, and later syncs succeed without
+   * writing them.
+   */
+  public synchronized void failSyncsAfter(int successful) {
+    syncsBeforeFailure = successful;
+  }
+
+  /** Makes every write fail. */
+  public synchronized void failWrites() {
+    writesFail = true;
+  }
+
+  /** Makes later writes and syncs succeed. */
+  public synchronized void endFailures() {
+    syncsBeforeFailure = NEVER;
+    writesFail = false;
+  }
+
+  /** Makes each later write and sync wait until {@link #resume}. */
+  public synchronized void hang() {
+    hangs = true;
+  }
+
+  public synchronized void resume() {
+    hangs = false;
+    notifyAll();
+  }
+
+  /**
+   * A disk with the content that this disk has after a power loss: everything that was synced, and
+   * any part of the rest. This disk does not change.
+   */
+  public synchronized SimulatedDisk afterPowerLoss(Random random) {
+    boolean wholePages = random.nextBoolean();
+    Map<SimulatedFile, SimulatedFile> left = new HashMap<>();
+    Names kept = names.get(random.nextInt(names.size()));
+    Map<String, @Nullable SimulatedFile> files = new TreeMap<>();
+    kept.files()
+        .forEach(
+            (name, file) ->
+                files.put(
+                    name,
+                    file == null
+                        ? null
+                        : left.computeIfAbsent(file, f -> f.afterPowerLoss(random, wholePages))));
+    return new SimulatedDisk(new Names(files, kept.changed(), false));
+  }
+
+  /** Writes some unsynced data to the disk, as the kernel does at any time. */
+  public synchronized void writeBackSome(Random random) {
+    for (SimulatedFile file : current().values()) {
+      if (file != null) {
+        file.writeBackSome(random);
+      }
+    }
+  }
+
+  // For the file system
+
+  private Map<String, @Nullable SimulatedFile> current() {
+    return names.getLast().files();
+  }
+
+  synchronized boolean exists(Path path) {
+    return current().containsKey(path.toString());
+  }
+
+  /** The file with this name, or null if there is none or if it is a directory. */
+  synchronized @Nullable SimulatedFile file(Path path) {
+    return current().get(path.toString());
+  }
+
+  synchronized List<String> list(Path directory) {
+    return current().keySet().stream()
+        .filter(name -> !name.equals("/") && parent(name).equals(directory.toString()))
+        .toList();
+  }
+
+  private static String parent(String name) {
+    return name.lastIndexOf('/') == 0 ? "/" : name.substring(0, name.lastIndexOf('/'));
+  }
+
+  synchronized void add(Path path, @Nullable SimulatedFile file) {
+    beforeChange();
+    Map<String, @Nullable SimulatedFile> changed = new TreeMap<>(current());
+    changed.put(path.toString(), file);
+    names.add(new Names(changed, parent(path.toString()), false));
+  }
+
+  synchronized void remove(Path path) {
+    beforeChange();
+    Map<String, @Nullable SimulatedFile> changed = new TreeMap<>(current());
+    changed.remove(path.toString());
+    names.add(new Names(changed, parent(path.toString()), false));
+  }
+
+  /** Renames a file, or a directory with everything in it. */
+  synchronized void rename(Path from, Path to) {
+    beforeChange();
+    Map<String, @Nullable SimulatedFile> changed = new TreeMap<>();
+    current()
+        .forEach(
+            (name, file) -> {
+              boolean moved = name.equals(from.toString()) || name.startsWith(from + "/");
+              if (moved) {
+                changed.put(to + name.substring(from.toString().length()), file);
+              } else {
+                changed.putIfAbsent(name, file);
+              }
+            });
+    names.add(new Names(changed, parent(to.toString()), false));
+  }
+
+  synchronized int length(SimulatedFile file) {
+    return file.length();
+  }
+
+  synchronized void read(SimulatedFile file, int position, byte[] into) {
+    file.read(position, into);
+  }
+
+  synchronized void write(SimulatedFile file, int position, byte[] from) throws IOException {
+    beforeChange();
+    if (writesFail) {
+      throw new IOException("Input/output error");
+    }
+    file.write(position, from);
+  }
+
+  synchronized void truncate(SimulatedFile file, int length) {
+    beforeChange();
+    file.truncate(length);
+  }
+
+  synchronized void sync(SimulatedFile file) throws IOException {
+    beforeChange();
+    if (syncFails()) {
+      file.dropDirtyPages();
+      throw new IOException("Input/output error");
+    }
+    file.sync();
+  }
+
+  /** Makes the names in a directory durable, and all changes of names that were made before. */
+  synchronized void syncDirectory(Path directory) throws IOException {
+    beforeChange();
+    String name = directory.toString();
+    if (syncFails()) {
+      names.replaceAll(change -> change.drop(name));
+      throw new IOException("Input/output error");
+    }
+    int last = names.size() - 1;
+    while (last > 0 && (names.get(last).dropped() || !names.get(last).changed().equals(name))) {
+      last--;
+    }
+    names.subList(0, last).clear();
+  }
+
+  private boolean syncFails() {
+    if (syncsBeforeFailure > 0 && syncsBeforeFailure != NEVER) {
+      syncsBeforeFailure--;
+      return false;
+    }
+    return syncsBeforeFailure == 0;
+  }
+
+  private void beforeChange() {
+    boolean interrupted = false;
+    while (hangs) {
+      try {
+        wait();
+      } catch (InterruptedException e) {
+        // An interrupt does not end a system call that waits for a disk.
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    beforeChange.run();
+  }
+}

@@ -1,0 +1,5 @@
+/** Shows that a task needs little memory. */
+@NullMarked
+package toystore.tests.support.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,54 @@
+package toystore.tests.support.models;
+
+import java.util.Arrays;
+
+/** A set of longs without boxing, for the keys of the states that a search has found. */
+public final class LongHashSet {
+  private long[] slots = new long[1 << 17];
+  private int size;
+
+  /**
+   * Adds a value.
+   *
+   * @param value any value except -1, because -1 marks a free slot
+   * @return whether the value is new; false if the set already contained the value
+   */
+  public boolean add(long value) {
+    long stored = value + 1;
+    if (size * 2 > slots.length) {
+      grow();
+    }
+    int i = place(slots, stored);
+    if (slots[i] == stored) {
+      return false;
+    }
+    slots[i] = stored;
+    size++;
+    return true;
+  }
+
+  /** The number of values in the set. */
+  public int size() {
+    return size;
+  }
+
+  private void grow() {
+    long[] larger = new long[slots.length * 2];
+    Arrays.stream(slots)
+        .filter(stored -> stored != 0)
+        .forEach(stored -> larger[place(larger, stored)] = stored);
+    slots = larger;
+  }
+
+  private static int place(long[] slots, long stored) {
+    int mask = slots.length - 1;
+    // Multiplicative hashing (Knuth, TAOCP 3, 6.4), because a key can consist of packed bits that
+    // are not hashed.
+    long mixed = stored * 0x9E3779B97F4A7C15L;
+    int i = (int) (mixed >>> 32) & mask;
+    while (slots[i] != 0 && slots[i] != stored) {
+      i = (i + 1) & mask;
+    }
+    return i;
+  }
+}

@@ -1,0 +1,93 @@
+package toystore.tests.support.polling;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.opentest4j.TestAbortedException;
+
+/** Provides the one or two runs of a test with {@link RepeatedAfterPause}. */
+final class PauseRepetition implements TestTemplateInvocationContextProvider {
+  /** A shorter pause does not reach any timeout of these tests. */
+  private static final Duration MIN_PAUSE = Duration.ofMillis(400);
+
+  private static final Duration TICK = Duration.ofMillis(20);
+  private static final ExtensionContext.Namespace NAMESPACE =
+      ExtensionContext.Namespace.create(PauseRepetition.class);
+
+  @Override
+  public boolean supportsTestTemplate(ExtensionContext test) {
+    return true;
+  }
+
+  @Override
+  public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
+      ExtensionContext test) {
+    FirstRun first = new FirstRun();
+    // JUnit asks for the second element only after the first run has ended.
+    return Stream.of(first, new TestTemplateInvocationContext() {})
+        .filter(run -> run.equals(first) || first.failedAfterPause);
+  }
+
+  private static final class FirstRun
+      implements TestTemplateInvocationContext, BeforeEachCallback, TestExecutionExceptionHandler {
+    private volatile boolean failedAfterPause;
+
+    @Override
+    public List<Extension> getAdditionalExtensions() {
+      return List.of(this);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext test) {
+      Watch watch = new Watch();
+      // JUnit closes the values of the store after the test.
+      test.getStore(NAMESPACE).put(Watch.class, watch);
+      Thread.ofPlatform().daemon().name("pause-watch").start(watch::run);
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext test, Throwable failure)
+        throws Throwable {
+      Duration pause = test.getStore(NAMESPACE).get(Watch.class, Watch.class).longestPause();
+      if (pause.compareTo(MIN_PAUSE) < 0) {
+        throw failure;
+      }
+      failedAfterPause = true;
+      throw new TestAbortedException(
+          "the JVM stood still for " + pause.toMillis() + " ms, so a second run decides", failure);
+    }
+  }
+
+  /** Measures the longest time in which a thread that wants to run did not run. */
+  private static final class Watch implements AutoCloseable {
+    private long lastTickNanos = System.nanoTime();
+    private long longestNanos;
+    private volatile boolean closed;
+
+    void run() {
+      while (!closed) {
+        LockSupport.parkNanos(TICK.toNanos());
+        var _ = longestPause();
+      }
+    }
+
+    synchronized Duration longestPause() {
+      long now = System.nanoTime();
+      longestNanos = Math.max(longestNanos, now - lastTickNanos);
+      lastTickNanos = now;
+      return Duration.ofNanos(longestNanos);
+    }
+
+    @Override
+    public void close() {
+      closed = true;
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package toystore.tests.support.ports;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Gives blocks of adjacent ports to tests. Test classes that run at the same time run on different
+ * threads. A thread never gets a block that belongs to another thread, even if all ports of this
+ * block are free: the other test might be about to start a server, or have stopped one that it will
+ * start again.
+ */
+final class PortBlocks {
+  private final int firstPort;
+  private final int size;
+  private final int count;
+  private final int perThread;
+
+  /**
+   * For each thread, the first port of each of its blocks. The least recently used block comes
+   * first.
+   */
+  private final Map<Thread, Deque<Integer>> owned = new HashMap<>();
+
+  /**
+   * @param size the number of ports in a block
+   * @param count the number of blocks
+   * @param perThread the number of blocks that one thread gets in turn
+   */
+  PortBlocks(int firstPort, int size, int count, int perThread) {
+    this.firstPort = firstPort;
+    this.size = size;
+    this.count = count;
+    this.perThread = perThread;
+  }
+
+  /**
+   * Returns the first port of a block whose ports are all free. A thread that has its number of
+   * blocks gets the one that it has not used for the longest time, or another if all are in use.
+   */
+  synchronized int next() {
+    owned.keySet().removeIf(thread -> !thread.isAlive());
+    Deque<Integer> mine = owned.computeIfAbsent(Thread.currentThread(), _ -> new ArrayDeque<>());
+    List<Integer> candidates = new ArrayList<>(mine);
+    candidates.addAll(mine.size() < perThread ? 0 : mine.size(), unowned());
+    for (int first : candidates) {
+      if (IntStream.range(first, first + size).allMatch(PortBlocks::isFree)) {
+        mine.remove(first);
+        mine.addLast(first);
+        return first;
+      }
+    }
+    throw new IllegalStateException("other tests or processes use all ports of this thread");
+  }
+
+  private List<Integer> unowned() {
+    return IntStream.range(0, count)
+        .map(block -> firstPort + block * size)
+        .filter(first -> owned.values().stream().noneMatch(blocks -> blocks.contains(first)))
+        .boxed()
+        .toList();
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

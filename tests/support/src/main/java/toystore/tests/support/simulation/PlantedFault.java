@@ -1,0 +1,163 @@
+package toystore.tests.support.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/**
+ * A fault that a test plants to show that a check finds it. The fault replaces text in a copy of
+ * the store's sources, so the store needs no switches for faults.
+ */
+public final class PlantedFault {
+  private record Change(String file, String right, String wrong) {}
+
+  private final List<Change> changes;
+
+  private PlantedFault(List<Change> changes) {
+    this.changes = changes;
+  }
+
+  /**
+   * A fault that consists of one change.
+   *
+   * @param file a source or resource, below the directory of the package {@code toystore}
+   * @param right text that must occur exactly once in the file
+   */
+  public static PlantedFault in(String file, String right, String wrong) {
+    return new PlantedFault(List.of(new Change(file, right, wrong)));
+  }
+
+  /** Returns this fault with one more change. */
+  public PlantedFault and(String file, String right, String wrong) {
+    return new PlantedFault(
+        Stream.concat(changes.stream(), Stream.of(new Change(file, right, wrong))).toList());
+  }
+
+  /**
+   * Returns the text of each changed file. Compiles nothing.
+   *
+   * @throws IllegalStateException if the fault does not fit the sources. An {@link AssertionError}
+   *     could be mistaken for the finding of the fault
+   */
+  public Map<String, String> changedSources() throws IOException {
+    Map<String, String> texts = new LinkedHashMap<>();
+    for (Change change : changes) {
+      String text = texts.getOrDefault(change.file, Files.readString(find(change.file)));
+      int first = text.indexOf(change.right);
+      if (first < 0 || first != text.lastIndexOf(change.right)) {
+        throw new IllegalStateException(change.file + " must contain once: " + change.right);
+      }
+      texts.put(change.file, text.replace(change.right, change.wrong));
+    }
+    return texts;
+  }
+
+  private static Path find(String file) throws IOException {
+    for (String group : List.of("db", "services", "services/addons", "services/lib")) {
+      try (Stream<Path> modules = Files.list(Path.of(System.getProperty("toyctl.home"), group))) {
+        for (Path module : modules.toList()) {
+          Path path =
+              module.resolve(
+                  "src/main", file.endsWith(".java") ? "java" : "resources", "toystore", file);
+          if (Files.exists(path)) {
+            return path;
+          }
+        }
+      }
+    }
+    throw new IllegalStateException("no module contains " + file);
+  }
+
+  /**
+   * Compiles the changed files into a directory, and returns it. A process has the fault if the
+   * directory comes first on its class path.
+   */
+  public Path plant(Path directory) throws IOException {
+    List<String> sources = new ArrayList<>();
+    for (var changed : changedSources().entrySet()) {
+      Path copy = directory.resolve("toystore", changed.getKey());
+      Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+      Files.writeString(copy, changed.getValue());
+      if (changed.getKey().endsWith(".java")) {
+        sources.add(copy.toString());
+      }
+    }
+    Stream<String> options =
+        Stream.of("-proc:none", "-implicit:none", "-cp", System.getProperty("java.class.path"));
+    String[] arguments = Stream.concat(options, sources.stream()).toArray(String[]::new);
+    var out = new ByteArrayOutputStream();
+    if (!sources.isEmpty()
+        && ToolProvider.getSystemJavaCompiler().run(null, out, out, arguments) != 0) {
+      throw new IllegalStateException(out.toString(UTF_8));
+    }
+    return directory;
+  }
+
+  /**
+   * Plants the fault, and returns the class files for a {@link ReplacingLoader} in this process.
+   */
+  public ClassLoader classFiles(Path directory) throws IOException {
+    return new URLClassLoader(
+        new URL[] {plant(directory).toUri().toURL()}, ReplacingLoader.UNCHANGED) {
+      @Override
+      public @Nullable URL getResource(String name) {
+        URL planted = findResource(name);
+        return planted == null ? super.getResource(name) : planted;
+      }
+    };
+  }
+
+  /** Asserts that the test class of this name passes without the fault, and fails with it. */
+  public void assertFoundBy(String test, Path directory)
+      throws IOException, ClassNotFoundException {
+    List<String> without = failures(test, ReplacingLoader.UNCHANGED);
+    List<String> with = failures(test, classFiles(directory));
+    String result = test + " fails in " + with + " with the fault, and in " + without + " without";
+    if (with.isEmpty() || !without.isEmpty()) {
+      throw new AssertionError(result);
+    }
+    System.out.println(result);
+  }
+
+  private static List<String> failures(String test, ClassLoader classFiles)
+      throws ClassNotFoundException {
+    Class<?> type = new ReplacingLoader(classFiles, List.of("toystore."), Map.of()).loadClass(test);
+    var request =
+        LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(type));
+    var listener = new SummaryGeneratingListener();
+    LauncherFactory.create().execute(request.build(), listener);
+    if (listener.getSummary().getTestsStartedCount() == 0) {
+      throw new IllegalStateException(test + " has started no test");
+    }
+    return listener.getSummary().getFailures().stream()
+        .map(
+            failure ->
+                failure.getTestIdentifier().getDisplayName()
+                    + " ("
+                    + failure.getException().toString().strip().lines().findFirst().orElse("")
+                    + ")")
+        .toList();
+  }
+
+  @Override
+  public String toString() {
+    return changes.getFirst().file + ": " + changes.getFirst().right;
+  }
+}

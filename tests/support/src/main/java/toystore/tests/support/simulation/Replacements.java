@@ -1,0 +1,127 @@
+package toystore.tests.support.simulation;
+
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.Map;
+import java.util.Set;
+
+/** What {@link SimulationLoader} replaces, what it leaves as it is, and what it refuses. */
+final class Replacements {
+  static final ClassDesc THREAD_BUILDER = ClassDesc.of(SimulatedThreadBuilder.class.getName());
+
+  /** The classes whose instances are replaced by instances of a subclass. */
+  private static final Map<String, Class<?>> CREATED =
+      Map.of(
+          "java.net.Socket", SimulatedSocket.class,
+          "java.net.ServerSocket", SimulatedServerSocket.class,
+          "java.util.concurrent.ThreadPoolExecutor", SimulatedExecutor.class,
+          "java.util.concurrent.ScheduledThreadPoolExecutor", SimulatedScheduler.class,
+          "java.util.concurrent.LinkedBlockingQueue", SimulatedQueue.class);
+
+  /** The methods that {@link SimulatedJdk} replaces. */
+  private static final Set<String> CALLS =
+      Set.of(
+          "java.lang.System.nanoTime",
+          "java.lang.System.getLogger",
+          "java.lang.Thread.ofPlatform",
+          "java.lang.Thread.ofVirtual",
+          "java.lang.Thread.sleep",
+          "java.util.concurrent.locks.LockSupport.parkNanos",
+          "java.util.concurrent.locks.ReentrantLock.lock",
+          "java.util.concurrent.locks.ReentrantLock.tryLock/2",
+          "java.util.concurrent.locks.Condition.awaitNanos",
+          "java.util.concurrent.CompletableFuture.get/2",
+          "java.util.concurrent.CompletableFuture.orTimeout",
+          "java.util.concurrent.ThreadLocalRandom.nextLong",
+          "java.util.UUID.randomUUID",
+          "java.time.LocalDateTime.now",
+          "java.nio.channels.AsynchronousFileChannel.force");
+
+  /** Of these classes, only the listed methods may be called unchanged. */
+  private static final Map<String, Set<String>> UNCHANGED =
+      Map.of(
+          "java.lang.Thread",
+          Set.of("currentThread", "interrupt", "interrupted", "isInterrupted", "start", "equals"),
+          "java.util.concurrent.locks.LockSupport",
+          Set.of("park", "unpark"),
+          "java.util.concurrent.ThreadLocalRandom",
+          Set.of("current"));
+
+  /** No simulated class may call these methods. */
+  private static final Set<String> REFUSED =
+      Set.of(
+          "java.lang.System.currentTimeMillis",
+          "java.lang.System.identityHashCode",
+          "java.lang.Math.random",
+          "java.lang.Object.wait",
+          "java.time.Instant.now",
+          "java.time.Clock.systemUTC",
+          "java.util.concurrent.CompletableFuture.runAsync",
+          "java.util.concurrent.CompletableFuture.supplyAsync",
+          "java.util.concurrent.CompletableFuture.thenRunAsync",
+          "java.util.concurrent.CompletableFuture.delayedExecutor",
+          "java.util.concurrent.CompletableFuture.completeOnTimeout",
+          "java.util.concurrent.Executors.newFixedThreadPool",
+          "java.util.concurrent.Executors.newSingleThreadExecutor",
+          "java.util.concurrent.Executors.newVirtualThreadPerTaskExecutor",
+          "java.util.concurrent.ForkJoinPool.commonPool",
+          "java.util.concurrent.locks.Condition.await/2",
+          "java.util.concurrent.CountDownLatch.await/2");
+
+  private Replacements() {}
+
+  /** Refuses threads, and random numbers without a seed. */
+  static void requireAllowedToCreate(ClassDesc owner, MethodTypeDesc type) {
+    boolean unseeded = name(owner).equals("java.util.Random") && type.parameterCount() == 0;
+    if (unseeded || name(owner).equals("java.lang.Thread")) {
+      throw new UnsupportedOperationException("a simulated class creates a " + name(owner));
+    }
+  }
+
+  /** The name of a class as in source code, with {@code $} before nested classes. */
+  static String name(ClassDesc type) {
+    String descriptor = type.descriptorString();
+    return type.isClassOrInterface()
+        ? descriptor.substring(1, descriptor.length() - 1).replace('/', '.')
+        : descriptor;
+  }
+
+  static ClassDesc ofCreated(ClassDesc type) {
+    Class<?> replacement = CREATED.get(name(type));
+    return replacement == null ? type : ClassDesc.of(replacement.getName());
+  }
+
+  /** Whether threads use the objects of this class together without a lock of their own. */
+  static boolean isConcurrent(ClassDesc type) {
+    String name = name(type);
+    return name.startsWith("java.util.concurrent.") && !name.contains(".locks.");
+  }
+
+  static boolean isThreadBuilder(ClassDesc type) {
+    return name(type).startsWith("java.lang.Thread$Builder");
+  }
+
+  static MethodTypeDesc withThreadBuilder(MethodTypeDesc type) {
+    return isThreadBuilder(type.returnType()) ? type.changeReturnType(THREAD_BUILDER) : type;
+  }
+
+  /**
+   * Whether {@link SimulatedJdk} replaces a method.
+   *
+   * @throws UnsupportedOperationException if simulated classes must not call this method
+   */
+  static boolean isReplaced(ClassDesc owner, String method, MethodTypeDesc type) {
+    String name = name(owner) + "." + method;
+    String withCount = name + "/" + type.parameterCount();
+    if (CALLS.contains(name) || CALLS.contains(withCount)) {
+      return true;
+    }
+    Set<String> unchanged = UNCHANGED.get(name(owner));
+    if (REFUSED.contains(name)
+        || REFUSED.contains(withCount)
+        || (unchanged != null && !unchanged.contains(method))) {
+      throw new UnsupportedOperationException("a simulated class calls " + name);
+    }
+    return false;
+  }
+}

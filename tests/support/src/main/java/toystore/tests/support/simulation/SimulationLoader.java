@@ -1,0 +1,144 @@
+package toystore.tests.support.simulation;
+
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_void;
+
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+
+/**
+ * Loads classes so that they run in a {@link Simulation}. This class loader replaces what they use
+ * of the JDK for threads, locks, time, random numbers, sockets and syncs, and changes nothing else.
+ * It refuses a class that calls a method for which there is no replacement.
+ */
+public final class SimulationLoader extends ReplacingLoader {
+  private static final ClassDesc JDK = ClassDesc.of(SimulatedJdk.class.getName());
+
+  private final boolean switchesAtAccesses;
+  private final MutableFields mutableFields = new MutableFields(this);
+
+  /**
+   * Creates a class loader. {@link ReplacingLoader} explains the other parameters.
+   *
+   * @param simulated the prefixes of the names of all classes that run in the simulation
+   * @param switchesAtAccesses whether simulated threads switch not only at locks and blocking
+   *     calls, but also before each access to a field that is not final, and before each call of an
+   *     atomic or concurrent class of the JDK. The simulation then finds races on data that no lock
+   *     protects, but runs slower
+   */
+  public SimulationLoader(
+      ClassLoader classFiles,
+      List<String> simulated,
+      Map<String, String> replaced,
+      boolean switchesAtAccesses) {
+    super(classFiles, simulated, replaced);
+    this.switchesAtAccesses = switchesAtAccesses;
+  }
+
+  /** Runs the world of this class and seed in the simulation. An error names the seed. */
+  @SuppressWarnings("unchecked")
+  public Simulation run(Class<?> world, long seed) {
+    try {
+      return ((LongFunction<Simulation>) loadClass(world.getName()).getConstructor().newInstance())
+          .apply(seed);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    } catch (AssertionError e) {
+      throw new AssertionError("world " + seed + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  byte[] rewrite(byte[] original) {
+    var model = classFile.parse(original);
+    ClassDesc self = model.thisClass().asSymbol();
+    ClassTransform methods =
+        (builder, element) -> {
+          if (element instanceof MethodModel method
+              && method.flags().has(AccessFlag.SYNCHRONIZED)) {
+            SynchronizedMethods.replace(builder, self, method);
+          } else {
+            builder.with(element);
+          }
+        };
+    byte[] withoutSynchronized = classFile.transformClass(model, methods);
+    return classFile.transformClass(
+        classFile.parse(withoutSynchronized),
+        ClassTransform.transformingMethodBodies((code, element) -> rewrite(self, code, element)));
+  }
+
+  private void rewrite(ClassDesc self, CodeBuilder code, CodeElement element) {
+    switch (element) {
+      case MonitorInstruction monitor ->
+          code.invokestatic(
+              JDK,
+              monitor.opcode() == Opcode.MONITORENTER ? "monitorEnter" : "monitorExit",
+              MethodTypeDesc.of(CD_void, CD_Object));
+      case NewObjectInstruction created ->
+          code.new_(Replacements.ofCreated(created.className().asSymbol()));
+      case InvokeInstruction call -> rewriteCall(self, code, call);
+      case InvokeDynamicInstruction call -> {
+        requireNoReplacedMethod(call);
+        call.bootstrapArgs().forEach(SimulationLoader::requireAllowed);
+        code.with(call);
+      }
+      case FieldInstruction access -> {
+        if (switchesAtAccesses && mutableFields.isAccessedBy(access)) {
+          maySwitch(code);
+        }
+        code.with(access);
+      }
+      default -> code.with(element);
+    }
+  }
+
+  private static void maySwitch(CodeBuilder code) {
+    code.invokestatic(JDK, "accessSharedData", MethodTypeDesc.of(CD_void));
+  }
+
+  private static void requireAllowed(ConstantDesc argument) {
+    if (argument instanceof DirectMethodHandleDesc handle
+        && Replacements.isReplaced(handle.owner(), handle.methodName(), handle.invocationType())) {
+      throw new UnsupportedOperationException("write a lambda instead of " + handle);
+    }
+  }
+
+  private void rewriteCall(ClassDesc self, CodeBuilder code, InvokeInstruction call) {
+    ClassDesc owner = call.owner().asSymbol();
+    String name = call.name().stringValue();
+    MethodTypeDesc type = call.typeSymbol();
+    if (replace(self, code, call)) {
+      return;
+    }
+    if (name.equals("<init>")) {
+      Replacements.requireAllowedToCreate(owner, type);
+      code.invokespecial(Replacements.ofCreated(owner), name, type);
+    } else if (Replacements.isThreadBuilder(owner)) {
+      code.invokevirtual(Replacements.THREAD_BUILDER, name, Replacements.withThreadBuilder(type));
+    } else if (Replacements.isReplaced(owner, name, type)) {
+      code.invokestatic(JDK, name, Replacements.withThreadBuilder(withObject(call)));
+    } else {
+      if (switchesAtAccesses && Replacements.isConcurrent(owner)) {
+        maySwitch(code);
+      }
+      code.with((Instruction) call);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The suites of the long tests. */
+@NullMarked
+package toystore.tests.support.suites;
+
+import org.jspecify.annotations.NullMarked;

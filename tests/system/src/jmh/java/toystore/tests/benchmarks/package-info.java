@@ -1,5 +1,0 @@
-/** The settings of all benchmarks. */
-@NullMarked
-package toystore.tests.benchmarks;
-
-import org.jspecify.annotations.NullMarked;

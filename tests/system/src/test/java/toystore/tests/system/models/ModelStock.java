@@ -1,0 +1,235 @@
+package toystore.tests.system.models;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.BasketRules;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.hold.HoldRules;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.times.Terms;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.StockMove;
+import toystore.protocol.message.Hold;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.TermsChange;
+
+/**
+ * Products and a pool under the catalog's production rules, in memory, for a model in another
+ * package.
+ */
+public final class ModelStock {
+  public static final String POOL = "Hall";
+
+  private static final long OPENS_MS = 1;
+  private static final long CLOSES_MS = 2;
+
+  private final Map<String, ProductRow> rows = new TreeMap<>();
+  private final Map<String, Long> stocked;
+  private final Map<UUID, HoldRow> open = new TreeMap<>();
+  private final Set<UUID> ended = new TreeSet<>();
+  private long followed;
+  private long wallMs;
+  private boolean tookOutOfTime;
+
+  private final HoldRules.Inventory inventory =
+      new HoldRules.Inventory() {
+        @Override
+        public @Nullable ProductRow product(String name) {
+          return rows.get(name);
+        }
+
+        @Override
+        public int nextPosition() {
+          return 1;
+        }
+
+        @Override
+        public @Nullable HoldRow openHold(UUID holdId) {
+          return open.get(holdId);
+        }
+
+        @Override
+        public boolean hasEnded(UUID holdId) {
+          return ended.contains(holdId);
+        }
+
+        @Override
+        public long prunedBeforeMs() {
+          return 0;
+        }
+
+        @Override
+        public void put(ProductRow row, boolean visible) {
+          rows.put(row.name(), row);
+        }
+
+        @Override
+        public void open(HoldRow hold) {
+          open.put(hold.holdId(), hold);
+          tookOutOfTime |= rows.containsKey(POOL) && (isUpcoming() || isClosed());
+        }
+
+        @Override
+        public void end(UUID holdId, boolean settled) {
+          open.remove(holdId);
+          ended.add(holdId);
+        }
+      };
+
+  private ModelStock(ProductRow... all) {
+    Stream.of(all).forEach(row -> rows.put(row.name(), row));
+    stocked = Stream.of(all).collect(Collectors.toMap(ProductRow::name, ProductRow::stocked));
+  }
+
+  public ModelStock(ModelStock other) {
+    rows.putAll(other.rows);
+    stocked = other.stocked;
+    open.putAll(other.open);
+    ended.addAll(other.ended);
+    followed = other.followed;
+    wallMs = other.wallMs;
+    tookOutOfTime = other.tookOutOfTime;
+  }
+
+  /** The product Tux alone. */
+  public static ModelStock product(int units, long limit) {
+    return new ModelStock(row("Tux", units).withRules(null, limit));
+  }
+
+  /** An upcoming pool, of which Tux and Whale use one unit each. Their own stock is larger. */
+  public static ModelStock pool(int units, long limit, boolean queue) {
+    var times = new TermsChange(null, OPENS_MS, CLOSES_MS, queue, null);
+    var uses = new TermsChange(List.of(new PoolUse(POOL, 1)), null, null, null, null);
+    return new ModelStock(
+        row(POOL, units).withRules(null, limit).withTerms(Terms.first(true, times, 0)),
+        row("Tux", 9).withTerms(Terms.first(false, uses, 0)),
+        row("Whale", 9).withTerms(Terms.first(false, uses, 0)));
+  }
+
+  /**
+   * Like {@link #pool}, with a queue that gives one turn a minute. There is only one Whale.
+   *
+   * @param evening whether a second pool limits the Whale, and not its own stock
+   */
+  public static ModelStock show(int units, boolean evening) {
+    var times = new TermsChange(null, OPENS_MS, CLOSES_MS, true, 1);
+    var hall = new PoolUse(POOL, 1);
+    var tux = new TermsChange(List.of(hall), null, null, null, null);
+    var both = new TermsChange(List.of(hall, new PoolUse("Sunday", 1)), null, null, null, null);
+    return new ModelStock(
+        row(POOL, units).withTerms(Terms.first(true, times, 0)),
+        row("Sunday", 1)
+            .withTerms(Terms.first(true, new TermsChange(null, null, null, null, null), 0)),
+        row("Tux", 9).withTerms(Terms.first(false, tux, 0)),
+        row("Whale", evening ? 9 : 1).withTerms(Terms.first(false, evening ? both : tux, 0)));
+  }
+
+  private static ProductRow row(String name, int units) {
+    return new ProductRow(name, 0, 100, units, units, 0, 0, 1);
+  }
+
+  public Set<String> names() {
+    return rows.keySet();
+  }
+
+  public @Nullable Article article(String name) {
+    return rows.get(name);
+  }
+
+  /** Lets the clock reach the opening, or else the close. */
+  public void passTime() {
+    wallMs = isUpcoming() ? OPENS_MS : CLOSES_MS;
+    rows.replaceAll((_, row) -> row.withTerms(Terms.at(row.saleTerms(), wallMs)));
+  }
+
+  public boolean isUpcoming() {
+    return wallMs < OPENS_MS;
+  }
+
+  public boolean isClosed() {
+    return wallMs >= CLOSES_MS;
+  }
+
+  /** Whether a hold was made while the pool was not open. */
+  public boolean tookOutOfTime() {
+    return tookOutOfTime;
+  }
+
+  public long followed() {
+    return followed;
+  }
+
+  public boolean isOpen(UUID holdId) {
+    return open.containsKey(holdId);
+  }
+
+  public List<Hold.InDoubt> openHolds() {
+    return open.values().stream().map(HoldRow::inDoubt).toList();
+  }
+
+  public BasketHold.Answer hold(BasketHold basket) {
+    return BasketRules.hold(inventory, basket, 0);
+  }
+
+  public void release(UUID holdId) {
+    HoldRules.release(inventory, holdId);
+  }
+
+  public void follow(StockMove.Page page) {
+    followed = BasketRules.follow(inventory, followed, 0, page);
+  }
+
+  /**
+   * How a product or pool breaks the promise of exact stock, or null.
+   *
+   * @param reserved the units that are reserved according to the order log, and likewise sold
+   * @param rested this stock after it has learnt everything from the order log
+   */
+  public @Nullable String imbalance(String name, long reserved, long sold, ModelStock rested) {
+    long free = requireNonNull(stocked.get(name)) - reserved - sold;
+    if (sold < 0 || requireNonNull(rows.get(name)).onHand() > free) {
+      return "a unit of " + name + " exists twice";
+    }
+    ProductRow row = requireNonNull(rested.rows.get(name));
+    return figures(row).equals(List.of(free, 0L, reserved, sold))
+        ? null
+        : "the stock at rest is wrong: " + row;
+  }
+
+  private static List<Long> figures(ProductRow row) {
+    return List.of(row.onHand(), row.held(), row.reservedUnits(), row.sold());
+  }
+
+  /** Whether no step has changed this copy of the other stock. */
+  public boolean isSameAs(ModelStock before) {
+    return rows.equals(before.rows)
+        && followed == before.followed
+        && open.size() == before.open.size()
+        && ended.size() == before.ended.size();
+  }
+
+  /** Everything but the versions, on which no decision depends. */
+  @Override
+  public String toString() {
+    return List.of(
+            rows.values().stream().map(ModelStock::figures).toList(),
+            followed,
+            open.values().stream()
+                .map(hold -> List.of(hold.inDoubt(), hold.name(), hold.quantity()))
+                .toList(),
+            ended,
+            wallMs,
+            tookOutOfTime)
+        .toString();
+  }
+}

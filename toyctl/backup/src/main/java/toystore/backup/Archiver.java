@@ -1,0 +1,218 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.message.ArchivedOrders;
+import toystore.protocol.message.LoggedOrder;
+import toystore.runtime.cluster.StatusClient;
+import toystore.runtime.notes.BackupState;
+import toystore.runtime.notes.FollowerNote;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.verify.OrderFence;
+
+/**
+ * Archives the oldest orders of a running store. An archive is a backup. The store drops orders
+ * only after this backup was synced and read back, and drops them in small steps. So the work can
+ * be interrupted at any time, and can be repeated.
+ *
+ * <p>Replicas drop and write 1,000 orders at a time. One large transaction would block all
+ * purchases, and several ranges at once make the file grow sevenfold.
+ *
+ * <p>An archive is a backup to save a second format, and so that a backup always exists from which
+ * the catalog can be restored.
+ *
+ * @param timeout the time limit of each step
+ * @param progress receives a sentence about each step
+ */
+public record Archiver(
+    StoreConfig config, Path data, NodeClient client, Duration timeout, Consumer<String> progress) {
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration MAX_REST = Duration.ofSeconds(1);
+  private static final Duration PROBE_TIME = Duration.ofSeconds(3);
+  private static final int ORDERS_BETWEEN_REPORTS = 100_000;
+
+  /**
+   * The orders that a store has dropped.
+   *
+   * @param directory the archive that was proved to contain them, or null if none was needed
+   * @param archived the number of all dropped orders
+   * @param dropped how many of them this command has dropped
+   */
+  public record Result(@Nullable String directory, long archived, long dropped) {}
+
+  /**
+   * Archives all orders except the newest ones.
+   *
+   * @param keep the number of orders that stay in the store, at least 1
+   */
+  public Result create(BackupDirectory directory, long keep)
+      throws IOException, InterruptedException {
+    OrderFence fence = fence();
+    long end = fence.orders() - keep;
+    long first = client.archived(fence.leader(), timeout).count();
+    if (end <= first) {
+      return new Result(null, first, 0);
+    }
+    requireSpace();
+    awaitFollowers(end);
+    BackupFiles archive =
+        new BackupCreator(config, client, timeout, BackupCreator.ORDERS_PER_FILE, progress)
+            .create(directory, directory);
+    progress.accept("reading the archive back");
+    Map<Long, String> steps = new LinkedHashMap<>();
+    long _ =
+        prove(
+            archive,
+            order -> {
+              long next = order.number() + 1;
+              if (next == end
+                  || (next > first && next < end && next % ArchivedOrders.MAX_DROPPED == 0)) {
+                steps.put(next, order.hash());
+              }
+            });
+    // The archive can be on the disk of a replica.
+    requireSpace();
+    Node leader = fence.leader();
+    for (Map.Entry<Long, String> step : steps.entrySet()) {
+      long begunNanos = System.nanoTime();
+      leader = drop(leader, step.getKey(), step.getValue());
+      // Purchases get the processors and the disks for at least half of the time.
+      Deadline.in(MAX_REST).pause(Duration.ofNanos(System.nanoTime() - begunNanos));
+      if (step.getKey() % ORDERS_BETWEEN_REPORTS == 0) {
+        progress.accept("dropped " + (step.getKey() - first) + " of " + (end - first) + " orders");
+      }
+    }
+    return new Result(archive.directory().toString(), end, end - first);
+  }
+
+  /** A follower cannot copy an order that the store has dropped. */
+  private void awaitFollowers(long orders) throws InterruptedException {
+    StatusClient hosts = new StatusClient(config);
+    Deadline deadline = Deadline.in(timeout);
+    while (true) {
+      List<BackupState> states = new ArrayList<>(List.of(BackupState.read(data)));
+      ParallelTasks.forEach(config.nodes(Role.ORDER), node -> hosts.backups(node, PROBE_TIME))
+          .values()
+          .forEach(answer -> answer.ifPresent(states::add));
+      Optional<FollowerNote> behind =
+          BackupState.copies(states, System.currentTimeMillis()).stream()
+              .filter(copy -> copy.orders() < orders)
+              .findFirst();
+      if (behind.isEmpty()) {
+        return;
+      }
+      if (deadline.passed()) {
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            "nothing was archived",
+            "the copy in "
+                + behind.get().place()
+                + " has only "
+                + behind.get().orders()
+                + " orders; "
+                + behind.get().advice(),
+            "toyctl status");
+      }
+      deadline.pause(PAUSE);
+    }
+  }
+
+  private void requireSpace() throws InterruptedException {
+    ArchiveSpace.require(client.probeAll(config.nodes(Role.ORDER), PROBE_TIME));
+  }
+
+  /** Proves that the store's newest archive in a directory contains all dropped orders. */
+  public Result check(BackupDirectory directory) throws IOException, InterruptedException {
+    List<BackupFiles> all = directory.all();
+    if (!all.isEmpty()) {
+      BackupFiles newest =
+          new StoreHistory(client, timeout)
+              .own(all.stream().map(Moment::of).toList(), List.of(fence().leader()))
+              .getLast()
+              .backup();
+      return new Result(newest.directory().toString(), prove(newest, _ -> {}), 0);
+    }
+    long archived = client.archived(fence().leader(), timeout).count();
+    if (archived > 0) {
+      throw new ToyctlException(
+          ExitCode.VERIFICATION_FAILED,
+          "archive " + directory.path(),
+          "the store has dropped " + archived + " orders, but this directory has no archive",
+          "toyctl archive check --archive OTHER_DIRECTORY");
+    }
+    return new Result(null, 0, 0);
+  }
+
+  private OrderFence fence() throws InterruptedException {
+    return OrderFence.append(config, client, timeout, Deadline.in(timeout));
+  }
+
+  /** Returns the number of orders that the store has dropped. */
+  private long prove(BackupFiles archive, Consumer<LoggedOrder> onOrder)
+      throws IOException, InterruptedException {
+    Node leader = fence().leader();
+    ArchivedOrders archived = client.archived(leader, timeout);
+    List<LoggedOrder> firstKept = client.log(leader, archived.count() - 1, 1, timeout).orders();
+    ArchiveProof.require(archive, archived, firstKept, onOrder);
+    return archived.count();
+  }
+
+  /**
+   * Lets the leader drop the orders before a number, and retries until the time limit.
+   *
+   * @param hash the running hash of the last of these orders in the archive
+   * @return the replica that leads now
+   */
+  private Node drop(Node lastLeader, long end, String hash) throws InterruptedException {
+    Deadline deadline = Deadline.in(timeout);
+    Node leader = lastLeader;
+    while (true) {
+      String reason;
+      try {
+        ApiHttpClient.Response answer =
+            client.post(leader, ApiPaths.ARCHIVE + "?end=" + end + "&hash=" + hash, timeout);
+        if (answer.ok()) {
+          return leader;
+        }
+        reason = answer.errorMessage();
+        if (answer.status() != 421 && answer.status() != 503) {
+          throw notDropped(ExitCode.FAILED, reason);
+        }
+      } catch (IOException e) {
+        reason = leader.name() + " does not answer: " + ErrorText.reason(e);
+      }
+      if (deadline.passed()) {
+        throw notDropped(ExitCode.TIMED_OUT, reason);
+      }
+      deadline.pause(PAUSE);
+      leader = fence().leader();
+    }
+  }
+
+  private static ToyctlException notDropped(int exitCode, String reason) {
+    return new ToyctlException(
+        exitCode,
+        "the store has not dropped all archived orders",
+        reason + "; you can repeat the command",
+        "toyctl status");
+  }
+}

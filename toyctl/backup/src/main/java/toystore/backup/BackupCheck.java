@@ -1,0 +1,183 @@
+package toystore.backup;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.message.Stock;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.Distribution;
+import toystore.toyctl.cluster.process.NodeLauncher;
+import toystore.toyctl.cluster.process.NodePorts;
+import toystore.toyctl.cluster.process.NodeProcess;
+import toystore.toyctl.cluster.verify.Verifier;
+import toystore.toyctl.cluster.verify.VerifyReport;
+
+/**
+ * Checks a backup: restores it to a temporary directory, starts one replica of each group on free
+ * ports, verifies them like {@code toyctl verify}, and compares them with the backup. Then deletes
+ * them.
+ */
+public final class BackupCheck {
+  private static final Duration START_TIME = Duration.ofMinutes(2);
+
+  private final Distribution distribution;
+  private final Duration timeout;
+
+  /**
+   * @param timeout the time limit for each step of the verification
+   */
+  public BackupCheck(Distribution distribution, Duration timeout) {
+    this.distribution = distribution;
+    this.timeout = timeout;
+  }
+
+  /**
+   * Checks a backup.
+   *
+   * @param temporary the directory in which the store is made
+   * @return the result of the verification
+   * @throws ToyctlException if the backup cannot be restored, or if the restored store differs from
+   *     the backup
+   */
+  public VerifyReport check(BackupFiles backup, Path temporary)
+      throws IOException, InterruptedException {
+    Path settings = backup.settings();
+    if (settings != null) {
+      var _ = StoreConfig.loadOnly(settings);
+    }
+    StoreConfig config = NodePorts.withFreePorts(smallest(StoreConfig.load(null)));
+    return CheckDirectory.in(temporary, config.nodes())
+        .use(directory -> restoreAndVerify(backup, config, directory));
+  }
+
+  private VerifyReport restoreAndVerify(BackupFiles backup, StoreConfig config, Path directory)
+      throws IOException, InterruptedException {
+    try (ApiHttpClient http = new ApiHttpClient()) {
+      Path data = CheckDirectory.data(directory);
+      // A refilled product would differ from the backup.
+      Path file = Files.writeString(directory.resolve("check.yaml"), "catalog: {restock-to: 0}");
+      var _ = new BackupRestorer(config, file, distribution).restore(backup, data);
+      return verify(backup, config, data, new NodeClient(http, config));
+    }
+  }
+
+  /**
+   * The settings of a store with one replica in each group. More replicas would read the same
+   * files, which takes most of the time.
+   */
+  private static StoreConfig smallest(StoreConfig config) {
+    List<Node> nodes = Stream.of(Role.values()).map(role -> config.nodes(role).getFirst()).toList();
+    return StoreConfig.load(
+        null,
+        new RecordedSettings(
+            config.cluster(),
+            config.portBase(),
+            1,
+            1,
+            config.replication().engine(),
+            config.security().certificates(),
+            nodes,
+            false,
+            NodeChanges.NONE));
+  }
+
+  private VerifyReport verify(BackupFiles backup, StoreConfig config, Path data, NodeClient client)
+      throws IOException, InterruptedException {
+    Cluster cluster =
+        new Cluster(config, data, () -> new NodeLauncher(distribution, config, null, data), client);
+    List<Node> replicas =
+        config.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
+    Deadline deadline = Deadline.in(START_TIME);
+    List<NodeProcess> started = cluster.launch(replicas, null, deadline);
+    var _ = cluster.awaitReady(replicas, started, deadline);
+    Verifier verifier = new Verifier(config, client, timeout);
+    VerifyReport report = verifier.verify();
+    List<String> differences = new ArrayList<>(verifier.findings());
+    differences.addAll(differences(backup.manifest().orders(), backup.products(), report));
+    if (report.result() != VerifyReport.Result.EQUAL || !differences.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.VERIFICATION_FAILED,
+          "backup " + BackupDirectory.name(backup),
+          "the restored store is not correct: " + String.join("; ", differences),
+          "toyctl backup create");
+    }
+    return report;
+  }
+
+  /** Compares the restored replicas with the backup. */
+  static List<String> differences(
+      BackupManifest.Orders orders, List<Stock> products, VerifyReport report) {
+    List<String> differences = new ArrayList<>();
+    for (VerifyReport.Replica replica : report.replicas()) {
+      boolean sameHash = orders.count() == 0 || orders.hash().equals(replica.hash());
+      if (replica.orders() == null || replica.orders() != orders.count() || !sameHash) {
+        differences.add(
+            replica.node()
+                + " has "
+                + replica.orders()
+                + " orders with the hash "
+                + replica.hash()
+                + ", but the backup has "
+                + orders.count()
+                + " with the hash "
+                + orders.hash());
+      }
+    }
+    Map<Boolean, List<Stock>> arePools =
+        products.stream().collect(Collectors.partitioningBy(row -> row.saleTerms().pool()));
+    differences.addAll(differences("product", requireNonNull(arePools.get(false)), report.stock()));
+    differences.addAll(differences("pool", requireNonNull(arePools.get(true)), report.pools()));
+    return differences;
+  }
+
+  private static List<String> differences(
+      String kind, List<Stock> saved, List<VerifyReport.Product> verified) {
+    List<String> differences = new ArrayList<>();
+    List<String> expected = saved.stream().map(BackupCheck::afterRestore).toList();
+    List<String> restored =
+        verified.stream().map(p -> stock(p.name(), p.stocked(), p.onHand(), p.sold())).toList();
+    for (int i = 0; i < Math.max(expected.size(), restored.size()); i++) {
+      String one = i < expected.size() ? expected.get(i) : "no " + kind;
+      String other = i < restored.size() ? restored.get(i) : "no " + kind;
+      if (!one.equals(other)) {
+        differences.add("the backup has " + one + ", but the restored catalog has " + other);
+      }
+    }
+    return differences;
+  }
+
+  /** A restore ends all reservations. Their units first cover a shortfall. */
+  private static String afterRestore(Stock product) {
+    long paid = Math.min(product.reservedUnits(), requireNonNullElse(product.shortfall(), 0L));
+    return stock(
+        product.name(),
+        product.stocked() - paid,
+        product.onHand() + product.reservedUnits() - paid,
+        product.sold());
+  }
+
+  private static String stock(String name, long stocked, long onHand, long sold) {
+    return name + " (" + stocked + " stocked, " + onHand + " on hand, " + sold + " sold)";
+  }
+}

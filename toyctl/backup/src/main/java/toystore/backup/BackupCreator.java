@@ -1,0 +1,275 @@
+package toystore.backup;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import toystore.client.Deadline;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.Stock;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.verify.CatalogComparison;
+import toystore.toyctl.cluster.verify.OrderFence;
+import toystore.toyctl.cluster.verify.StockReader;
+
+/**
+ * Creates a backup of a running store. The backup contains all orders before one entry of the order
+ * log, and the stock as it is after exactly these orders.
+ *
+ * <p>The entry is a fence, which the order leader appends first. The catalog reports its stock
+ * after that, so this stock accounts for every order before the fence, as held or as sold. It also
+ * accounts for purchases that came later or were never completed. Therefore the backup takes only
+ * the quantity that was ever stocked from the catalog, and computes the sold and reserved
+ * quantities from the orders and the journal. All other pieces are on hand.
+ */
+public final class BackupCreator {
+  /** The number of orders or records in each file of a backup except the last one. */
+  public static final int ORDERS_PER_FILE = 100_000;
+
+  /** A replica that has not applied the fence after this time is not used as the source. */
+  private static final Duration MAX_LAG = Duration.ofSeconds(5);
+
+  private final StoreConfig config;
+  private final NodeClient client;
+  private final Duration timeout;
+  private final int ordersPerFile;
+  private final Consumer<String> progress;
+
+  /**
+   * @param timeout the time limit of each step, for example reading one page of orders
+   * @param ordersPerFile {@link #ORDERS_PER_FILE}, or less in tests
+   * @param progress receives a sentence about each step
+   */
+  public BackupCreator(
+      StoreConfig config,
+      NodeClient client,
+      Duration timeout,
+      int ordersPerFile,
+      Consumer<String> progress) {
+    this.config = config;
+    this.client = client;
+    this.timeout = timeout;
+    this.ordersPerFile = ordersPerFile;
+    this.progress = progress;
+  }
+
+  /**
+   * Creates a backup, and reads it back. Reuses the full files of earlier backups in the directory.
+   *
+   * @param archive provides the archived orders if no earlier backup has them
+   * @throws ToyctlException if the store does not answer, or if neither directory has the archived
+   *     orders
+   */
+  public BackupFiles create(BackupDirectory directory, BackupDirectory archive)
+      throws IOException, InterruptedException {
+    return create(directory, archive, config);
+  }
+
+  /** Creates a backup with the settings of another store, of which the running one is a copy. */
+  public BackupFiles create(
+      BackupDirectory directory, BackupDirectory archive, StoreConfig original)
+      throws IOException, InterruptedException {
+    return directory.create(
+        Instant.now(), incomplete -> write(incomplete, directory, archive, original));
+  }
+
+  private record Cut(OrderFence fence, Stock.Report stock, long timeMs) {}
+
+  /** Finds a fence around which nobody has edited the catalog; see {@link MomentReader}. */
+  private Cut cut(StockReader catalog) throws InterruptedException {
+    List<Stock> before = List.of();
+    Deadline patience = Deadline.in(MomentReader.PATIENCE);
+    for (int tries = 1; ; tries++) {
+      OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
+      Stock.Report stock = catalog.read(Deadline.in(timeout));
+      if (stock == null) {
+        throw ProductHistory.unanswered();
+      }
+      if (differOnlyBySales(before, stock.stock())
+          || (tries >= MomentReader.TRIES && patience.passed())) {
+        return new Cut(fence, stock, System.currentTimeMillis());
+      }
+      before = stock.stock();
+    }
+  }
+
+  private static boolean differOnlyBySales(List<Stock> before, List<Stock> after) {
+    return before.size() == after.size()
+        && IntStream.range(0, before.size())
+            .allMatch(i -> before.get(i).differsOnlyBySales(after.get(i)));
+  }
+
+  private Map<String, Path> write(
+      Path target, BackupDirectory directory, BackupDirectory archive, StoreConfig original)
+      throws IOException, InterruptedException {
+    Consumer<String> warnings = directory.warnings();
+    // These are listed first, so that none of them ends after the fence.
+    List<BackupFiles> present = directory.all();
+    CatalogCheck.requireAgreement(
+        new CatalogComparison(config, client, Deadline.in(MAX_LAG)), warnings);
+    StockReader catalog = new StockReader(config, client);
+    Cut cut = cut(catalog);
+    OrderFence fence = cut.fence();
+    Stock.Report stock = cut.stock();
+    ProductHistory edits = new ProductHistory(catalog, timeout);
+    BackupManifest.Changes changes = ChangesFile.write(target, edits.upTo(stock.stock()));
+
+    List<Node> replicas = sources(fence);
+    StoreHistory history = new StoreHistory(client, timeout);
+    List<BackupFiles> sameOrders =
+        directory.reusable(history.withFirstOrders(present, replicas).reversed());
+    List<BackupFiles> sameJournal =
+        directory.reusable(history.ancestors(present, replicas).reversed());
+    List<BackupFiles> copies = new ArrayList<>(sameOrders);
+    long archived = client.archived(fence.leader(), timeout).count();
+    if (archived > 0) {
+      copies.addAll(history.withFirstOrders(archive.all(), replicas).reversed());
+      if (copies.isEmpty()) {
+        throw lostArchive(archive, archived);
+      }
+    }
+    progress.accept("copying and checking " + fence.orders() + " orders");
+    BackupWriter writer =
+        new BackupWriter(
+            target,
+            ordersPerFile,
+            new RowSources(warnings)
+                .replicas(client, replicas, timeout)
+                .ordersOf(copies)
+                .recordsOf(sameJournal),
+            warnings);
+    RowCopy.Copied orders = writer.orders(fence.orders(), sameOrders);
+    RowCopy.Copied records = writer.records(fence.records(), sameJournal);
+
+    Map<String, Long> sold = new HashMap<>();
+    orders.units().forEach((name, units) -> sold.put(name, units.ordered()));
+    List<Stock> products =
+        afterOrders(stock.stock(), sold, records.units(), stock.records() > fence.records());
+    var head =
+        new OrderHead(
+            fence.index(), fence.orders(), orders.hash(), fence.records(), records.hash());
+    BackupWriter.writeManifest(
+        target,
+        new Moment.State(cut.timeMs(), head, changes.count(), edits.lastOf(changes.count())),
+        orders.files(),
+        records.files(),
+        new BackupWriter.Rest(
+            config.cluster(),
+            BackupFiles.writeProducts(target, products, stock.appliedIndex()),
+            changes,
+            BackupFiles.writeSettings(target, BackupSettings.text(original, warnings))));
+    return writer.prove();
+  }
+
+  /**
+   * The replicas that have all orders before the fence. The leader comes last, because it has more
+   * work than the others.
+   */
+  private List<Node> sources(OrderFence fence) throws InterruptedException {
+    List<Node> followers =
+        config.nodes(Role.ORDER).stream().filter(node -> !node.equals(fence.leader())).toList();
+    List<Node> sources = new ArrayList<>();
+    fence
+        .awaitApplied(followers, client, Deadline.in(MAX_LAG))
+        .forEach(
+            (node, state) -> {
+              if (state.reached()) {
+                sources.add(node);
+              }
+            });
+    sources.add(fence.leader());
+    return sources;
+  }
+
+  private static ToyctlException lostArchive(BackupDirectory archive, long archived) {
+    return new ToyctlException(
+        ExitCode.FAILED,
+        "archive " + archive.path(),
+        "the store has dropped its first "
+            + archived
+            + " orders, and this directory has no intact copy of them",
+        "toyctl archive check --archive DIRECTORY");
+  }
+
+  /**
+   * The stock after exactly the orders of the backup. The journal has all units of the pools.
+   *
+   * @param sold the quantity of each product in these orders
+   * @param ahead whether the stock reflects later records. Units may then have returned and been
+   *     written off, and are a shortfall in the backup
+   */
+  static List<Stock> afterOrders(
+      List<Stock> stock,
+      Map<String, Long> sold,
+      Map<String, JournalChain.Units> journal,
+      boolean ahead) {
+    Set<String> unknown = new TreeSet<>(sold.keySet());
+    unknown.addAll(journal.keySet());
+    List<Stock> after = new ArrayList<>();
+    for (Stock product : stock) {
+      unknown.remove(product.name());
+      JournalChain.Units units = journal.getOrDefault(product.name(), JournalChain.Units.NONE);
+      long ordered =
+          product.saleTerms().pool() ? units.ordered() : sold.getOrDefault(product.name(), 0L);
+      long quantity = ordered - units.returned();
+      long taken = quantity + units.reserved();
+      long known = product.stocked() - requireNonNullElse(product.shortfall(), 0L);
+      if (taken > product.stocked() && !ahead) {
+        throw inconsistent(
+            product.name()
+                + " was stocked "
+                + product.stocked()
+                + " times, but "
+                + quantity
+                + " pieces were sold");
+      }
+      after.add(
+          new Stock(
+              product.name(),
+              product.priceCents(),
+              Math.max(known, taken),
+              Math.max(0, known - taken),
+              0,
+              quantity,
+              product.version(),
+              product.retired(),
+              units.reserved() == 0 ? null : units.reserved(),
+              taken > known ? taken - known : null,
+              product.restock(),
+              product.limit(),
+              product.terms()));
+    }
+    if (!unknown.isEmpty()) {
+      throw inconsistent(
+          "the catalog lacks ordered products or their pools: " + String.join(", ", unknown));
+    }
+    return after;
+  }
+
+  private static ToyctlException inconsistent(String why) {
+    return new ToyctlException(
+        ExitCode.VERIFICATION_FAILED,
+        "the stock does not match the orders",
+        why + "; no backup was created",
+        "toyctl verify");
+  }
+}

@@ -1,0 +1,88 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.OrderHead;
+
+/**
+ * Reads a backup as a restore does, without starting a store. The hash of a file is no proof,
+ * because release 1.2.0 wrote damaged orders into files with right hashes.
+ */
+final class BackupProof {
+  private record Link(String hashBefore, BackupManifest.OrderFile file) {}
+
+  /** The last running hash in each proved file. Another copy of it needs only its SHA-256. */
+  private final Map<Link, String> proved = new HashMap<>();
+
+  /** Throws an exception that names the first missing or damaged part. */
+  void require(BackupFiles backup) throws IOException {
+    OrderHead head = backup.manifest().head();
+    requireRows(RowKind.ORDERS, backup, head.orders(), head.orderHash());
+    requireCatalog(backup);
+    var _ = backup.settings();
+  }
+
+  private void requireRows(RowKind kind, BackupFiles backup, long stated, String lastHash)
+      throws IOException {
+    String hash = RunningHash.START;
+    long count = 0;
+    for (BackupManifest.OrderFile file : kind.files(backup.manifest())) {
+      String known = proved.get(new Link(hash, file));
+      hash = known != null && backup.isIntact(file) ? known : read(kind, backup, file, hash).hash();
+      count += file.count();
+    }
+    if (count != stated || !hash.equals(lastHash)) {
+      throw new IOException(
+          "its " + kind.name().toLowerCase(Locale.ROOT) + " do not end as its manifest states");
+    }
+  }
+
+  /** Checks the files from which a lost catalog is restored. */
+  void requireCatalog(BackupFiles backup) throws IOException {
+    var _ = backup.products();
+    try (ChangesFile changes = backup.changes()) {
+      changes.check();
+    }
+    OrderHead head = backup.manifest().head();
+    requireRows(RowKind.RECORDS, backup, head.records(), head.recordHash());
+  }
+
+  /** Checks only the hashes of the files, which is enough for a backup that was once proved. */
+  static void requireUnchanged(BackupFiles backup) throws IOException {
+    for (BackupManifest.OrderFile file : RowKind.allFiles(backup.manifest())) {
+      requireIntact(backup, file);
+    }
+    var _ = backup.products();
+    backup.changes().close();
+    var _ = backup.settings();
+  }
+
+  private static void requireIntact(BackupFiles backup, BackupManifest.OrderFile file)
+      throws IOException {
+    if (!backup.isIntact(file)) {
+      throw new IOException(file.name() + " was changed or deleted");
+    }
+  }
+
+  /** Checks each row of a file against its running hash. */
+  RowKind.Span read(
+      RowKind kind, BackupFiles backup, BackupManifest.OrderFile file, String hashBefore)
+      throws IOException {
+    requireIntact(backup, file);
+    RowKind.Span span = kind.read(backup, file, hashBefore);
+    proved.put(new Link(hashBefore, file), span.hash());
+    return span;
+  }
+
+  /** The warning about a backup whose proof has failed. */
+  static String damaged(BackupFiles backup, IOException e) {
+    return "the backup " + backup.directory() + " is damaged: " + FailureText.reasonWithPath(e);
+  }
+}

@@ -1,0 +1,364 @@
+package toystore.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.db.log.files.DurableFiles;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.backup.BackupFiles;
+import toystore.runtime.cluster.ProbeResult;
+import toystore.settings.RememberedSettings;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.ClusterFile;
+import toystore.toyctl.cluster.datadir.RestoreDirectory;
+import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.Distribution;
+import toystore.toyctl.cluster.process.NodeLauncher;
+import toystore.toyctl.cluster.process.NodePorts;
+import toystore.toyctl.cluster.process.NodeProcess;
+
+/**
+ * Creates the data directory of a stopped store from a backup. Each replica of this host reads the
+ * backup in a process of its own, and checks the running hash of each order.
+ *
+ * <p>All hosts must write the same bytes, so a restore reads no clock. It gets its time from the
+ * order leader's first record, and the catalog's first entry raises all versions by its own time.
+ *
+ * <p>A restore adds a record that closes all earlier checkouts, and expires the reserved ones.
+ */
+public final class BackupRestorer {
+  /** The time limit only ends a process that hangs. */
+  private static final Duration RESTORE_TIME = Duration.ofHours(6);
+
+  private static final Duration LOCK_TIME = Duration.ofMinutes(1);
+
+  private final StoreConfig config;
+  private final @Nullable Path configFile;
+  private final Distribution distribution;
+
+  /**
+   * @param config the settings of the new store
+   * @param configFile the settings file of the user or of the backup, or null if there is none
+   */
+  public BackupRestorer(StoreConfig config, @Nullable Path configFile, Distribution distribution) {
+    this.config = config;
+    this.configFile = configFile;
+    this.distribution = distribution;
+  }
+
+  /**
+   * Restores a backup. No node starts in the data directory before it is complete.
+   *
+   * @param data the data directory of the new store, which must be empty or not exist
+   * @return the names of the restored replicas
+   * @throws ToyctlException if the directory is not empty, or if the backup cannot be restored
+   */
+  public List<String> restore(BackupFiles backup, Path data)
+      throws IOException, InterruptedException {
+    requireEmpty(data, backup);
+    List<Node> replicas =
+        NodePorts.local(config.nodes()).stream()
+            .filter(node -> node.role() != Role.FRONTEND)
+            .toList();
+    if (replicas.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "no replica belongs to this host",
+          "the settings name the hosts "
+              + String.join(", ", config.nodes().stream().map(Node::host).distinct().toList())
+              + "; restore there, or pass a copy of the settings with other nodes with --config",
+          "less " + ShellWord.quoted(String.valueOf(configFile)));
+    }
+    requireKeys(replicas);
+    boolean isNew = Files.notExists(data);
+    try {
+      Path work = prepare(backup, RestoreDirectory.wholeStore(data), replicas);
+      moveIn(
+          work,
+          data,
+          () -> requireEmpty(data, backup),
+          () -> RestoreDirectory.moveEntries(work, data));
+      DurableFiles.syncDirectory(data.resolve(".."));
+    } finally {
+      if (isNew) {
+        // Only the empty directory of a failed restore can be deleted.
+        var _ = data.toFile().delete();
+      }
+    }
+    return replicas.stream().map(Node::name).toList();
+  }
+
+  /** Each replica reads its key before it reads the backup. */
+  private void requireKeys(List<Node> replicas) {
+    if (!config.security().encrypted()) {
+      return;
+    }
+    CertificateFiles keys = new CertificateFiles(config.security().certificateDirectory());
+    List<String> missing =
+        Stream.concat(Stream.of(keys.authority()), replicas.stream().map(n -> keys.of(n.name())))
+            .filter(Files::notExists)
+            .map(file -> String.valueOf(file.getFileName()))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "the keys of the store",
+          keys.directory()
+              + " lacks "
+              + String.join(", ", missing)
+              + ". A backup has no keys: put your copy there, or create new ones",
+          "toyctl"
+              + (configFile == null ? "" : " --config " + ShellWord.quoted(configFile.toString()))
+              + (Files.exists(keys.authority())
+                  ? " certs issue operator "
+                      + String.join(" ", config.nodes().stream().map(Node::name).toList())
+                  : " certs init"));
+    }
+  }
+
+  /** The backups that the running store continues, or else all. */
+  public MomentChoice.Candidates ownBackups(NodeClient client, Duration timeout) {
+    return all -> new StoreHistory(client, timeout).own(all, config.nodes(Role.ORDER));
+  }
+
+  /**
+   * Restores only the catalog of a store that has lost it. Before the catalog sells again, it
+   * requests the orders that are newer than the backup, and corrects its stock.
+   *
+   * @param data the data directory of the store
+   * @param client sends requests to the order replicas, of which at least one must run
+   * @param timeout the time limit for a request
+   * @return the names of the restored catalog replicas, which are those of this host
+   * @throws ToyctlException if a catalog replica still has files or runs, or if the backup belongs
+   *     to another store
+   */
+  public List<String> restoreCatalog(
+      BackupFiles backup, Path data, NodeClient client, Duration timeout)
+      throws IOException, InterruptedException {
+    List<Node> catalogs = NodePorts.local(config.nodes(Role.CATALOG));
+    if (catalogs.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--catalog", "no catalog replica belongs to this host", "toyctl status");
+    }
+    requireSameStore(backup, client, timeout);
+    requireNoSurvivor(catalogs.getFirst(), client, timeout);
+    requireLost(catalogs, data);
+    Path work = prepare(backup, data.resolve(catalogs.getFirst().name()), catalogs);
+    moveIn(
+        work,
+        data,
+        () -> requireLost(catalogs, data),
+        () -> {
+          for (Node catalog : catalogs) {
+            RestoreDirectory.move(work.resolve(catalog.name()), data.resolve(catalog.name()));
+          }
+        });
+    return catalogs.stream().map(Node::name).toList();
+  }
+
+  /** A restored replica has a new log, so it must not join a group that has the old one. */
+  private void requireNoSurvivor(Node lost, NodeClient client, Duration timeout)
+      throws InterruptedException {
+    List<Node> group = config.nodes(Role.CATALOG);
+    for (Node catalog : group) {
+      if (group.size() > 1 && client.probe(catalog, timeout) instanceof ProbeResult.Answered) {
+        throw new ToyctlException(
+            ExitCode.IN_USE,
+            "--catalog",
+            catalog.name()
+                + " runs. Catalog replicas copy lost data from each other; restore them only if"
+                + " all of them have lost their files",
+            "toyctl heal " + lost.name());
+      }
+    }
+  }
+
+  private static void requireLost(List<Node> catalogs, Path data) throws IOException {
+    for (Node catalog : catalogs) {
+      requireLost(catalog, data);
+    }
+  }
+
+  /**
+   * Requires that the catalog has no files and no process. A process whose files were deleted
+   * continues to run without them.
+   */
+  private static void requireLost(Node catalog, Path data) throws IOException {
+    Path directory = data.resolve(catalog.name());
+    if (RestoreDirectory.content(directory, _ -> false).isPresent()) {
+      throw new ToyctlException(
+          ExitCode.IN_USE,
+          "catalog",
+          directory
+              + " exists. A restore never replaces a catalog; stop the node, and rename the"
+              + " directory",
+          "toyctl stop "
+              + catalog.name()
+              + " && mv "
+              + ShellWord.quoted(directory)
+              + " "
+              + ShellWord.quoted(directory + "-lost"));
+    }
+    if (new RunFiles(data).process(catalog.name()).isPresent()) {
+      throw new ToyctlException(
+          ExitCode.IN_USE,
+          catalog.name(),
+          "the node still runs, and does not use restored files",
+          "toyctl stop " + catalog.name());
+    }
+  }
+
+  private void requireSameStore(BackupFiles backup, NodeClient client, Duration timeout)
+      throws InterruptedException {
+    StoreHistory history = new StoreHistory(client, timeout);
+    for (Node replica : history.ofStore(config.nodes(Role.ORDER))) {
+      try {
+        long archived = client.archived(replica, timeout).count();
+        if (backup.manifest().orders().count() < archived) {
+          throw new ToyctlException(
+              ExitCode.USAGE,
+              "backup " + BackupDirectory.name(backup),
+              "this backup lacks archived orders, so the catalog could not correct its stock",
+              "toyctl backup restore --catalog --dir ARCHIVE_DIRECTORY");
+        }
+        if (!history.continues(backup.manifest().head(), replica)) {
+          throw new ToyctlException(
+              ExitCode.USAGE,
+              "backup " + BackupDirectory.name(backup),
+              "the orders in this backup are not the first orders of " + replica.name(),
+              "toyctl backup list");
+        }
+        return;
+      } catch (IOException _) {
+        // Another replica may answer.
+      }
+    }
+    throw new ToyctlException(
+        ExitCode.NOT_RUNNING,
+        "--catalog",
+        "no order replica answers, so the backup cannot be compared with the orders",
+        "toyctl start "
+            + String.join(" ", config.nodes(Role.ORDER).stream().map(Node::name).toList()));
+  }
+
+  /** Restores replicas to a temporary directory beside the target, and returns this directory. */
+  private Path prepare(BackupFiles backup, Path target, List<Node> replicas)
+      throws IOException, InterruptedException {
+    RestoreDirectory.deleteAbandoned(target);
+    Path work = RestoreDirectory.of(target);
+    boolean complete = false;
+    try {
+      Files.createDirectories(work);
+      ClusterFile.claim(work, config);
+      if (configFile != null && BackupSettings.isIn(backup, configFile)) {
+        RememberedSettings.rememberCopy(work, configFile);
+      } else if (configFile != null) {
+        RememberedSettings.remember(work, configFile);
+      }
+      restoreReplicas(backup, work, replicas);
+      DurableFiles.syncAll(work);
+      complete = true;
+      return work;
+    } catch (IOException e) {
+      throw new IOException(
+          "nothing was restored to " + work.getParent() + ": " + FailureText.reasonWithPath(e), e);
+    } finally {
+      if (!complete) {
+        DurableFiles.deleteTree(work);
+      }
+    }
+  }
+
+  @FunctionalInterface
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  /**
+   * Moves restored files to their places, unless another command was faster. If the move fails, the
+   * temporary directory stays, and shows that the data directory is incomplete.
+   */
+  private static void moveIn(Path work, Path data, Step check, Step move)
+      throws IOException, InterruptedException {
+    boolean partlyMoved = false;
+    try (Closeable _ = new RunFiles(data).lock(Deadline.in(LOCK_TIME))) {
+      check.run();
+      partlyMoved = true;
+      move.run();
+      partlyMoved = false;
+    } finally {
+      if (!partlyMoved) {
+        DurableFiles.deleteTree(work);
+        DurableFiles.syncDirectory(data);
+      }
+    }
+  }
+
+  /** The settings file and the keys may be in the directory, as on the volume of a container. */
+  private void requireEmpty(Path data, BackupFiles backup) throws IOException {
+    var _ = ClusterFile.read(data);
+    List<Path> kept =
+        Stream.of(configFile == null ? "" : configFile.toString(), config.security().certificates())
+            .filter(name -> !name.isEmpty())
+            .map(name -> Path.of(name).toAbsolutePath().normalize())
+            .toList();
+    Optional<Path> present =
+        RestoreDirectory.content(data, path -> kept.contains(path.toAbsolutePath().normalize()));
+    if (present.isPresent()) {
+      throw new ToyctlException(
+          ExitCode.IN_USE,
+          "data directory " + data,
+          "the directory is not empty: it contains "
+              + data.relativize(present.get())
+              + ". A restore never replaces a store, so stop it and move the directory aside",
+          "toyctl --data OTHER_DIRECTORY backup restore "
+              + ShellWord.quoted(BackupDirectory.name(backup))
+              + " --dir "
+              + ShellWord.quoted(backup.directory().toAbsolutePath().resolveSibling("")));
+    }
+  }
+
+  private void restoreReplicas(BackupFiles backup, Path data, List<Node> replicas)
+      throws IOException, InterruptedException {
+    NodeLauncher launcher = new NodeLauncher(distribution, config, configFile, data);
+    List<NodeProcess> processes = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    try {
+      for (Node replica : replicas) {
+        processes.add(launcher.launchRestore(replica, backup.directory()));
+      }
+      Deadline deadline = Deadline.in(RESTORE_TIME);
+      for (NodeProcess process : processes) {
+        String failure = process.awaitTask(deadline);
+        if (failure != null) {
+          failures.add(failure);
+        }
+      }
+    } finally {
+      // A process that still ran would create files while they are deleted.
+      processes.forEach(process -> CheckDirectory.kill(process.process().toHandle()));
+    }
+    if (!failures.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "backup " + BackupDirectory.name(backup),
+          "the backup was not restored to " + data.getParent() + ": " + String.join("; ", failures),
+          "toyctl backup list");
+    }
+  }
+}

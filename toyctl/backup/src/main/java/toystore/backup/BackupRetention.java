@@ -1,0 +1,131 @@
+package toystore.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/**
+ * Deletes old backups. Whatever the clock says, a minimum number stays, and only those count that
+ * were just read without a fault. A backup also stays if it has something that the newest intact
+ * one lacks, or if somebody has renamed it. A backup is as old as its newest piece.
+ *
+ * @param progress receives a sentence about each deleted backup
+ */
+public record BackupRetention(
+    BackupDirectory directory, Duration keepFor, int minimum, Consumer<String> progress) {
+  /** Two backups in a row share no file, and a disk with room for three never stays full. */
+  public static final int MINIMUM = 2;
+
+  /** The order in which the backups of one store were made. It needs no clock. */
+  static final Comparator<BackupFiles> HISTORY =
+      Comparator.comparing(
+          BackupFiles::manifest,
+          Comparator.comparingLong(BackupManifest::records)
+              .thenComparingLong(backup -> backup.orders().count())
+              .thenComparingLong(backup -> backup.orders().logIndex()));
+
+  /** Deletes what a backup that was just created makes unnecessary. */
+  public void deleteAfter(BackupFiles created) throws IOException {
+    try (Closeable _ = directory.lock()) {
+      List<BackupFiles> others = candidates(created.manifest().store());
+      // Another process may have deleted the new backup since it was created.
+      if (others.removeIf(backup -> backup.directory().equals(created.directory()))) {
+        var _ = deleteBefore(created, others, new BackupProof());
+      }
+    }
+  }
+
+  /** Deletes old backups of a running store without a new one. Returns whether there were any. */
+  public boolean makeRoom(StoreConfig config, NodeClient client, Duration timeout)
+      throws IOException, InterruptedException {
+    try (Closeable _ = directory.lock()) {
+      List<BackupFiles> own =
+          new StoreHistory(client, timeout)
+              .ancestors(candidates(config.cluster()), config.nodes(Role.ORDER));
+      BackupProof proof = new BackupProof();
+      for (int i = own.size() - 1; i > 0; i--) {
+        if (isIntact(own.get(i), proof)) {
+          return deleteBefore(own.get(i), own.subList(0, i), proof);
+        }
+      }
+      return false;
+    }
+  }
+
+  private List<BackupFiles> candidates(String store) throws IOException {
+    List<BackupFiles> all = new ArrayList<>(directory.all());
+    all.removeIf(
+        backup ->
+            BackupDirectory.timeInName(backup) == null || !backup.manifest().store().equals(store));
+    all.sort(HISTORY);
+    return all;
+  }
+
+  private boolean deleteBefore(BackupFiles newest, List<BackupFiles> others, BackupProof proof)
+      throws IOException {
+    List<Moment> ends = new ArrayList<>();
+    for (BackupFiles other : others) {
+      ends.add(new Pieces(directory, other).newest());
+    }
+    ends.removeAll(BackupHistory.notContainedIn(newest, ends));
+    List<BackupFiles> older = ends.stream().map(Moment::backup).toList();
+    List<BackupFiles> doomed = new ArrayList<>(older.subList(0, expired(ends)));
+    int intact = 1;
+    for (BackupFiles backup : older.reversed()) {
+      if (!doomed.isEmpty() && intact < minimum) {
+        // A damaged one stays too, because the fault may be that of a share, and pass.
+        doomed.remove(backup);
+        intact += isIntact(backup, proof) ? 1 : 0;
+      }
+    }
+    for (BackupFiles backup : doomed) {
+      directory.delete(backup);
+      progress.accept("deleted the old backup " + BackupDirectory.name(backup));
+    }
+    return !doomed.isEmpty();
+  }
+
+  /**
+   * How many of the first backups are too old. One that follows a young backup is young, whatever
+   * its date. One with a date in the future expires with the next backup.
+   */
+  private int expired(List<Moment> backups) {
+    Instant now = Instant.now();
+    int expired = 0;
+    for (int i = 0; i < backups.size(); i++) {
+      Moment end = backups.get(i);
+      Instant time =
+          end.piece() > 0
+              ? Instant.ofEpochMilli(end.state().timeMs())
+              : requireNonNull(BackupDirectory.timeInName(end.backup()));
+      if (time.isBefore(now.minus(keepFor))) {
+        expired = i + 1;
+      } else if (!time.isAfter(now)) {
+        break;
+      }
+    }
+    return expired;
+  }
+
+  private boolean isIntact(BackupFiles backup, BackupProof proof) {
+    try {
+      proof.require(directory.fetch(backup));
+      return true;
+    } catch (IOException e) {
+      directory.warnings().accept(BackupProof.damaged(backup, e));
+      return false;
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.backup.BackupFiles;
+import toystore.runtime.cluster.NodeSettings;
+import toystore.runtime.cluster.StatusClient;
+import toystore.settings.ConfigException;
+import toystore.settings.Role;
+import toystore.settings.SavedSettings;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** Puts the settings of a store into a backup, and chooses those of a restored store. */
+public final class BackupSettings {
+  private static final Duration ANSWER_TIME = Duration.ofSeconds(5);
+
+  /** The settings that decide what is sold and to whom. */
+  private static final String VITAL = "catalog[.]restock-to|security[.].*";
+
+  private BackupSettings() {}
+
+  /**
+   * Returns the settings with which the nodes run. They can differ from those of this process, for
+   * example through environment variables.
+   */
+  static String text(StoreConfig config, Consumer<String> warnings)
+      throws IOException, InterruptedException {
+    StatusClient client = new StatusClient(config);
+    Map<Node, Optional<NodeSettings>> answers =
+        ParallelTasks.forEach(config.nodes(), node -> client.settings(node, ANSWER_TIME));
+    if (answers.values().stream().allMatch(Optional::isEmpty)) {
+      warnings.accept("no node reports its settings, so the backup has those of this host");
+    }
+    Map<String, String> running = new TreeMap<>();
+    for (String key : config.sharedValues().keySet()) {
+      List<String> values =
+          answers.entrySet().stream()
+              .sorted(Comparator.comparing(answer -> answer.getKey().role() != user(key)))
+              .flatMap(answer -> answer.getValue().map(all -> all.values().get(key)).stream())
+              .distinct()
+              .toList();
+      if (!values.isEmpty()) {
+        running.put(key, values.getFirst());
+      }
+      if (values.size() > 1) {
+        warnings.accept(
+            "the nodes differ in " + key + "; the backup has '" + values.getFirst() + "'");
+      }
+    }
+    return SavedSettings.text(config, running);
+  }
+
+  /** The role whose value of a setting counts most. */
+  private static Role user(String key) {
+    if (key.startsWith("catalog.")) {
+      return Role.CATALOG;
+    }
+    return key.matches("(security|http|cache|tracing)[.].*") ? Role.FRONTEND : Role.ORDER;
+  }
+
+  /**
+   * The settings file of the store that is restored from a backup, or null for the defaults.
+   *
+   * @param given the file of the option {@code --config}, or null
+   * @throws ToyctlException if the backup's file is needed and damaged, or if the given file would
+   *     silently change what is sold or to whom
+   */
+  public static @Nullable Path forRestore(
+      BackupFiles backup, @Nullable Path given, Consumer<String> warnings) {
+    Path saved;
+    try {
+      saved = backup.settings();
+    } catch (IOException e) {
+      String why = "its settings cannot be used: " + ErrorText.reason(e);
+      if (given == null) {
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            "backup " + BackupDirectory.name(backup),
+            why + "; name a settings file with --config",
+            "toyctl backup restore --help",
+            e);
+      }
+      warnings.accept("the backup is damaged; " + why);
+      return given;
+    }
+    if (saved == null && given == null) {
+      warnings.accept(
+          "this backup has no settings, so the store gets the defaults, and refills sold-out"
+              + " products; if it had a settings file, start it with --config");
+    }
+    if (saved != null && given != null) {
+      requireComplete(given, saved, warnings);
+      List<String> before = hosts(StoreConfig.load(saved));
+      List<String> now = hosts(StoreConfig.load(given));
+      // A file without any of these hosts moves the store on purpose.
+      if (!now.equals(before) && !Collections.disjoint(now, before)) {
+        warnings.accept(
+            "%s has the hosts %s, but the backup has %s; if the file is from before a host was replaced, run 'toyctl down --wipe', and restore without --config"
+                .formatted(given, String.join(", ", now), String.join(", ", before)));
+      }
+    }
+    return given == null ? saved : given;
+  }
+
+  public static List<String> hosts(StoreConfig config) {
+    return config.nodes().stream().map(Node::host).distinct().sorted().toList();
+  }
+
+  private static void requireComplete(Path given, Path saved, Consumer<String> warnings) {
+    Map<String, String> omitted = SavedSettings.omittedBy(given, saved);
+    String lacks =
+        omitted.entrySet().stream()
+            .map(setting -> setting.getKey() + ": " + setting.getValue())
+            .collect(Collectors.joining(", ", given + " lacks settings of the backup (", ")"));
+    if (omitted.keySet().stream().anyMatch(key -> key.matches(VITAL))) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--config",
+          lacks + "; give them these or other values there, or restore without --config",
+          "less " + ShellWord.quoted(saved.toString()));
+    }
+    if (!omitted.isEmpty()) {
+      warnings.accept(lacks + ", so they get their defaults");
+    }
+  }
+
+  /**
+   * The zone of the store's pages, by a given settings file or the newest backup, or else the local
+   * one.
+   */
+  public static ZoneId zone(BackupDirectory directory, @Nullable Path given) throws IOException {
+    String zone = given == null ? null : StoreConfig.load(given).zone();
+    for (Iterator<BackupFiles> all = directory.all(_ -> {}).reversed().iterator();
+        zone == null && all.hasNext(); ) {
+      BackupFiles backup = all.next();
+      try {
+        directory.target().fetch(backup.directory().resolve("settings.yaml"));
+        Path saved = backup.settings();
+        zone = saved == null ? "" : StoreConfig.load(saved).zone();
+      } catch (IOException | ConfigException _) {
+        // An older backup most likely has the same zone.
+      }
+    }
+    return zone == null || zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone);
+  }
+
+  /** Whether a file is a part of a backup, which may be deleted while the store needs the file. */
+  static boolean isIn(BackupFiles backup, Path file) throws IOException {
+    return file.toRealPath().startsWith(backup.directory().toRealPath());
+  }
+}

@@ -1,0 +1,133 @@
+package toystore.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.backup.BackupFiles;
+
+/**
+ * Compares the store with the other backups, reads the followed one back, and joins its pieces. All
+ * this takes far longer than a round of the follower, so it has a thread of its own. Not
+ * thread-safe.
+ */
+final class BackupUpkeep implements AutoCloseable {
+  private static final Duration BETWEEN_JOINS = Duration.ofMinutes(5);
+
+  /** A host that was given up can return, and add its sales to its old backup. */
+  private static final Duration BETWEEN_COMPARISONS = Duration.ofHours(1);
+
+  private final BackupFollower.Surroundings surroundings;
+  private final BackupFollower.Limits limits;
+  private final BiConsumer<String, String> onDamage;
+  private final Runnable onJoined;
+  private final ExecutorService background =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("backup-upkeep").factory());
+
+  /** Up to this moment, a backup has been read back. */
+  private volatile @Nullable Moment proved;
+
+  private Future<?> running = CompletableFuture.completedFuture(null);
+  private Deadline next = Deadline.in(Duration.ZERO);
+  private volatile Deadline nextComparison = Deadline.in(Duration.ZERO);
+
+  /**
+   * @param onDamage gets the name of a backup, and what is wrong with it
+   */
+  BackupUpkeep(
+      BackupFollower.Surroundings surroundings,
+      BackupFollower.Limits limits,
+      BiConsumer<String, String> onDamage,
+      Runnable onJoined) {
+    this.surroundings = surroundings;
+    this.limits = limits;
+    this.onDamage = onDamage;
+    this.onJoined = onJoined;
+  }
+
+  /** Spares the reading of a backup that was checked when it was made. */
+  void trust(BackupFiles created) {
+    proved = Moment.of(created);
+  }
+
+  void makeDue() {
+    nextComparison = Deadline.in(Duration.ZERO);
+    next = Deadline.in(Duration.ZERO);
+  }
+
+  /** Begins what is due for the backup of this moment, unless earlier work still runs. */
+  void beginIfDue(Moment moment) {
+    long ageMs = Math.abs(moment.state().timeMs() - Moment.of(moment.backup()).state().timeMs());
+    boolean joins =
+        moment.piece() >= limits.pieces()
+            || (moment.piece() > 1 && ageMs >= limits.age().toMillis());
+    if (running.isDone() && next.passed()) {
+      next = Deadline.in(joins ? BETWEEN_JOINS : limits.inspection().multipliedBy(5));
+      running =
+          background.submit(
+              () -> keepUp(BackupDirectory.name(moment.backup()), moment.piece(), joins));
+    }
+  }
+
+  private void keepUp(String name, long piece, boolean joins) {
+    try (BackupDirectory place = surroundings.open()) {
+      if (nextComparison.passed()) {
+        nextComparison = Deadline.in(BETWEEN_COMPARISONS);
+        if (!surroundings.compare(place)) {
+          nextComparison = Deadline.in(Duration.ZERO);
+        }
+      }
+      Moment moment;
+      try {
+        place.target().fetch(place.path().resolve(name).resolve(BackupFiles.MANIFEST));
+        BackupFiles backup = BackupFiles.open(place.path().resolve(name));
+        Moment checked = proved;
+        if (joins || checked == null || !checked.backup().manifest().equals(backup.manifest())) {
+          BackupProof.requireUnchanged(place.fetch(backup));
+          checked = Moment.of(backup);
+        }
+        moment = new Pieces(place, backup).checkAfter(checked, piece);
+      } catch (IOException | Pieces.GapException e) {
+        if (!background.isShutdown()) {
+          onDamage.accept(
+              name,
+              place.shown(
+                  "the backup "
+                      + name
+                      + " is damaged: "
+                      + FailureText.reasonWithPath(
+                          e instanceof IOException ? e : requireNonNull(e.getCause()))));
+        }
+        return;
+      }
+      proved = moment;
+      if (joins) {
+        surroundings.join(place, () -> PieceJoin.intoBase(place, moment, limits.rowsPerFile()));
+        onJoined.run();
+      }
+    } catch (IOException | RuntimeException e) {
+      surroundings.warn(
+          "the pieces of "
+              + name
+              + " were not checked and joined: "
+              + FailureText.reasonWithPath(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    background.shutdownNow();
+    background.close();
+  }
+}

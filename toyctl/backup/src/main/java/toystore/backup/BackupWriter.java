@@ -1,0 +1,122 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.BackupManifest.OrderFile;
+import toystore.protocol.backup.JournalFileWriter;
+import toystore.protocol.backup.OrderChain;
+import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
+
+/** Writes the orders, the records and the manifest of a new backup, and reads them back. */
+final class BackupWriter {
+  private final BackupProof proof = new BackupProof();
+  private final Map<String, Path> reused = new HashMap<>();
+  private final Path target;
+  private final int rowsPerFile;
+  private final RowSources sources;
+  private final Consumer<String> warnings;
+
+  BackupWriter(Path target, int rowsPerFile, RowSources sources, Consumer<String> warnings) {
+    this.target = target;
+    this.rowsPerFile = rowsPerFile;
+    this.sources = sources;
+    this.warnings = warnings;
+  }
+
+  RowCopy.Copied orders(long all, List<BackupFiles> earlier)
+      throws IOException, InterruptedException {
+    try (CheckedRows<LoggedOrder> rows = sources.orders()) {
+      return copy(
+          RowKind.ORDERS,
+          all,
+          earlier,
+          (first, hash, count) -> {
+            OrderChain chain = new OrderChain(first, hash);
+            try (OrderFileWriter file = new OrderFileWriter(target, first)) {
+              while (file.count() < count) {
+                file.write(rows.read(chain.next(), chain::add));
+              }
+              return new RowKind.Span(file.finish(), chain);
+            }
+          });
+    }
+  }
+
+  RowCopy.Copied records(long all, List<BackupFiles> earlier)
+      throws IOException, InterruptedException {
+    try (CheckedRows<JournalRecord> rows = sources.records()) {
+      return copy(
+          RowKind.RECORDS,
+          all,
+          earlier,
+          (first, hash, count) -> {
+            JournalChain chain = new JournalChain(first, hash);
+            try (JournalFileWriter file = new JournalFileWriter(target, first)) {
+              while (chain.next() < first + count) {
+                file.write(rows.read(chain.next(), chain::add));
+              }
+              return new RowKind.Span(file.finish(), chain.hash(), chain.units());
+            }
+          });
+    }
+  }
+
+  private RowCopy.Copied copy(
+      RowKind kind, long all, List<BackupFiles> earlier, RowCopy.NewFile file)
+      throws IOException, InterruptedException {
+    RowCopy.Copied copied =
+        new RowCopy(kind, target, rowsPerFile, proof, warnings).copy(all, earlier, file);
+    reused.putAll(copied.reused());
+    return copied;
+  }
+
+  /**
+   * Proves the backup, which has its manifest. Returns what a {@link BackupDirectory.Writer} does.
+   */
+  Map<String, Path> prove() throws IOException {
+    BackupFiles written = BackupFiles.open(target);
+    proof.require(written);
+    CatalogCheck.comparePrices(written, warnings);
+    return reused;
+  }
+
+  /** The parts of a manifest besides the orders and records. */
+  record Rest(
+      String store,
+      BackupManifest.Products products,
+      BackupManifest.Changes changes,
+      BackupManifest.@Nullable Settings settings) {}
+
+  static void writeManifest(
+      Path target, Moment.State state, List<OrderFile> orders, List<OrderFile> records, Rest rest)
+      throws IOException {
+    OrderHead head = state.head();
+    BackupFiles.writeManifest(
+        target,
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            Instant.ofEpochSecond(state.timeMs() / 1000).toString(),
+            rest.store(),
+            new BackupManifest.Orders(head.orders(), head.orderHash(), head.index(), orders),
+            rest.products(),
+            rest.changes(),
+            records.isEmpty() ? null : BackupManifest.Journal.of(records, head.recordHash()),
+            rest.settings(),
+            new BackupManifest.Taken(
+                state.timeMs(),
+                state.lastChange(),
+                BackupHistory.storeId(target, orders, records))));
+  }
+}

@@ -1,0 +1,144 @@
+package toystore.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.Stock;
+import toystore.toyctl.cluster.ToyctlException;
+
+/**
+ * Finds the rows of a damaged backup in the others, so that its pieces can be restored. The first
+ * piece states how these rows must end, and has all products and the settings.
+ */
+final class BaseRepair implements PieceFile.Sink {
+  private final List<Stock> products = new ArrayList<>();
+  private PieceFile.@Nullable Header first;
+
+  private BaseRepair() {}
+
+  /**
+   * Stands in for a backup whose manifest cannot be read, or is null if it has no first piece. None
+   * of its files counts as intact.
+   *
+   * @param other a backup in the same directory
+   */
+  static @Nullable BackupFiles withoutManifest(
+      BackupDirectory directory, Path backup, BackupFiles other) {
+    BaseRepair piece = new BaseRepair();
+    try {
+      var _ =
+          new Pieces(directory, BackupFiles.assuming(backup, other.manifest()))
+              .read(1, null, piece);
+    } catch (IOException _) {
+      return null;
+    }
+    Moment.State state = requireNonNull(piece.first).before();
+    OrderHead head = state.head();
+    String unknown = BackupFiles.MANIFEST;
+    return BackupFiles.assuming(
+        backup,
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            Instant.ofEpochSecond(state.timeMs() / 1000).toString(),
+            other.manifest().store(),
+            new BackupManifest.Orders(head.orders(), head.orderHash(), head.index(), List.of()),
+            new BackupManifest.Products(unknown, 0, 0, ""),
+            new BackupManifest.Changes(unknown, state.changes(), ""),
+            new BackupManifest.Journal(unknown, head.records(), head.recordHash(), "", null),
+            null,
+            new BackupManifest.Taken(state.timeMs(), state.lastChange(), null)));
+  }
+
+  /**
+   * A temporary copy of a backup with pieces if it is damaged and can be repaired, or else itself.
+   */
+  static BackupFiles intact(BackupDirectory directory, BackupFiles base)
+      throws IOException, InterruptedException {
+    BaseRepair piece = new BaseRepair();
+    try {
+      var _ = new Pieces(directory, base).read(1, null, piece);
+    } catch (PieceFile.UnreadableException _) {
+      return base;
+    }
+    PieceFile.Header first = requireNonNull(piece.first);
+    try {
+      BackupProof.requireUnchanged(base);
+      if (first.whole() && !first.before().equals(Moment.of(base).state())) {
+        throw new IOException(BackupFiles.MANIFEST + " does not fit the first piece");
+      }
+      return base;
+    } catch (IOException damage) {
+      for (Moment donor : donors(directory, base)) {
+        BackupFiles repaired = piece.tryWith(directory, base, donor, first);
+        if (repaired != null) {
+          directory
+              .warnings()
+              .accept(
+                  BackupProof.damaged(base, damage) + "; its rows were taken from " + donor.name());
+          return repaired;
+        }
+      }
+      return base;
+    }
+  }
+
+  /**
+   * The backup's own intact files can be enough. Its neighbours are most likely to have the rest.
+   */
+  private static List<Moment> donors(BackupDirectory directory, BackupFiles base)
+      throws IOException {
+    List<Moment> donors = new ArrayList<>(List.of(Moment.of(base)));
+    for (BackupFiles other : directory.all(_ -> {})) {
+      if (!other.directory().equals(base.directory())) {
+        donors.add(new Pieces(directory, other).newest());
+      }
+    }
+    donors.sort(Comparator.comparingLong(one -> Math.abs(one.rows() - Moment.of(base).rows())));
+    return donors;
+  }
+
+  private @Nullable BackupFiles tryWith(
+      BackupDirectory directory, BackupFiles base, Moment donor, PieceFile.Header first)
+      throws InterruptedException {
+    try {
+      BackupFiles other = PieceJoin.join(directory, directory.fetch(donor.backup()), donor);
+      List<BackupFiles> both = List.of(base, other);
+      RowSources rows = new RowSources(_ -> {}).ordersOf(both).recordsOf(both);
+      BackupFiles repaired =
+          new PartialBackup(
+                  rows, hasChanges(base, first) ? base : other, products, first.settings())
+              .write(directory, BackupDirectory.name(base) + "+0", first.before());
+      return Moment.of(repaired).state().equals(first.before()) ? repaired : null;
+    } catch (IOException | ToyctlException _) {
+      return null;
+    }
+  }
+
+  private static boolean hasChanges(BackupFiles base, PieceFile.Header first) {
+    try (ChangesFile _ = base.changes()) {
+      return base.manifest().changes().count() == first.before().changes();
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  @Override
+  public void header(PieceFile.Header header) {
+    first = header;
+  }
+
+  @Override
+  public void product(Stock product) {
+    products.add(product);
+  }
+}

@@ -1,0 +1,63 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.message.Stock;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.verify.CatalogComparison;
+import toystore.toyctl.cluster.verify.VerifyReport;
+
+/** Looks for damage in the products of a backup, which have no running hash. */
+final class CatalogCheck {
+  private CatalogCheck() {}
+
+  /** Refuses a leader that most catalog replicas contradict, and warns of other differences. */
+  static void requireAgreement(CatalogComparison comparison, Consumer<String> warnings)
+      throws InterruptedException {
+    List<VerifyReport.Result> results =
+        comparison.compare().stream().map(VerifyReport.Catalog::result).toList();
+    int diverged = Collections.frequency(results, VerifyReport.Result.DIVERGED);
+    if (diverged > Collections.frequency(results, VerifyReport.Result.EQUAL)) {
+      throw new ToyctlException(
+          ExitCode.VERIFICATION_FAILED,
+          "the leader of the catalog is damaged",
+          String.join("; ", comparison.findings()) + "; no backup was created",
+          "toyctl verify");
+    }
+    if (diverged > 0) {
+      comparison.findings().forEach(warnings);
+    }
+  }
+
+  /** Only warns, because either price can be the damaged one, and the orders need their backup. */
+  static void comparePrices(BackupFiles backup, Consumer<String> warnings) throws IOException {
+    Map<String, Long> prices = new HashMap<>();
+    try (ChangesFile changes = backup.changes()) {
+      for (var page = changes.nextPage(); !page.isEmpty(); page = changes.nextPage()) {
+        for (ProductChangeLine line : page) {
+          ProductChanges.Action action = line.recorded().change().action();
+          if (action == ProductChanges.Action.ADD || action == ProductChanges.Action.PRICE) {
+            prices.put(line.name(), line.priceCents());
+          }
+        }
+      }
+    }
+    for (Stock product : backup.products()) {
+      long set = prices.getOrDefault(product.name(), product.priceCents());
+      if (set != product.priceCents()) {
+        warnings.accept(
+            "the price of %s is %d cents, but its last change says %d; set the price again"
+                .formatted(product.name(), product.priceCents(), set));
+      }
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package toystore.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
+
+/**
+ * Tells whether a store, or a moment that is restored, has a row of a backup. A running hash
+ * depends on all earlier rows, so one row answers for all before it. A source that fails causes an
+ * {@link UncheckedIOException}, so that nobody takes it for damage in the backup.
+ */
+final class KeptRows implements Closeable {
+  private final OrderHead head;
+  private final long archived;
+  private final CheckedRows<LoggedOrder> orders;
+  private final CheckedRows<JournalRecord> records;
+
+  /**
+   * @param archived the number of orders that the store has dropped on purpose
+   */
+  KeptRows(OrderHead head, long archived, RowSources sources) {
+    this.head = head;
+    this.archived = archived;
+    this.orders = sources.orders();
+    this.records = sources.records();
+  }
+
+  static KeptRows of(BackupFiles files) {
+    RowSources rows = new RowSources(_ -> {}).ordersOf(List.of(files)).recordsOf(List.of(files));
+    return new KeptRows(files.manifest().head(), 0, rows);
+  }
+
+  boolean hasOrder(long number, String hash) {
+    return number < archived
+        || (number < head.orders() && read(orders, number).hash().equals(hash));
+  }
+
+  boolean hasRecord(long number, String hash) {
+    return number < 0 || (number < head.records() && read(records, number).hash().equals(hash));
+  }
+
+  private static <T> T read(CheckedRows<T> rows, long number) {
+    try {
+      return rows.read(number, _ -> {});
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new UncheckedIOException(new InterruptedIOException());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    orders.close();
+    records.close();
+  }
+}

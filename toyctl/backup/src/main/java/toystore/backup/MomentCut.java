@@ -1,0 +1,174 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.JournalFileReader;
+import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.PoolCalledOff;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.message.Stock;
+
+/**
+ * Finds the store of a time between two moments, such as one in a pause of the follower. It keeps
+ * the orders and records of whole log entries, so an exchange stays whole.
+ *
+ * <p>The backups have each product only as it was in both moments. If people have changed one both
+ * before and after the time, the cut comes before the first of these changes.
+ */
+final class MomentCut {
+  private record Stamp(long logIndex, long timeMs) {}
+
+  private final BackupFiles before;
+  private final BackupFiles after;
+  private final List<Stamp> orders = new ArrayList<>();
+  private final List<Stamp> records = new ArrayList<>();
+  private final List<ProductChangeLine> changes = new ArrayList<>();
+
+  /** For each product and pool, the times at which people have changed it. */
+  private final Map<String, TreeSet<Long>> edits = new HashMap<>();
+
+  /** Reads the rows between two moments, of which the later one continues the earlier one. */
+  MomentCut(BackupFiles before, BackupFiles after) throws IOException {
+    this.before = before;
+    this.after = after;
+    BackupManifest from = before.manifest();
+    try (OrderFileReader rows = after.ordersFrom(from.orders().count())) {
+      for (LoggedOrder row = rows.next(); row != null; row = rows.next()) {
+        if (row.number() >= from.orders().count()) {
+          orders.add(new Stamp(row.logIndex(), row.placedAtMs()));
+        }
+      }
+    }
+    try (var rows = new JournalFileReader(after.directory(), after.manifest().journalFiles())) {
+      for (JournalRecord row = rows.next(); row != null; row = rows.next()) {
+        // The records of a restore have no time of their own, and go with the next one.
+        if (row.number() >= from.records() && !row.entry().fromRestore()) {
+          while (from.records() + records.size() <= row.number()) {
+            records.add(new Stamp(row.stamp().logIndex(), row.stamp().wallMs()));
+          }
+          if (row.entry() instanceof PoolCalledOff step) {
+            edit(step.pool(), row.stamp().wallMs());
+          }
+        }
+      }
+    }
+    try (ChangesFile rows = after.changes()) {
+      for (var page = rows.nextPage(); !page.isEmpty(); page = rows.nextPage()) {
+        page.stream().filter(row -> row.number() >= from.changes().count()).forEach(changes::add);
+      }
+    }
+    changes.stream().filter(row -> !isRefill(row)).forEach(row -> edit(row.name(), row.timeMs()));
+  }
+
+  private void edit(String name, long timeMs) {
+    edits.computeIfAbsent(name, _ -> new TreeSet<>()).add(timeMs);
+  }
+
+  private static boolean isRefill(ProductChangeLine change) {
+    return ProductChanges.AUTOMATIC.equals(change.changeId());
+  }
+
+  /**
+   * The store at a time, under this name. It is the earlier moment if nothing happened until then.
+   */
+  BackupFiles at(long untilMs, BackupDirectory directory, String name)
+      throws IOException, InterruptedException {
+    long cutMs = withWholeProducts(untilMs);
+    long index =
+        Stream.concat(orders.stream(), records.stream())
+            .filter(row -> row.timeMs() > cutMs)
+            .mapToLong(row -> row.logIndex() - 1)
+            .min()
+            .orElse(after.manifest().orders().logIndex());
+    long moreOrders = orders.stream().takeWhile(row -> row.logIndex() <= index).count();
+    long moreRecords = records.stream().takeWhile(row -> row.logIndex() <= index).count();
+    int moreChanges = (int) changes.stream().takeWhile(row -> row.timeMs() <= cutMs).count();
+    if (moreOrders + moreRecords + moreChanges == 0) {
+      return before;
+    }
+    OrderHead from = before.manifest().head();
+    var end =
+        new Moment.State(
+            cutMs,
+            new OrderHead(
+                Math.max(index, from.index()),
+                from.orders() + moreOrders,
+                "",
+                from.records() + moreRecords,
+                ""),
+            before.manifest().changes().count() + moreChanges,
+            "");
+    Path settings = before.settings();
+    return new PartialBackup(
+            new RowSources(_ -> {}).ordersOf(List.of(after)).recordsOf(List.of(after)),
+            after,
+            products(cutMs, moreChanges),
+            settings == null ? null : Files.readString(settings))
+        .write(directory, name, end);
+  }
+
+  /** The last time up to this one at which each product is as in one of the two moments. */
+  private long withWholeProducts(long timeMs) {
+    return edits.values().stream()
+        .filter(times -> times.first() <= timeMs && timeMs < times.last())
+        .findFirst()
+        .map(times -> withWholeProducts(times.first() - 1))
+        .orElse(timeMs);
+  }
+
+  /** Each product has just the refills among the first changes. */
+  private List<Stock> products(long cutMs, int kept) throws IOException {
+    Map<String, Stock> old = new HashMap<>();
+    before.products().forEach(row -> old.put(row.name(), row));
+    Map<String, Long> early = refills(changes.subList(0, kept));
+    Map<String, Long> late = refills(changes.subList(kept, changes.size()));
+    List<Stock> products = new ArrayList<>();
+    for (Stock row : after.products()) {
+      TreeSet<Long> times = edits.get(row.name());
+      if (times == null || times.last() <= cutMs) {
+        products.add(stocked(row, -late.getOrDefault(row.name(), 0L)));
+      } else if (old.containsKey(row.name())) {
+        products.add(stocked(old.get(row.name()), early.getOrDefault(row.name(), 0L)));
+      }
+    }
+    return products;
+  }
+
+  private static Map<String, Long> refills(List<ProductChangeLine> lines) {
+    return lines.stream()
+        .filter(MomentCut::isRefill)
+        .collect(Collectors.toMap(ProductChangeLine::name, ProductChangeLine::quantity, Long::sum));
+  }
+
+  private static Stock stocked(Stock row, long more) {
+    return new Stock(
+        row.name(),
+        row.priceCents(),
+        row.stocked() + more,
+        row.onHand(),
+        row.held(),
+        row.sold(),
+        row.version(),
+        row.retired(),
+        row.reserved(),
+        row.shortfall(),
+        row.restock(),
+        row.limit(),
+        row.terms());
+  }
+}

@@ -1,0 +1,77 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.Stock;
+
+/**
+ * Writes the first rows of other backups as a temporary one, which lasts until the directory is
+ * closed. The same arguments always give the same rows.
+ *
+ * @param rows where the orders and records come from
+ * @param catalog has the changes of products
+ * @param products their sold and reserved units are worked out anew
+ */
+record PartialBackup(
+    RowSources rows, BackupFiles catalog, List<Stock> products, @Nullable String settings) {
+
+  /**
+   * @param end only its time, its index and its numbers of rows count
+   */
+  BackupFiles write(BackupDirectory directory, String name, Moment.State end)
+      throws IOException, InterruptedException {
+    Path target = directory.joined().resolve(name);
+    DurableFiles.deleteTree(target);
+    Files.createDirectories(target);
+    BackupWriter writer = new BackupWriter(target, BackupCreator.ORDERS_PER_FILE, rows, _ -> {});
+    RowCopy.Copied orders = writer.orders(end.head().orders(), List.of());
+    RowCopy.Copied records = writer.records(end.head().records(), List.of());
+    Map<String, Long> sold = new HashMap<>();
+    orders.units().forEach((product, units) -> sold.put(product, units.ordered()));
+    List<ProductChangeLine> last = new ArrayList<>();
+    BackupManifest.Changes changes;
+    try (ChangesFile all = catalog.changes()) {
+      changes =
+          ChangesFile.write(
+              target,
+              _ -> {
+                List<ProductChangeLine> page =
+                    all.nextPage().stream().filter(line -> line.number() < end.changes()).toList();
+                page.stream().filter(line -> line.number() == end.changes() - 1).forEach(last::add);
+                return page;
+              });
+    }
+    OrderHead head = end.head();
+    BackupWriter.writeManifest(
+        target,
+        new Moment.State(
+            end.timeMs(),
+            new OrderHead(
+                head.index(), head.orders(), orders.hash(), head.records(), records.hash()),
+            changes.count(),
+            last.isEmpty() ? "" : last.getFirst().identity()),
+        orders.files(),
+        records.files(),
+        new BackupWriter.Rest(
+            catalog.manifest().store(),
+            BackupFiles.writeProducts(
+                target,
+                BackupCreator.afterOrders(products, sold, records.units(), true),
+                catalog.manifest().products().logIndex()),
+            changes,
+            settings == null ? null : BackupFiles.writeSettings(target, settings)));
+    return BackupFiles.open(target);
+  }
+}

@@ -1,0 +1,176 @@
+package toystore.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.backup.JournalFileReader;
+import toystore.protocol.backup.OrderChain;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.JournalChain.Units;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.CatalogEdits;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.Stock;
+import toystore.toyctl.cluster.TextTable;
+
+/**
+ * Reads and checks a piece: what a store has changed from one moment to the next. The file {@code
+ * README.txt} of a backup describes the format.
+ */
+final class PieceFile implements Closeable {
+  static final int FORMAT = 1;
+
+  /**
+   * The first line. The products, the changes, the records and the orders follow.
+   *
+   * @param whole whether the products replace all earlier ones
+   * @param settings the text of the settings file, or null if it was not read
+   */
+  record Header(
+      int format,
+      Moment.State before,
+      Moment.State after,
+      CatalogEdits.Mark mark,
+      long catalogIndex,
+      boolean whole,
+      int products,
+      @Nullable String settings) {}
+
+  /** Receives the content. It counts only if the whole piece is then found intact. */
+  interface Sink {
+    Sink NONE = new Sink() {};
+
+    default void header(Header header) {}
+
+    default void product(Stock product) {}
+
+    default void change(ProductChangeLine change) {}
+
+    default void record(JournalRecord record) throws IOException {}
+
+    default void order(LoggedOrder order) throws IOException {}
+
+    /** What the piece's orders and records do to each product and pool. */
+    default void units(Map<String, Long> ordered, Map<String, Units> moved) {}
+  }
+
+  /** The piece is at fault, and not the place to which its rows are copied. */
+  static final class UnreadableException extends IOException {
+    UnreadableException(Path file, String why, @Nullable Throwable cause) {
+      super("the piece " + file + " " + why, cause);
+    }
+  }
+
+  private interface Read<T> {
+    T get() throws IOException;
+  }
+
+  private final Path file;
+  private final BufferedReader lines;
+
+  private PieceFile(Path file) throws IOException {
+    this.file = file;
+    this.lines = checked(() -> JournalFileReader.lines(file));
+  }
+
+  /**
+   * Reads a whole piece.
+   *
+   * @param before the moment that it must continue, or null for any
+   */
+  static Header read(Path file, Moment.@Nullable State before, Sink sink) throws IOException {
+    try (PieceFile piece = new PieceFile(file)) {
+      JsonNode first = piece.checked(() -> Json.tree(piece.line().getBytes(UTF_8)));
+      if (first.path("format").asInt() > FORMAT) {
+        throw new UnreadableException(file, "needs a newer version of toyctl", null);
+      }
+      Header header = piece.checked(() -> Json.fromJson(Json.toJson(first), Header.class));
+      if (before != null && !header.before().equals(before)) {
+        throw new UnreadableException(file, "does not continue the moment before it", null);
+      }
+      piece.readRows(header, sink);
+      return header;
+    }
+  }
+
+  private void readRows(Header header, Sink sink) throws IOException {
+    sink.header(header);
+    for (int i = 0; i < header.products(); i++) {
+      sink.product(checked(() -> next(Stock.class)));
+    }
+    for (long i = header.before().changes(); i < header.after().changes(); i++) {
+      sink.change(checked(() -> next(ProductChangeLine.class)));
+    }
+    OrderHead from = header.before().head();
+    OrderHead to = header.after().head();
+    JournalChain records = new JournalChain(from.records(), from.recordHash());
+    while (records.next() < to.records()) {
+      sink.record(checked(() -> added(JournalRecord.fromJson(line()), records::add)));
+    }
+    OrderChain orders = new OrderChain(from.orders(), from.orderHash());
+    while (orders.next() < to.orders()) {
+      sink.order(checked(() -> added(next(LoggedOrder.class), orders::add)));
+    }
+    // At the end of the file, gzip compares its checksum.
+    if (checked(lines::read) >= 0
+        || !records.hash().equals(to.recordHash())
+        || !orders.hash().equals(to.orderHash())) {
+      throw new UnreadableException(file, "does not end as it states", null);
+    }
+    sink.units(orders.quantities(), records.units());
+  }
+
+  private static <T> T added(T row, CheckedRows.Chain<T> chain) throws IOException {
+    chain.add(row);
+    return row;
+  }
+
+  private <T> T next(Class<T> type) throws IOException {
+    return Json.fromJson(line().getBytes(UTF_8), type);
+  }
+
+  private String line() throws IOException {
+    String line = lines.readLine();
+    if (line == null) {
+      throw new EOFException();
+    }
+    return line;
+  }
+
+  private <T> T checked(Read<T> read) throws IOException {
+    try {
+      return read.get();
+    } catch (NoSuchFileException e) {
+      throw new UnreadableException(file, "is missing", e);
+    } catch (AccessDeniedException | ClosedByInterruptException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      throw new UnreadableException(
+          file,
+          "is damaged"
+              + (FailureText.isExpected(e)
+                  ? ": " + TextTable.printable(FailureText.reason(e))
+                  : ""),
+          e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    lines.close();
+  }
+}

@@ -1,0 +1,202 @@
+package toystore.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.BackupManifest.OrderFile;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.JournalFileWriter;
+import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.journal.JournalChain.Units;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.CatalogEdits;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.Stock;
+
+/**
+ * Turns a moment into a plain backup, which is all that the nodes can read. It is temporary, and
+ * has links to the large files of the base. The same moment always gives the same rows.
+ */
+final class PieceJoin implements PieceFile.Sink {
+  private final Map<String, Stock> products = new LinkedHashMap<>();
+  private final Map<String, Long> sold = new HashMap<>();
+  private final Map<String, Units> units = new HashMap<>();
+  private final List<ProductChangeLine> changes = new ArrayList<>();
+  private final OrderFileWriter orders;
+  private final JournalFileWriter records;
+  private long catalogIndex;
+  private @Nullable String settings;
+
+  private PieceJoin(BackupFiles base, OrderFileWriter orders, JournalFileWriter records)
+      throws IOException {
+    this.orders = orders;
+    this.records = records;
+    for (Stock row : base.products()) {
+      products.put(row.name(), row);
+      if (row.sold() + row.reservedUnits() > 0) {
+        sold.put(row.name(), row.sold());
+        units.put(
+            row.name(), new Units(row.reservedUnits(), row.sold(), 0, row.saleTerms().pool()));
+      }
+    }
+  }
+
+  /** The files of a moment, which last until the directory is closed. */
+  static BackupFiles open(BackupDirectory directory, Moment moment)
+      throws IOException, InterruptedException {
+    BackupFiles base = directory.fetch(moment.backup());
+    return moment.piece() == 0 ? base : join(directory, BaseRepair.intact(directory, base), moment);
+  }
+
+  /** Adds the pieces of a moment to its backup, or to a copy of that. */
+  static BackupFiles join(BackupDirectory directory, BackupFiles base, Moment moment)
+      throws IOException {
+    if (moment.piece() == 0) {
+      return base;
+    }
+    Path target = directory.joined().resolve(moment.name());
+    DurableFiles.deleteTree(target);
+    Files.createDirectories(target);
+    OrderHead head = base.manifest().head();
+    try (var orders = new OrderFileWriter(target, head.orders());
+        var records = new JournalFileWriter(target, head.records())) {
+      PieceJoin join = new PieceJoin(base, orders, records);
+      Moment reached =
+          new Pieces(directory, moment.backup())
+              .replay(
+                  new Moment(moment.backup(), 0, Moment.of(base).state(), CatalogEdits.Mark.NONE),
+                  moment.piece(),
+                  Long.MAX_VALUE,
+                  join);
+      join.finish(base, reached.state(), target);
+    }
+    return BackupFiles.open(target);
+  }
+
+  private void finish(BackupFiles base, Moment.State state, Path target) throws IOException {
+    BackupManifest stated = base.manifest();
+    for (OrderFile file : RowKind.allFiles(stated)) {
+      Path name = requireNonNull(Path.of(file.name()).getFileName());
+      Files.createSymbolicLink(
+          target.resolve(name), base.directory().resolve(name).toAbsolutePath());
+    }
+    BackupManifest.Changes allChanges;
+    try (ChangesFile old = base.changes()) {
+      allChanges =
+          ChangesFile.write(
+              target,
+              last ->
+                  last + 1 < stated.changes().count()
+                      ? old.nextPage()
+                      : last + 1 == stated.changes().count() ? changes : List.of());
+    }
+    List<Stock> stock =
+        BackupCreator.afterOrders(List.copyOf(products.values()), sold, units, true);
+    BackupWriter.writeManifest(
+        target,
+        state,
+        orders.count() == 0
+            ? stated.orders().files()
+            : plus(stated.orders().files(), orders.finish()),
+        plus(stated.journalFiles(), records.finish()),
+        new BackupWriter.Rest(
+            stated.store(),
+            BackupFiles.writeProducts(target, stock, catalogIndex),
+            allChanges,
+            BackupFiles.writeSettings(
+                target, requireNonNull(settings, "each first piece has settings"))));
+  }
+
+  private static List<OrderFile> plus(List<OrderFile> files, OrderFile last) {
+    return last.count() == 0 ? files : Stream.concat(files.stream(), Stream.of(last)).toList();
+  }
+
+  /** Writes a moment as a new backup of the directory. The store is not asked. */
+  static BackupFiles intoBase(BackupDirectory directory, Moment moment, int rowsPerFile)
+      throws IOException, InterruptedException {
+    BackupFiles joined = open(directory, moment);
+    BackupManifest stated = joined.manifest();
+    Set<OrderFile> own = Set.copyOf(RowKind.allFiles(stated));
+    List<BackupFiles> earlier =
+        directory.reusable(
+            directory.all().reversed().stream()
+                .filter(
+                    other ->
+                        RowKind.allFiles(other.manifest()).stream()
+                            .allMatch(file -> file.count() != rowsPerFile || own.contains(file)))
+                .toList());
+    RowSources rows =
+        new RowSources(directory.warnings()).ordersOf(List.of(joined)).recordsOf(List.of(joined));
+    return directory.create(
+        Instant.now(),
+        target -> {
+          for (String name :
+              List.of(
+                  stated.products().name(),
+                  stated.changes().name(),
+                  requireNonNull(stated.settings()).name())) {
+            Files.copy(joined.directory().resolve(name), target.resolve(name));
+          }
+          BackupWriter writer = new BackupWriter(target, rowsPerFile, rows, directory.warnings());
+          BackupWriter.writeManifest(
+              target,
+              moment.state(),
+              writer.orders(moment.head().orders(), earlier).files(),
+              writer.records(moment.head().records(), earlier).files(),
+              new BackupWriter.Rest(
+                  stated.store(), stated.products(), stated.changes(), stated.settings()));
+          return writer.prove();
+        });
+  }
+
+  @Override
+  public void header(PieceFile.Header header) {
+    if (header.whole()) {
+      products.clear();
+    }
+    catalogIndex = header.catalogIndex();
+    settings = header.settings() == null ? settings : header.settings();
+  }
+
+  @Override
+  public void product(Stock product) {
+    products.put(product.name(), product);
+  }
+
+  @Override
+  public void change(ProductChangeLine change) {
+    changes.add(change);
+  }
+
+  @Override
+  public void record(JournalRecord record) throws IOException {
+    records.write(record);
+  }
+
+  @Override
+  public void order(LoggedOrder order) throws IOException {
+    orders.write(order);
+  }
+
+  @Override
+  public void units(Map<String, Long> ordered, Map<String, Units> moved) {
+    ordered.forEach((name, quantity) -> sold.merge(name, quantity, Long::sum));
+    moved.forEach((name, more) -> units.merge(name, more, Units::plus));
+  }
+}

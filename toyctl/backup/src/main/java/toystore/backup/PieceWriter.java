@@ -1,0 +1,128 @@
+package toystore.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.backup.OrderChain;
+import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.CatalogEdits;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.Stock;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/**
+ * Adds the next piece to a backup, and checks each row on the way. It keeps only a page in memory.
+ */
+record PieceWriter(StoreConfig config, NodeClient client, Duration timeout, MomentReader store) {
+  /** The store does not continue the backup, or has been restored since. */
+  static final class OtherHistoryException extends IOException {
+    OtherHistoryException(Moment moment) {
+      super("the store was restored or replaced after " + moment.name());
+    }
+  }
+
+  /** Returns the new moment, or null if another follower has added the piece. */
+  @Nullable Moment append(BackupDirectory directory, Moment last, boolean withSettings)
+      throws IOException, InterruptedException {
+    MomentReader.Found now = store.read(last.mark());
+    CatalogEdits edits = now.edits();
+    // Each rescue starts a new process of the catalog, and so do new settings.
+    if (edits.whole() && !store.continues(last)) {
+      throw new OtherHistoryException(last);
+    }
+    long changes = edits.mark().changes();
+    var state =
+        new Moment.State(
+            now.timeMs(),
+            now.head(),
+            changes,
+            changes == last.state().changes()
+                ? last.state().lastChange()
+                : store.changes().lastOf(changes));
+    var header =
+        new PieceFile.Header(
+            PieceFile.FORMAT,
+            last.state(),
+            state,
+            edits.mark(),
+            edits.index(),
+            edits.whole(),
+            edits.rows().size(),
+            edits.whole() || withSettings ? BackupSettings.text(config, _ -> {}) : null);
+    Moment next = new Moment(last.backup(), last.piece() + 1, state, edits.mark());
+    boolean added =
+        directory
+            .target()
+            .add(
+                last.backup().directory(),
+                new Pieces(directory, last.backup()).file(next.piece()),
+                file -> {
+                  try (OutputStream out =
+                      new BufferedOutputStream(new OrderFileWriter.FastGzip(file))) {
+                    line(out, Json.toJson(header));
+                    for (Stock product : edits.rows()) {
+                      line(out, Json.toJson(product));
+                    }
+                    writeChanges(out, last.state().changes(), changes);
+                    writeRows(out, last, now.head(), directory.warnings());
+                  }
+                });
+    return added ? next : null;
+  }
+
+  private void writeChanges(OutputStream out, long first, long end)
+      throws IOException, InterruptedException {
+    Deque<ProductChangeLine> page = new ArrayDeque<>();
+    for (long number = first; number < end; number++) {
+      if (page.isEmpty()) {
+        page.addAll(store.changes().after(number - 1, end - number));
+      }
+      ProductChangeLine change = page.poll();
+      if (change == null || change.number() != number) {
+        throw new IOException("the catalog lacks change " + number + " of its products");
+      }
+      line(out, Json.toJson(change));
+    }
+  }
+
+  private void writeRows(OutputStream out, Moment last, OrderHead to, Consumer<String> warnings)
+      throws IOException, InterruptedException {
+    RowSources sources = new RowSources(warnings).replicas(client, store.orderReplicas(), timeout);
+    JournalChain journal = new JournalChain(last.head().records(), last.head().recordHash());
+    OrderChain chain = new OrderChain(last.head().orders(), last.head().orderHash());
+    try (CheckedRows<JournalRecord> records = sources.records();
+        CheckedRows<LoggedOrder> orders = sources.orders()) {
+      while (journal.next() < to.records()) {
+        JournalRecord record = records.read(journal.next(), journal::add);
+        // The old host can return, and then continues this backup.
+        if (record.entry() instanceof JournalEntry.Restored) {
+          throw new OtherHistoryException(last);
+        }
+        line(out, record.toJson());
+      }
+      while (chain.next() < to.orders()) {
+        line(out, Json.toJson(orders.read(chain.next(), chain::add)));
+      }
+    }
+    if (!journal.hash().equals(to.recordHash()) || !chain.hash().equals(to.orderHash())) {
+      throw new OtherHistoryException(last);
+    }
+  }
+
+  private static void line(OutputStream out, byte[] json) throws IOException {
+    out.write(json);
+    out.write('\n');
+  }
+}

@@ -1,0 +1,109 @@
+package toystore.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.Stock;
+import toystore.protocol.pool.Description;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.verify.StockReader;
+
+/**
+ * Reads the changes of products.
+ *
+ * @param timeout the time limit for one page
+ */
+record ProductHistory(StockReader catalog, Duration timeout) {
+  /**
+   * The changes that this stock contains, oldest first. Each change raises the version of its
+   * product, so a later change has a higher version than the product in this stock.
+   */
+  ChangesFile.Pages<InterruptedException> upTo(List<Stock> stock) {
+    Map<String, Long> versions = new HashMap<>();
+    stock.forEach(product -> versions.put(product.name(), product.version()));
+    return last ->
+        after(last, ApiPaths.PRODUCT_PAGE).stream()
+            .takeWhile(change -> change.version() <= versions.getOrDefault(change.name(), 0L))
+            .toList();
+  }
+
+  /** Identifies the last of the first changes. It is empty if the catalog has no such change. */
+  String lastOf(long count) throws InterruptedException {
+    List<ProductChangeLine> last = count == 0 ? List.of() : after(count - 2, 1);
+    return last.isEmpty() ? "" : last.getFirst().identity();
+  }
+
+  List<ProductChangeLine> after(long last, long limit) throws InterruptedException {
+    String query = "?view=full&limit=" + Math.min(limit, ApiPaths.PRODUCT_PAGE) + "&after=" + last;
+    List<ProductChangeLine> page =
+        catalog.get(ApiPaths.PRODUCT_CHANGES + query, ProductHistory::page, Deadline.in(timeout));
+    if (page == null) {
+      throw unanswered();
+    }
+    return page;
+  }
+
+  static ToyctlException unanswered() {
+    return new ToyctlException(
+        ExitCode.STATE_UNKNOWN,
+        "backup",
+        "the catalog did not report its products",
+        "toyctl status");
+  }
+
+  private static List<ProductChangeLine> page(byte[] json) throws IOException {
+    List<ProductChangeLine> page = new ArrayList<>();
+    for (JsonNode change : Json.tree(json).path("data")) {
+      JsonNode price = change.get("price");
+      ObjectNode line = change.deepCopy();
+      line.put("price_cents", price == null ? 0 : Price.of(price.decimalValue()).cents());
+      line.put("quantity", change.path("quantity").longValue());
+      line.set("terms", Json.mapper().valueToTree(terms(change)));
+      page.add(Json.lenient(line, ProductChangeLine.class));
+    }
+    return page;
+  }
+
+  /** The terms that a listed change sets, or null if it sets none. */
+  private static @Nullable TermsChange terms(JsonNode change) throws IOException {
+    var terms =
+        new TermsChange(
+            change.has("uses") ? List.of(Json.lenient(change.path("uses"), PoolUse[].class)) : null,
+            time(change, "opens_at"),
+            time(change, "closes_at"),
+            flag(change, "queue"),
+            change.has("pace") ? change.path("pace").intValue() : null,
+            new Description(
+                change.path("title").textValue(),
+                change.path("group").textValue(),
+                flag(change, "listed"),
+                time(change, "starts_at"),
+                change.path("part_of").textValue(),
+                flag(change, "door")));
+    return terms.equals(TermsChange.NONE) ? null : terms;
+  }
+
+  private static @Nullable Boolean flag(JsonNode change, String field) {
+    return change.has(field) ? change.path(field).booleanValue() : null;
+  }
+
+  private static @Nullable Long time(JsonNode change, String field) {
+    return change.has(field) ? SaleTimes.parse(field, change.path(field).asText()) : null;
+  }
+}

@@ -1,0 +1,157 @@
+package toystore.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalChain.Units;
+
+/**
+ * Writes the files with the orders or the records of a backup. Each row is checked against its
+ * running hash, also in a reused file. Memory use does not depend on the number of rows.
+ */
+final class RowCopy {
+  /** Writes a new file with rows that it checks. */
+  interface NewFile {
+    RowKind.Span write(long first, String hashBefore, long count)
+        throws IOException, InterruptedException;
+  }
+
+  private final RowKind kind;
+  private final Path target;
+  private final int rowsPerFile;
+  private final BackupProof proof;
+  private final Consumer<String> warnings;
+  private final List<BackupManifest.OrderFile> files = new ArrayList<>();
+  private final Map<String, Units> units = new HashMap<>();
+  private final Map<String, Path> reused = new HashMap<>();
+  private String hash = RunningHash.START;
+
+  /** The number of the first row that no file contains yet. */
+  private long next;
+
+  private record Earlier(BackupFiles backup, BackupManifest.OrderFile file) {
+    Path path() {
+      return backup.directory().resolve(file.name());
+    }
+  }
+
+  /**
+   * @param target the directory of the backup
+   * @param rowsPerFile the number of rows in each file except the last one
+   */
+  RowCopy(
+      RowKind kind, Path target, int rowsPerFile, BackupProof proof, Consumer<String> warnings) {
+    this.kind = kind;
+    this.target = target;
+    this.rowsPerFile = rowsPerFile;
+    this.proof = proof;
+    this.warnings = warnings;
+  }
+
+  /**
+   * All rows of one kind.
+   *
+   * @param reused the source of each reused file, by its name
+   */
+  record Copied(
+      List<BackupManifest.OrderFile> files,
+      String hash,
+      Map<String, Units> units,
+      Map<String, Path> reused) {}
+
+  /**
+   * Copies this many rows.
+   *
+   * @param earlier the backups in the same directory that these rows continue, the newest first
+   * @throws IOException if the files cannot be written, or if no source has a row intact
+   */
+  Copied copy(long rows, List<BackupFiles> earlier, NewFile file)
+      throws IOException, InterruptedException {
+    while (next < rows) {
+      long count = Math.min(rowsPerFile, rows - next);
+      if (count < rowsPerFile || !reuse(copiesOfNextFile(earlier))) {
+        add(file.write(next, hash, count));
+      }
+    }
+    return new Copied(files, hash, units, reused);
+  }
+
+  /** The copies on the disk, the newest first. Hard links to one file are one copy. */
+  private List<Earlier> copiesOfNextFile(List<BackupFiles> backups) {
+    Map<Object, Earlier> copies = new LinkedHashMap<>();
+    for (BackupFiles backup : backups) {
+      for (BackupManifest.OrderFile file : kind.files(backup.manifest())) {
+        if (file.first() == next && file.count() == rowsPerFile) {
+          Earlier copy = new Earlier(backup, file);
+          try {
+            Object key = Files.readAttributes(copy.path(), BasicFileAttributes.class).fileKey();
+            copies.putIfAbsent(key == null ? copy.path() : key, copy);
+          } catch (IOException e) {
+            warnings.accept(BackupProof.damaged(backup, e));
+          }
+        }
+      }
+    }
+    return List.copyOf(copies.values());
+  }
+
+  /**
+   * Takes an intact copy if there is one. Backups share files to save space, but none shares a file
+   * with the backup before it. Otherwise one bad block would spoil them all.
+   */
+  private boolean reuse(List<Earlier> copies) throws IOException {
+    for (int i = 1; i <= copies.size(); i++) {
+      boolean newest = i == copies.size();
+      Earlier copy = copies.get(newest ? 0 : i);
+      RowKind.Span span;
+      try {
+        span = proof.read(kind, copy.backup(), copy.file(), hash);
+      } catch (IOException e) {
+        warnings.accept(BackupProof.damaged(copy.backup(), e));
+        continue;
+      }
+      Path to = target.resolve(copy.file().name());
+      if (newest || !link(copy.path(), to)) {
+        // Files.copy of two paths lets XFS and Btrfs share the blocks.
+        try (InputStream in = Files.newInputStream(copy.path());
+            OutputStream out = new BufferedOutputStream(Files.newOutputStream(to))) {
+          in.transferTo(out);
+        }
+      }
+      reused.put(copy.file().name(), copy.path());
+      add(span);
+      return true;
+    }
+    return false;
+  }
+
+  private static boolean link(Path from, Path to) throws IOException {
+    try {
+      Files.createLink(to, from);
+      return true;
+    } catch (FileSystemException | UnsupportedOperationException _) {
+      return false;
+    }
+  }
+
+  private void add(RowKind.Span span) {
+    files.add(span.file());
+    span.units().forEach((name, more) -> units.merge(name, more, Units::plus));
+    hash = span.hash();
+    next += span.file().count();
+  }
+}

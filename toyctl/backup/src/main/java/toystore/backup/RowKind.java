@@ -1,0 +1,71 @@
+package toystore.backup;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.BackupManifest.OrderFile;
+import toystore.protocol.backup.JournalFileReader;
+import toystore.protocol.backup.OrderChain;
+import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.JournalChain.Units;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+
+/** The two kinds of rows that are numbered, chained by a running hash, and never change. */
+enum RowKind {
+  ORDERS,
+  RECORDS;
+
+  /**
+   * A file whose rows were checked.
+   *
+   * @param hash the running hash of its last row
+   * @param units what its rows do to each product and pool
+   */
+  record Span(OrderFile file, String hash, Map<String, Units> units) {
+    Span(OrderFile file, OrderChain chain) {
+      this(file, chain.hash(), new HashMap<>());
+      chain.quantities().forEach((name, sold) -> units.put(name, new Units(0, sold, 0, false)));
+    }
+  }
+
+  List<OrderFile> files(BackupManifest manifest) {
+    return this == ORDERS ? manifest.orders().files() : manifest.journalFiles();
+  }
+
+  static List<OrderFile> allFiles(BackupManifest manifest) {
+    return Stream.of(values()).flatMap(kind -> kind.files(manifest).stream()).toList();
+  }
+
+  /** Checks each row of a file against its running hash. */
+  Span read(BackupFiles backup, OrderFile file, String hashBefore) throws IOException {
+    if (this == ORDERS) {
+      OrderChain chain = new OrderChain(file.first(), hashBefore);
+      try (OrderFileReader rows = backup.ordersIn(file)) {
+        for (LoggedOrder row = rows.next(); row != null; row = rows.next()) {
+          chain.add(row);
+        }
+      }
+      return new Span(ending(file, chain.next()), chain);
+    }
+    JournalChain chain = new JournalChain(file.first(), hashBefore);
+    try (JournalFileReader rows = new JournalFileReader(backup.directory(), List.of(file))) {
+      for (JournalRecord row = rows.next(); row != null; row = rows.next()) {
+        chain.add(row);
+      }
+    }
+    return new Span(ending(file, chain.next()), chain.hash(), chain.units());
+  }
+
+  private static OrderFile ending(OrderFile file, long end) throws IOException {
+    if (end != file.first() + file.count()) {
+      throw new IOException(file.name() + " does not end as the manifest states");
+    }
+    return file;
+  }
+}

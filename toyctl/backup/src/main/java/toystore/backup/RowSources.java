@@ -1,0 +1,129 @@
+package toystore.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import toystore.backup.CheckedRows.Cursor;
+import toystore.backup.CheckedRows.Source;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.JournalFileReader;
+import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** The places from which a backup takes its orders and records, the preferred one first. */
+final class RowSources {
+  private static final int PAGE = 2_000;
+
+  private final List<Source<LoggedOrder>> orders = new ArrayList<>();
+  private final List<Source<JournalRecord>> records = new ArrayList<>();
+  private final Consumer<String> warnings;
+
+  RowSources(Consumer<String> warnings) {
+    this.warnings = warnings;
+  }
+
+  /**
+   * Adds order replicas.
+   *
+   * @param timeout the time limit for one page
+   */
+  RowSources replicas(NodeClient client, List<Node> replicas, Duration timeout) {
+    for (Node node : replicas) {
+      orders.add(paged(node, from -> client.log(node, from - 1, PAGE, timeout).orders()));
+      records.add(paged(node, from -> client.journal(node, from, timeout)));
+    }
+    return this;
+  }
+
+  /** Adds backups whose orders the store continues. */
+  RowSources ordersOf(List<BackupFiles> backups) {
+    for (BackupFiles backup : backups) {
+      orders.add(
+          new Source<>(
+              "the backup " + backup.directory(),
+              from -> {
+                OrderFileReader rows = backup.ordersFrom(from);
+                return skipping(rows::next, rows, row -> row.number() < from);
+              }));
+    }
+    return this;
+  }
+
+  /** Adds backups whose journal the store continues. */
+  RowSources recordsOf(List<BackupFiles> backups) {
+    for (BackupFiles backup : backups) {
+      records.add(
+          new Source<>(
+              "the backup " + backup.directory(),
+              from -> {
+                var rows =
+                    new JournalFileReader(
+                        backup.directory(),
+                        backup.manifest().journalFiles().stream()
+                            .filter(file -> file.first() + file.count() > from)
+                            .toList());
+                return skipping(rows::next, rows, row -> row.number() < from);
+              }));
+    }
+    return this;
+  }
+
+  CheckedRows<LoggedOrder> orders() {
+    return new CheckedRows<>("order", orders.stream(), warnings);
+  }
+
+  CheckedRows<JournalRecord> records() {
+    return new CheckedRows<>("record", records.stream(), warnings);
+  }
+
+  private static <T> Cursor<T> skipping(Cursor<T> rows, Closeable file, Predicate<T> early) {
+    return new Cursor<>() {
+      @Override
+      public @Nullable T next() throws IOException, InterruptedException {
+        T row = rows.next();
+        while (row != null && early.test(row)) {
+          row = rows.next();
+        }
+        return row;
+      }
+
+      @Override
+      public void close() throws IOException {
+        file.close();
+      }
+    };
+  }
+
+  private interface Pages<T> {
+    List<T> from(long number) throws IOException, InterruptedException;
+  }
+
+  private static <T> Source<T> paged(Node replica, Pages<T> pages) {
+    return new Source<>(
+        replica.name(),
+        from ->
+            new Cursor<T>() {
+              private final Deque<T> page = new ArrayDeque<>();
+              private long fetched = from;
+
+              @Override
+              public @Nullable T next() throws IOException, InterruptedException {
+                if (page.isEmpty()) {
+                  page.addAll(pages.from(fetched));
+                  fetched += page.size();
+                }
+                return page.poll();
+              }
+            });
+  }
+}

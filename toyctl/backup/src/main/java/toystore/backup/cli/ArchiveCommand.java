@@ -1,0 +1,145 @@
+package toystore.backup.cli;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.backup.Archiver;
+import toystore.backup.BackupDirectory;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl archive …} */
+@Command(
+    name = "archive",
+    description = "Moves old orders from the store to files, and checks these files.",
+    synopsisSubcommandLabel = "(create | check)")
+public final class ArchiveCommand {
+  /** Selects the directory that contains the archive. */
+  static final class Directory {
+    @Option(
+        names = "--archive",
+        paramLabel = "DIR",
+        description =
+            "The directory that contains the archived orders (default: the name of the data"
+                + " directory with '-archive', beside it).")
+    private @Nullable Path path;
+
+    BackupDirectory open(CommandContext context) {
+      Path data = context.dataDirectory().toAbsolutePath().normalize();
+      return new BackupDirectory(
+          path == null ? data.resolveSibling(data.getFileName() + "-archive") : path,
+          context.output()::warn);
+    }
+  }
+
+  private static Archiver archiver(CommandContext context) {
+    StoreConfig config = context.settings(OWN_PORTS);
+    context.interruption().interruptThisThread();
+    return new Archiver(
+        config,
+        context.dataDirectory(),
+        context.nodeClient(config),
+        context.timeout(),
+        context.output()::progress);
+  }
+
+  /** {@code toyctl archive create} */
+  @Command(
+      name = "create",
+      description = {
+        "Writes the orders to the archive, and drops the old ones from the running store.",
+        "The store continues to sell, and still recognises the keys of archived orders. It drops"
+            + " nothing before the archive was synced and read back. You can interrupt and repeat"
+            + " the command. Afterwards, older versions cannot run the store.",
+        "Archived orders have no tickets, so archive none of an event that is still to come."
+      })
+  public static final class CreateCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Option(
+        names = "--keep",
+        required = true,
+        paramLabel = "N",
+        description = "The number of newest orders that stay in the store, at least 1.")
+    private long keep;
+
+    @Mixin private final Directory directory = new Directory();
+
+    public CreateCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      if (keep < 1) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "--keep", "must be at least 1", "toyctl archive create --help");
+      }
+      Archiver archiver = archiver(context);
+      context
+          .output()
+          .warn("archived orders have no tickets: their codes no longer get anybody in");
+      Archiver.Result result = archiver.create(directory.open(context), keep);
+      context.output().outcome(result, () -> text(result));
+      return ExitCode.OK;
+    }
+
+    private String text(Archiver.Result result) {
+      if (result.dropped() == 0) {
+        return "nothing to archive: the store has no more orders than it should keep";
+      }
+      return "archived the orders "
+          + (result.archived() - result.dropped())
+          + " to "
+          + (result.archived() - 1)
+          + " in "
+          + result.directory()
+          + "; the store now begins with order "
+          + result.archived();
+    }
+  }
+
+  /** {@code toyctl archive check} */
+  @Command(
+      name = "check",
+      description = {
+        "Proves that the archive and the running store together contain every order.",
+        "Recomputes the running hash from order 0 through the files of the archive to the first"
+            + " order that the store still has."
+      })
+  public static final class CheckCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin private final Directory directory = new Directory();
+
+    public CheckCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      Archiver.Result result = archiver(context).check(directory.open(context));
+      context.output().outcome(result, () -> text(result));
+      return ExitCode.OK;
+    }
+
+    private static String text(Archiver.Result result) {
+      if (result.archived() == 0) {
+        return "the store has dropped no orders";
+      }
+      return "the archive "
+          + result.directory()
+          + " is correct: its running hash leads from order 0 to order "
+          + result.archived()
+          + ", the first order in the store";
+    }
+  }
+}

@@ -1,0 +1,294 @@
+package toystore.backup.cli;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.backup.BackupCheck;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupHistory;
+import toystore.backup.BackupNotes;
+import toystore.backup.Moment;
+import toystore.backup.MomentChoice;
+import toystore.backup.Pieces;
+import toystore.backup.recovery.ReplicaCopies;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.run.UpCommand;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.verify.VerifyReport;
+
+/** {@code toyctl backup …} */
+@Command(
+    name = "backup",
+    description = "Creates, continues, lists, checks, compares and restores backups of a store.",
+    synopsisSubcommandLabel = "(create | follow | list | check | compare | restore)")
+public final class BackupCommand {
+  /**
+   * The JSON output for one backup.
+   *
+   * @param newest the name of its newest moment
+   * @param until the time of that moment
+   */
+  record Backup(
+      String name,
+      String directory,
+      String created,
+      String store,
+      long orders,
+      long products,
+      @Nullable String storeId,
+      String newest,
+      String until,
+      long newestOrders) {
+    static Backup of(BackupDirectory place, BackupFiles files) {
+      return of(place, Moment.of(files));
+    }
+
+    static Backup of(BackupDirectory place, Moment newest) {
+      BackupFiles files = newest.backup();
+      BackupManifest manifest = files.manifest();
+      return new Backup(
+          BackupDirectory.name(files),
+          place.shown(files.directory()),
+          manifest.created(),
+          manifest.store(),
+          manifest.orders().count(),
+          manifest.products().count(),
+          BackupHistory.storeId(files),
+          newest.name(),
+          newest.time(),
+          newest.head().orders());
+    }
+
+    String content() {
+      return orders + " orders and " + products + " products";
+    }
+  }
+
+  static BackupNotes notes(CommandContext context) {
+    return BackupNotes.ofCreate(context.dataDirectory(), context.output()::warn);
+  }
+
+  static String secondsSince(long beginNanos) {
+    return UpCommand.tenths(Duration.ofNanos(System.nanoTime() - beginNanos)) + " s";
+  }
+
+  /** {@code toyctl backup create} */
+  @Command(
+      name = "create",
+      description = {
+        "Creates a backup of the running store.",
+        "The store continues to sell. The backup contains all orders up to one moment, and the"
+            + " stock after exactly these orders, and the settings, but no keys. Rows that an earlier backup in the same"
+            + " directory contains are checked and reused. Nevertheless, each backup is complete: you"
+            + " can delete the others.",
+        "Keep it secret, because the codes of all tickets can be computed from it."
+      })
+  public static final class CreateCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin private final BackupPlace directory = new BackupPlace();
+
+    @Mixin private final BackupMaking making = new BackupMaking();
+
+    @Option(
+        names = "--stopped",
+        description =
+            "Use the stopped replicas of this host instead of a running store. They are copied to the directory of the backups meanwhile, and stay unchanged.")
+    private boolean stopped;
+
+    public CreateCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /** Notes nothing, because a stopped host can be far behind the store. */
+    private BackupFiles ofStopped(BackupDirectory place, StoreConfig config)
+        throws IOException, InterruptedException {
+      notes(context).requireMounted(place.target().address());
+      return new ReplicaCopies(
+              config,
+              context.dataDirectory(),
+              context.distribution(),
+              context.output()::progress,
+              context.output()::warn)
+          .use(
+              place.path(),
+              context.timeout(),
+              copies -> making.create(context, place, copies, config));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      making.requireValid();
+      return directory.use(context, this::create);
+    }
+
+    private int create(BackupDirectory place) throws IOException, InterruptedException {
+      long begin = System.nanoTime();
+      StoreConfig config = context.settings(OWN_PORTS);
+      context.interruption().interruptThisThread();
+      BackupFiles files =
+          stopped
+              ? ofStopped(place, config)
+              : BackupMaking.noted(
+                  context, place, () -> making.create(context, place, config, config));
+      Backup backup = Backup.of(place, files);
+      context
+          .output()
+          .outcome(
+              backup,
+              () ->
+                  "created the backup "
+                      + backup.directory()
+                      + " with "
+                      + backup.content()
+                      + " in "
+                      + secondsSince(begin));
+      if (!stopped) {
+        var _ = new LossWatch(context, place, true).warn(context.output()::warn);
+      }
+      making.deleteOld(context, place, files);
+      if (config.security().encrypted()) {
+        context
+            .output()
+            .progress(
+                "the backup has no keys; keep a copy of "
+                    + config.security().certificates()
+                    + " elsewhere, above all of ca-key.pem and ca.pem");
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl backup list} */
+  @Command(
+      name = "list",
+      description =
+          "Lists the backups, the oldest first, with the times that each one can restore.")
+  public static final class ListCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin private final BackupPlace directory = new BackupPlace();
+
+    public ListCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      return directory.use(context, this::list);
+    }
+
+    private int list(BackupDirectory place) throws IOException {
+      List<Backup> backups = new ArrayList<>();
+      for (BackupFiles backup : place.all()) {
+        backups.add(Backup.of(place, new Pieces(place, backup).newest()));
+      }
+      if (backups.isEmpty() && context.output().isForPeople()) {
+        place.warnings().accept(place.path() + " has no backups; --dir names another directory");
+      }
+      TextTable table =
+          new TextTable(
+              "NAME",
+              "CREATED",
+              "STORE",
+              "ORDERS",
+              "PRODUCTS",
+              "STORE ID",
+              "UNTIL",
+              "NEWEST MOMENT",
+              "ITS ORDERS");
+      for (Backup backup : backups) {
+        table.row(
+            backup.name(),
+            backup.created(),
+            backup.store(),
+            backup.orders(),
+            backup.products(),
+            backup.storeId(),
+            backup.until(),
+            backup.newest(),
+            backup.newestOrders());
+      }
+      context.output().rows(Backup.class, backups, table::render);
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl backup check} */
+  @Command(
+      name = "check",
+      description = {
+        "Checks that a backup can be restored.",
+        "Restores the backup to a temporary directory, starts this store on free ports, verifies"
+            + " it, compares it with the backup, and deletes it. It stops before that directory's disk is full.",
+        "Without NAME and --at, a failed check of this host's backups shows in status and raises an alert."
+      })
+  public static final class CheckCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin private final MomentOption which = new MomentOption();
+
+    @Mixin private final BackupPlace directory = new BackupPlace();
+
+    public CheckCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /** The JSON output. */
+    record Checked(Backup backup, VerifyReport report) {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      context.interruption().interruptThisThread();
+      return directory.use(context, this::check);
+    }
+
+    private int check(BackupDirectory place) throws IOException, InterruptedException {
+      // A mistyped directory, or a look at an old backup, must neither raise nor end an alert.
+      if (which.isNewest() && notes(context).uses(place.target().address())) {
+        BackupNotes notes = BackupNotes.ofCheck(context.dataDirectory(), context.output()::warn);
+        notes.succeeded(
+            place,
+            notes.attempt(
+                () ->
+                    check(place, new MomentChoice(place).newestOrOwn(notes(context), "checking"))));
+      } else {
+        var _ = check(place, which.choose(context, place, all -> all).files());
+      }
+      return ExitCode.OK;
+    }
+
+    private BackupFiles check(BackupDirectory place, BackupFiles files)
+        throws IOException, InterruptedException {
+      long begin = System.nanoTime();
+      VerifyReport report =
+          new BackupCheck(context.distribution(), context.timeout())
+              .check(files, directory.temporary());
+      Backup backup = Backup.of(place, files);
+      context
+          .output()
+          .outcome(
+              new Checked(backup, report),
+              () ->
+                  "the backup "
+                      + BackupHistory.describe(files)
+                      + " is correct: a store with "
+                      + backup.content()
+                      + " was restored and verified in "
+                      + secondsSince(begin));
+      return files;
+    }
+  }
+}

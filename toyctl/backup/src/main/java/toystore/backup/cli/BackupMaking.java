@@ -1,0 +1,140 @@
+package toystore.backup.cli;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.backup.BackupCreator;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupNotes;
+import toystore.backup.BackupRetention;
+import toystore.backup.place.FolderTarget;
+import toystore.protocol.backup.BackupFiles;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** The options and the steps of the commands that make new backups. */
+final class BackupMaking {
+  @Mixin private final ArchiveCommand.Directory archive = new ArchiveCommand.Directory();
+
+  @Option(
+      names = "--keep-for",
+      paramLabel = "DURATION",
+      converter = KeepFor.Converter.class,
+      description =
+          "Delete the backups whose newest moment is older than this, such as 30d: after a new one, or first if the"
+              + " disk is full. Those stay that you have renamed, or that have orders which the new one lacks."
+              + " 1m to 120m can mean minutes or months, so they count as months, with a warning. 0 can mean for ever, so it deletes nothing, with a warning.")
+  private @Nullable KeepFor keepFor;
+
+  @Option(
+      names = "--keep-at-least",
+      paramLabel = "N",
+      description =
+          "The number of intact backups that --keep-for leaves, however old they are (default: "
+              + BackupRetention.MINIMUM
+              + ").")
+  private @Nullable Integer minimum;
+
+  void requireValid() {
+    if (minimum != null && (minimum < 1 || keepFor == null)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--keep-at-least",
+          minimum < 1 ? "must be at least 1" : "needs --keep-for",
+          "toyctl backup create --help");
+    }
+  }
+
+  private @Nullable BackupRetention retention(CommandContext context, BackupDirectory place) {
+    if (keepFor != null && keepFor.doubt() != null) {
+      place.warnings().accept(keepFor.doubt());
+    }
+    if (keepFor == null || keepFor.age().isZero()) {
+      return null;
+    }
+    return new BackupRetention(
+        place,
+        keepFor.age(),
+        requireNonNullElse(minimum, BackupRetention.MINIMUM),
+        context.output()::progress);
+  }
+
+  /** Makes a backup, and tells {@code status} and the alerts how that went. */
+  static BackupFiles noted(
+      CommandContext context, BackupDirectory place, BackupNotes.Work<BackupFiles> work)
+      throws IOException, InterruptedException {
+    BackupNotes notes = BackupCommand.notes(context);
+    BackupFiles files =
+        notes.attempt(
+            () -> {
+              notes.requireMounted(place.target().address());
+              return work.run();
+            });
+    notes.succeeded(place, files);
+    return files;
+  }
+
+  /** Copies a running store, which can be the copy of another one. */
+  BackupFiles create(
+      CommandContext context, BackupDirectory place, StoreConfig source, StoreConfig original)
+      throws IOException, InterruptedException {
+    BackupCreator creator =
+        new BackupCreator(
+            source,
+            context.nodeClient(source),
+            context.timeout(),
+            BackupCreator.ORDERS_PER_FILE,
+            context.output()::progress);
+    return withRoom(
+        context, place, source, () -> creator.create(place, archive.open(context), original));
+  }
+
+  /** Deletes expired backups first if the disk is too full for a new one. */
+  BackupFiles withRoom(
+      CommandContext context,
+      BackupDirectory place,
+      StoreConfig store,
+      BackupNotes.Work<BackupFiles> work)
+      throws IOException, InterruptedException {
+    while (true) {
+      try {
+        return work.run();
+      } catch (BackupDirectory.FullException e) {
+        if (!makeRoom(context, place, store)) {
+          throw new ToyctlException(
+              ExitCode.FAILED,
+              "the disk is full",
+              e.getMessage()
+                  + (place.target() instanceof FolderTarget
+                      ? "; free some space, or let --keep-for and --keep-at-least delete more"
+                      : "; name another --temp-dir"),
+              "toyctl backup list --dir " + ShellWord.quoted(place.shown(place.path())),
+              e);
+        }
+      }
+    }
+  }
+
+  /** Deletes expired backups on a disk, and returns whether there were any. */
+  boolean makeRoom(CommandContext context, BackupDirectory place, StoreConfig store)
+      throws IOException, InterruptedException {
+    BackupRetention retention = retention(context, place);
+    return retention != null
+        && place.target() instanceof FolderTarget
+        && retention.makeRoom(store, context.nodeClient(store), context.timeout());
+  }
+
+  void deleteOld(CommandContext context, BackupDirectory place, BackupFiles created)
+      throws IOException {
+    BackupRetention retention = retention(context, place);
+    if (retention != null) {
+      retention.deleteAfter(created);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package toystore.backup.cli;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.backup.BackupDirectory;
+import toystore.backup.MoneyRows;
+import toystore.runtime.notes.BackupState;
+import toystore.runtime.notes.LossNote;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl backup compare} */
+@Command(
+    name = "compare",
+    description = {
+      "Lists the sales that the backups have and the running store lacks.",
+      "This happens if an older copy replaces the data directory. What a restore has listed does not"
+          + " count. The exit code is 7 if something is missing. Each new backup and the follower compare too."
+    })
+public final class CompareCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Mixin private final BackupPlace directory = new BackupPlace();
+
+  @Option(
+      names = "--accept",
+      description =
+          "Keep the store as it is, and end the warnings about this loss. The backups keep the sales. This also works if they are deleted.")
+  private boolean accept;
+
+  public CompareCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var _ = context.settings(OWN_PORTS);
+    context.interruption().interruptThisThread();
+    BackupState state = BackupState.read(context.dataDirectory());
+    LossNote noted = state.loss();
+    directory.defaultTo(
+        noted == null || noted.place().isEmpty() ? state.create().place() : noted.place());
+    try {
+      return directory.use(context, this::compare);
+    } catch (IOException | ToyctlException e) {
+      // A bucket that was deleted, or whose key was revoked, looks like one that is out of reach.
+      if (accept && noted != null) {
+        context
+            .output()
+            .warn(
+                "the warning stays; if you have given up the place of its backups, delete "
+                    + LossNote.file(context.dataDirectory()));
+      }
+      throw e;
+    }
+  }
+
+  private int compare(BackupDirectory place) throws IOException, InterruptedException {
+    LossWatch watch = new LossWatch(context, place, false);
+    if (place.all().isEmpty()
+        && BackupCommand.notes(context).isUnmounted(place.target().address())) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "backups in " + place.path(),
+          "this directory was on another disk, which is not mounted",
+          "mount -a");
+    }
+    if (place.all().isEmpty() && watch.noted() == null) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "no backup",
+          place.path()
+              + " contains no backup"
+              + (accept
+                  ? ", and this host has no warning about it; on several hosts, run this command on each"
+                  : ""),
+          "toyctl backup compare --dir DIRECTORY");
+    }
+    LossWatch.Found found = watch.list(watch.ends());
+    LossNote loss = watch.note(found);
+    String gone = "the backups with the missing sales are no longer in " + place.path();
+    context
+        .output()
+        .rows(
+            MoneyRows.Row.class,
+            found.list().sales().rows(),
+            () ->
+                loss == null
+                    ? "the store lacks no sale of its backups"
+                    : found.ends().isEmpty() ? "" : found.list().table(Integer.MAX_VALUE));
+    if (loss == null) {
+      return ExitCode.OK;
+    }
+    if (!accept) {
+      context.output().warn(loss.sentence());
+      if (found.ends().isEmpty()) {
+        place.warnings().accept(gone);
+      }
+      return ExitCode.VERIFICATION_FAILED;
+    }
+    watch.accept(found);
+    if (found.ends().isEmpty()) {
+      place
+          .warnings()
+          .accept(
+              gone
+                  + ", so the warning has ended only on this host. If their disk is just not mounted, it returns with them");
+      return ExitCode.OK;
+    }
+    found.list().warnings().forEach(place.warnings());
+    context
+        .output()
+        .warn(
+            "the store continues without "
+                + found.list().summary()
+                + ", and gives their order numbers to other buyers");
+    context
+        .output()
+        .warn(
+            "unless a follower runs, save this history now with 'toyctl backup create "
+                + watch.placeOptions()
+                + "'");
+    return ExitCode.OK;
+  }
+}

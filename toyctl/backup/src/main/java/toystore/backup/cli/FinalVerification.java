@@ -1,0 +1,24 @@
+package toystore.backup.cli;
+
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.verify.Verifier;
+import toystore.toyctl.cluster.verify.VerifyReport;
+
+/** The verification with which a rescue ends. */
+public final class FinalVerification {
+  private FinalVerification() {}
+
+  /** Verifies the running store, prints the findings, and returns the exit code of verify. */
+  public static int run(CommandContext context, StoreConfig config) throws InterruptedException {
+    Verifier verifier = new Verifier(config, context.nodeClient(config), context.timeout());
+    VerifyReport.Result result = verifier.verify().result();
+    verifier.findings().forEach(finding -> context.output().warn("verify: " + finding));
+    if (result == VerifyReport.Result.EQUAL) {
+      context.output().progress("verified: the stock agrees with the orders");
+    } else {
+      context.output().hint("toyctl verify");
+    }
+    return result.exitCode();
+  }
+}

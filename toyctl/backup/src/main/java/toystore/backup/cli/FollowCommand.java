@@ -1,0 +1,242 @@
+package toystore.backup.cli;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupFollower;
+import toystore.backup.BackupNotes;
+import toystore.backup.Moment;
+import toystore.client.Deadline;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.backup.BackupFiles;
+import toystore.runtime.heap.HeapGrowthLimit;
+import toystore.runtime.notes.FollowerNote;
+import toystore.settings.ConfigException;
+import toystore.settings.RecordedSettings;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** {@code toyctl backup follow} */
+@Command(
+    name = "follow",
+    description = {
+      "Keeps a backup up to date until it is stopped.",
+      "Makes a backup if there is none, and then adds a piece with what has changed. No sale waits"
+          + " for it. If the store or the directory does not answer, it warns and tries again. When it is stopped, it copies once more, and the exit code is 1 if that fails.",
+      "Keep the backups secret, because the codes of all tickets can be computed from them."
+    })
+public final class FollowCommand implements Callable<Integer>, BackupFollower.Surroundings {
+  private static final Duration SHORTEST = Duration.ofMillis(10);
+  private static final Duration LONGEST = Duration.ofDays(1);
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /** A warning is repeated after this time, and a full disk is tidied. */
+  private static final Duration REMINDER = Duration.ofMinutes(10);
+
+  private final CommandContext context;
+  private final Map<String, Deadline> warned = new ConcurrentHashMap<>();
+  private Deadline nextTidying = Deadline.in(Duration.ZERO);
+  private List<Node> nodes = List.of();
+
+  @Mixin private final BackupPlace directory = new BackupPlace();
+  @Mixin private final BackupMaking making = new BackupMaking();
+
+  @Option(
+      names = "--every",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description = "How often to look for changes (default: 1s).")
+  private Duration every = Duration.ofSeconds(1);
+
+  public FollowCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    making.requireValid();
+    if (every.compareTo(SHORTEST) < 0 || every.compareTo(LONGEST) > 0) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--every", "must be from 10ms to 1d", "toyctl backup follow --help");
+    }
+    // What is wrong from the start is a mistake, and no outage to sit out.
+    var _ = connect();
+    String place = directory.use(context, this::usable);
+    context.output().endProgress();
+    context.interruption().interruptThisThread();
+    try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
+        BackupFollower follower =
+            new BackupFollower(this, context.timeout(), BackupFollower.Limits.USUAL)) {
+      follow(follower, notes().follower(place));
+    }
+    return ExitCode.OK;
+  }
+
+  private void follow(BackupFollower follower, FollowerNote first) throws InterruptedException {
+    FollowerNote known = first;
+    try {
+      while (!context.interruption().isRequested()) {
+        Deadline next = Deadline.in(every);
+        watchNodes(follower);
+        known = round(follower::copy, known);
+        Thread.sleep(known.failure() == null ? next.left() : RETRY);
+      }
+    } catch (InterruptedException _) {
+      // This is how the command ends.
+    }
+    // Whoever stops the follower after the last sale expects that sale in the copy.
+    var _ = Thread.interrupted();
+    context.interruption().endWith(ExitCode.FAILED);
+    watchNodes(follower);
+    known = round(follower::copyLast, known);
+    if (known.failure() != null) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "the last copy to " + known.place(),
+          known.failure()
+              + (known.currentMs() == null
+                  ? "; there is no copy"
+                  : "; the copy may lack sales after " + Instant.ofEpochMilli(known.currentMs())),
+          "toyctl backup follow --dir " + ShellWord.quoted(known.place()));
+    }
+    context.interruption().endWith(null);
+  }
+
+  /** Without this, a restore would bring back a host that was replaced beside the follower. */
+  private void watchNodes(BackupFollower follower) {
+    try {
+      RecordedSettings recorded = RecordedSettings.read(context.dataDirectory());
+      if (recorded != null && !recorded.nodes().equals(nodes)) {
+        if (!nodes.isEmpty()) {
+          follower.nodesChanged();
+        }
+        nodes = recorded.nodes();
+      }
+    } catch (IOException | ConfigException _) {
+      // A store with a damaged data directory needs its copy most.
+    }
+  }
+
+  private String usable(BackupDirectory place) throws IOException {
+    notes().requireMounted(place.target().address());
+    place.requireWritable();
+    return place.target().address();
+  }
+
+  private FollowerNote round(BackupNotes.Work<Moment> copy, FollowerNote before)
+      throws InterruptedException {
+    FollowerNote after;
+    long begunMs = System.currentTimeMillis();
+    try {
+      long orders = copy.run().head().orders();
+      if (before.failure() != null) {
+        context.output().progress("the copy is up to date again");
+        warned.clear();
+      }
+      after = new FollowerNote(before.place(), every.toMillis(), begunMs, orders, null);
+    } catch (IOException | RuntimeException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      String why =
+          FailureText.isExpected(e)
+              ? FailureText.reasonWithPath(e).replaceAll("/\\.draft-[0-9]+", "")
+              : e.toString();
+      warn("the copy falls behind: " + why);
+      tidyIfFull();
+      after =
+          new FollowerNote(
+              before.place(), every.toMillis(), before.currentMs(), before.orders(), why);
+    }
+    notes().note(after);
+    return after;
+  }
+
+  private void tidyIfFull() throws InterruptedException {
+    try (BackupDirectory place = open()) {
+      if (place.isFull() && nextTidying.passed()) {
+        nextTidying = Deadline.in(REMINDER);
+        var _ = making.makeRoom(context, place, context.settings());
+      }
+    } catch (IOException | RuntimeException _) {
+      // The failure of the round has been reported, and the next one tries again.
+    }
+  }
+
+  private BackupNotes notes() {
+    return BackupNotes.ofCreate(context.dataDirectory(), this::warn);
+  }
+
+  @Override
+  public StoreConfig connect() {
+    context.disconnect();
+    return context.settings(OWN_PORTS);
+  }
+
+  @Override
+  public NodeClient client(StoreConfig config) {
+    return context.nodeClient(config);
+  }
+
+  @Override
+  public BackupDirectory open() throws IOException {
+    return directory.open(context, this::warn);
+  }
+
+  @Override
+  public BackupFiles create(BackupDirectory place, StoreConfig config)
+      throws IOException, InterruptedException {
+    BackupFiles created =
+        BackupMaking.noted(context, place, () -> making.create(context, place, config, config));
+    making.deleteOld(context, place, created);
+    return created;
+  }
+
+  @Override
+  public void join(BackupDirectory place, BackupNotes.Work<BackupFiles> join)
+      throws IOException, InterruptedException {
+    making.deleteOld(
+        context,
+        place,
+        BackupMaking.noted(
+            context, place, () -> making.withRoom(context, place, context.settings(), join)));
+  }
+
+  @Override
+  public void following(BackupDirectory place, Moment moment) {
+    notes().requireMounted(place.target().address());
+    if (!BackupDirectory.name(moment.backup()).equals(notes().lastIn(place.target().address()))) {
+      notes().succeeded(place, moment.backup());
+    }
+    context.output().progress("following the store in " + place.shown(moment.backup().directory()));
+  }
+
+  @Override
+  public boolean compare(BackupDirectory place) throws InterruptedException {
+    return new LossWatch(context, place, true).warn(this::warn);
+  }
+
+  @Override
+  public void warn(String text) {
+    warned.values().removeIf(Deadline::passed);
+    if (warned.putIfAbsent(text, Deadline.in(REMINDER)) == null) {
+      context.output().warn(text);
+    }
+  }
+}

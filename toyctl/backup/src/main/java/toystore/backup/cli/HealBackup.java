@@ -1,0 +1,130 @@
+package toystore.backup.cli;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupNotes;
+import toystore.backup.MomentChoice;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.codec.Json;
+import toystore.runtime.notes.BackupState;
+import toystore.runtime.notes.Rescues;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.verify.StockReader;
+
+/** The options with which the heal of a group's only replica finds its backup. */
+final class HealBackup {
+  /** Heals with the files of a backup, or without any, and returns the exit code. */
+  interface Heal {
+    int with(@Nullable BackupFiles backup) throws IOException, InterruptedException;
+  }
+
+  @Mixin private final BackupPlace directory = new BackupPlace();
+
+  @Option(
+      names = "--backup",
+      paramLabel = "NAME",
+      description = "The name or path of a backup or a moment (default: the newest moment).")
+  private @Nullable String backupName;
+
+  @Option(
+      names = "--no-backup",
+      description = "Use only the store's own files, even if a backup has more.")
+  private boolean noBackup;
+
+  int use(CommandContext context, StoreConfig config, Node replica, Heal heal)
+      throws IOException, InterruptedException {
+    boolean named = directory.isNamed() || backupName != null;
+    if (noBackup || config.nodes(replica.role()).size() > 1) {
+      if (named) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--dir and --backup",
+            noBackup
+                ? "they contradict --no-backup"
+                : replica.name() + " gets its data from the other replicas",
+            "toyctl heal " + replica.name());
+      }
+      return heal.with(null);
+    }
+    directory.defaultTo(BackupState.read(context.dataDirectory()).create().place());
+    return directory.use(
+        context,
+        place ->
+            heal.with(
+                find(
+                    context,
+                    place,
+                    named,
+                    new Rescues(config, context.dataDirectory()).healsBothGroups())));
+  }
+
+  /**
+   * Null if the usual place has no backup or cannot be read. A doubtful choice ends a heal that
+   * could take rows from the backup.
+   */
+  private @Nullable BackupFiles find(
+      CommandContext context, BackupDirectory place, boolean named, boolean givesRows)
+      throws InterruptedException {
+    try {
+      BackupFiles backup =
+          backupName != null
+              ? place.find(backupName)
+              : new MomentChoice(place)
+                  .newestOrOwn(
+                      BackupNotes.ofCreate(context.dataDirectory(), place.warnings()), "using");
+      context.output().progress("comparing with the backup of " + backup.manifest().created());
+      return backup;
+    } catch (ToyctlException e) {
+      if (named
+          || (givesRows && e.exitCode() != ExitCode.FAILED && !e.what().equals("no backup"))) {
+        throw new ToyctlException(
+            e.exitCode(), e.what(), e.why() + ". " + Rescues.OTHER_BACKUP, "toyctl heal --help", e);
+      }
+      place.warnings().accept("healing without a backup, which --dir can name: " + e.why());
+      return null;
+    }
+  }
+
+  /** Products have no running hash, so only a restore takes them from a backup. */
+  static void compareCatalog(CommandContext context, StoreConfig config, BackupFiles backup)
+      throws InterruptedException {
+    long saved = backup.manifest().changes().count();
+    if (saved == 0) {
+      return;
+    }
+    // Changes are numbered from 0, so this asks for the backup's last one.
+    Boolean lacks =
+        new StockReader(config, context.nodeClient(config))
+            .get(
+                ApiPaths.PRODUCT_CHANGES + "?view=full&limit=1&after=" + (saved - 2),
+                json -> Json.tree(json).path("data").isEmpty(),
+                Deadline.in(context.timeout()));
+    if (lacks == null) {
+      context.output().warn("the catalog does not answer, so it was not compared with the backup");
+    } else if (lacks) {
+      context
+          .output()
+          .warn(
+              "the backup has changes of products that the catalog has lost. Restore the catalog alone, which keeps all orders");
+      // A follower soon saves the healed catalog, so the newest moment would lack the changes too.
+      context
+          .output()
+          .hint(
+              new Rescues(config, context.dataDirectory())
+                      .restore(config.nodes(Role.CATALOG).getFirst())
+                  + " "
+                  + ShellWord.quoted(BackupDirectory.name(backup)));
+    }
+  }
+}

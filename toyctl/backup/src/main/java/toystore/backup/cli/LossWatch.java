@@ -1,0 +1,230 @@
+package toystore.backup.cli;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupNotes;
+import toystore.backup.DroppedSales;
+import toystore.backup.LeftBehind;
+import toystore.backup.Moment;
+import toystore.backup.place.BackupTarget;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.message.OrderHead;
+import toystore.runtime.notes.BackupState;
+import toystore.runtime.notes.LossNote;
+import toystore.runtime.notes.Rescues;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ToyctlException;
+
+/**
+ * Looks whether the store has gone back in time, and tells {@code status} and the alerts.
+ *
+ * @param marks whether to mark in the backups what the store's restore has listed. Only who makes
+ *     backups does, because the trial of a restore must leave them unchanged
+ */
+public record LossWatch(CommandContext context, BackupDirectory place, boolean marks) {
+  /** The disk of the backups may hang. */
+  private static final Duration AFTER_START = Duration.ofSeconds(10);
+
+  /** Moments that the store does not continue, and what it lacks of them. */
+  public record Found(List<Moment> ends, LossList list) {}
+
+  /** Compares a store that has just started with its last backups. A bucket would need its key. */
+  public static void afterStart(CommandContext context) throws InterruptedException {
+    String last = BackupState.read(context.dataDirectory()).create().place();
+    String folder =
+        requireNonNullElse(last, context.dataDirectory().toAbsolutePath().normalize() + "-backups");
+    Thread comparison =
+        Thread.ofPlatform()
+            .daemon()
+            .start(
+                () -> {
+                  if (!BackupTarget.isBucket(folder) && Files.isReadable(Path.of(folder))) {
+                    try (var place = new BackupDirectory(Path.of(folder), _ -> {})) {
+                      var _ = new LossWatch(context, place, false).warn(context.output()::warn);
+                    } catch (IOException | InterruptedException _) {
+                      // Nothing is left to close, or the command has said that it gave up.
+                    }
+                  }
+                });
+    if (!comparison.join(AFTER_START)) {
+      comparison.interrupt();
+      context
+          .output()
+          .warn(
+              "the backups are slow to read; 'toyctl backup compare' shows whether they have more than the store");
+    }
+  }
+
+  /** Warns of a loss, or of a failure. Returns whether all is well. */
+  public boolean warn(Consumer<String> warnings) throws InterruptedException {
+    try {
+      LossNote noted = noted();
+      if (!place.all().isEmpty()) {
+        List<Moment> ends = ends();
+        noted = noted != null && noted.moments().equals(names(ends)) ? noted : note(list(ends));
+      }
+      if (noted != null) {
+        warnings.accept(noted.sentence());
+      }
+      return noted == null;
+    } catch (IOException | ToyctlException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      warnings.accept(
+          place.shown(
+              "the store was not compared with its backups: " + FailureText.reasonWithPath(e)));
+      return false;
+    }
+  }
+
+  /** The moments that the store does not continue, apart from those that its restore has listed. */
+  public List<Moment> ends() throws IOException, InterruptedException {
+    StoreConfig config = context.settings();
+    List<Moment> ends =
+        new ArrayList<>(
+            new LeftBehind(place).byStore(config, context.nodeClient(config), context.timeout()));
+    List<OrderHead> heads = notes().listed();
+    List<Moment> listed =
+        ends.stream().filter(end -> heads.stream().anyMatch(end.head()::hasSameRows)).toList();
+    mark(listed);
+    ends.removeAll(listed);
+    return ends;
+  }
+
+  /** Moments with nothing but listed rows and the store's own bookkeeping count as known. */
+  public Found list(List<Moment> ends) throws IOException, InterruptedException {
+    Set<String> known = ends.isEmpty() ? Set.of() : notes().knownRows();
+    DroppedSales news = sales(ends, known);
+    if (news.isEmpty()) {
+      mark(ends);
+      return new Found(List.of(), new LossList(context, news));
+    }
+    // The choice between the store and the backup needs the whole difference.
+    return new Found(ends, new LossList(context, known.isEmpty() ? news : sales(ends, Set.of())));
+  }
+
+  private DroppedSales sales(List<Moment> ends, Set<String> known)
+      throws IOException, InterruptedException {
+    StoreConfig config = context.settings();
+    return ends.isEmpty()
+        ? DroppedSales.NONE
+        : new LeftBehind(place)
+            .sales(ends, known, config, context.nodeClient(config), context.timeout());
+  }
+
+  private void mark(List<Moment> known) throws IOException, InterruptedException {
+    if (marks) {
+      new LeftBehind(place).accept(known);
+    }
+  }
+
+  private BackupNotes notes() {
+    return BackupNotes.ofCreate(context.dataDirectory(), context.output()::warn);
+  }
+
+  /** The note of another place is none of this one's business. */
+  @Nullable LossNote noted() {
+    LossNote note = LossNote.read(context.dataDirectory());
+    return note != null && List.of("", place.target().address()).contains(note.place())
+        ? note
+        : null;
+  }
+
+  /** Ends the warning, here and for the same sales in other places. */
+  public void accept(Found found) throws IOException, InterruptedException {
+    new LeftBehind(place).accept(found.ends());
+    notes().noteKnown(found.list().sales());
+    forget();
+  }
+
+  private void forget() throws IOException {
+    if (noted() != null) {
+      Files.deleteIfExists(LossNote.file(context.dataDirectory()));
+    }
+  }
+
+  /** Saves the list and the note. Returns null if nothing is lost. */
+  public @Nullable LossNote note(Found found) throws IOException {
+    if (found.ends().isEmpty()) {
+      LossNote noted = noted();
+      // Backups that are out of sight end no warning, because their disk may only be unmounted.
+      if (noted != null && !hasBackupsOf(noted)) {
+        return noted;
+      }
+      forget();
+      return null;
+    }
+    Moment last = LossList.last(found.ends());
+    Path file =
+        context
+            .dataDirectory()
+            .toAbsolutePath()
+            .resolve("missing-sales-" + BackupDirectory.name(last.backup()) + ".csv");
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "the store has gone back in time, or was replaced, so close your shop. It lacks what its backup has: "
+            + found.list().summary()
+            + found.list().save(file));
+    found.list().warnings().forEach(text -> lines.add(place.shown(text)));
+    Instant end = found.list().sales().completeUntil(last.state().timeMs());
+    lines.add("sales after " + end + " may be lost too, and are on no list");
+    lines.add(
+        "either return to the backup, which drops and lists what was sold since: " + wayBack(last));
+    lines.add(
+        "or keep this store, and settle with those buyers: 'toyctl backup compare --accept "
+            + placeOptions()
+            + "'");
+    LossNote note =
+        new LossNote(place.target().address(), names(found.ends()), String.join("\n  ", lines));
+    notes().note(note);
+    return note;
+  }
+
+  private boolean hasBackupsOf(LossNote note) throws IOException {
+    List<String> present = place.all().stream().map(BackupDirectory::name).toList();
+    return note.moments().stream()
+        .allMatch(
+            name -> present.contains(name) || present.contains(name.replaceFirst("\\+\\d+$", "")));
+  }
+
+  /**
+   * The backup of the present store comes first, because the restore lists what it drops from that.
+   */
+  private String wayBack(Moment moment) {
+    StoreConfig config = context.settings();
+    String from = Rescues.word(moment.name()) + " " + placeOptions();
+    return config.nodes().stream().map(Node::host).distinct().count() > 1
+        ? "make a backup, stop the store or its service on each host, move its data away, and run 'toyctl backup restore "
+            + from
+            + "' there"
+        : "'"
+            + new Rescues(config, context.dataDirectory()).saveAndRestore(placeOptions(), from)
+            + "'. With systemd, stop and start the service in place of down and up";
+  }
+
+  /** The options that name the place in a command within single quotes. */
+  public String placeOptions() {
+    String address = place.target().address();
+    return "--dir "
+        + Rescues.word(address)
+        + (BackupTarget.isBucket(address) ? " --credentials FILE" : "");
+  }
+
+  private static List<String> names(List<Moment> ends) {
+    return ends.stream().map(Moment::name).toList();
+  }
+}

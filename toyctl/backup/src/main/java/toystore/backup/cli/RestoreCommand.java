@@ -1,0 +1,206 @@
+package toystore.backup.cli;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupHistory;
+import toystore.backup.BackupRestorer;
+import toystore.backup.BackupSettings;
+import toystore.backup.DroppedSales;
+import toystore.backup.LeftBehind;
+import toystore.backup.Moment;
+import toystore.backup.MoneyRows;
+import toystore.backup.cli.BackupCommand.Backup;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.journal.RestoreEffects;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.datadir.DataWipe;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** {@code toyctl backup restore} */
+@Command(
+    name = "restore",
+    description = {
+      "Creates the files of a store from the newest moment of its backups, or from an earlier one.",
+      "The data directory must be empty or not exist. The store gets the settings of the backup,"
+          + " unless --config names others. The command starts no nodes.",
+      "Admissions, replacements of tickets and cancellations after the backup are lost, so such"
+          + " codes work again. A backup from before the store's secret changes all codes."
+    })
+public final class RestoreCommand implements Callable<Integer> {
+  private static final String CHANGES_LOST =
+      "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never, and changes of pools and sale times";
+
+  private final CommandContext context;
+
+  @Mixin private final MomentOption which = new MomentOption();
+
+  @Option(
+      names = "--catalog",
+      description =
+          "Restore only the catalog of the store in the data directory, because its files are"
+              + " lost. The catalog then corrects its stock by the orders.")
+  private boolean catalogOnly;
+
+  @Mixin private final BackupPlace directory = new BackupPlace();
+
+  public RestoreCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON output. A restore of the catalog closes no checkouts and changes no tokens. */
+  record Restored(
+      Backup backup,
+      String data,
+      List<String> replicas,
+      List<RestoreEffects.Reservation> closedCheckouts,
+      List<String> tokens,
+      long endedWaiting,
+      List<MoneyRows.Row> dropped) {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    return directory.use(context, this::restore);
+  }
+
+  private int restore(BackupDirectory place) throws IOException, InterruptedException {
+    long begin = System.nanoTime();
+    Path data = context.dataDirectory();
+    context.interruption().interruptThisThread();
+    BackupFiles files;
+    List<String> replicas;
+    RestoreReport report;
+    DroppedSales dropped = DroppedSales.NONE;
+    if (catalogOnly) {
+      StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS);
+      BackupRestorer restorer =
+          new BackupRestorer(config, context.configFile(), context.distribution());
+      NodeClient client = context.nodeClient(config);
+      files = which.choose(context, place, restorer.ownBackups(client, context.timeout())).files();
+      announce(files);
+      replicas = restorer.restoreCatalog(files, data, client, context.timeout());
+      report = new RestoreReport(List.of(), 0, List.of(), List.of(CHANGES_LOST));
+    } else {
+      files = which.choose(context, place, all -> all).files();
+      announce(files);
+      List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
+      dropped = DroppedSales.byRestoring(files, place, ends);
+      Path settings =
+          BackupSettings.forRestore(files, context.configFile(), context.output()::warn);
+      StoreConfig config = context.newStore(settings);
+      report =
+          RestoreReport.of(
+              files.restoreEffects(),
+              files.manifest().orders().count(),
+              config,
+              "after the backup");
+      replicas = new BackupRestorer(config, settings, context.distribution()).restore(files, data);
+      BackupCommand.notes(context).succeeded(place, files);
+      Instant lastSale = BackupHistory.lastSale(files);
+      context
+          .output()
+          .warn(
+              "the store has no sales"
+                  + (lastSale == null ? "" : " after " + lastSale)
+                  + "; compare later payments with the orders");
+      tell(new LossList(context, dropped), ends, place, data);
+      List<String> hosts = BackupSettings.hosts(config);
+      if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {
+        context
+            .output()
+            .warn(
+                "the store has the hosts of that moment, "
+                    + String.join(", ", hosts)
+                    + "; if you have replaced a host since, run 'toyctl down --wipe', and restore with a --config that has the present nodes");
+      }
+    }
+    report.print(context.output());
+    Backup backup = Backup.of(place, files);
+    context
+        .output()
+        .outcome(
+            new Restored(
+                backup,
+                data.toString(),
+                replicas,
+                report.closed(),
+                report.tokens(),
+                report.waiting(),
+                dropped.rows()),
+            () ->
+                "restored "
+                    + (catalogOnly ? "the catalog with " : backup.orders() + " orders and ")
+                    + backup.products()
+                    + " products from "
+                    + backup.name()
+                    + " to "
+                    + data
+                    + " in "
+                    + BackupCommand.secondsSince(begin)
+                    + "; 'toyctl up && toyctl verify' starts and checks the store");
+    return ExitCode.OK;
+  }
+
+  /** Lists what the restore drops, and notes that the operator has got this list. */
+  private void tell(LossList list, List<Moment> ends, BackupDirectory place, Path data) {
+    if (!list.sales().isEmpty()) {
+      context
+          .output()
+          .warn(
+              "the restore drops "
+                  + list.summary()
+                  + list.save(data.resolve(DataWipe.DROPPED_SALES)));
+      list.warnings().forEach(place.warnings());
+      Moment last = LossList.last(ends);
+      context
+          .output()
+          .warn(
+              "the list ends at "
+                  + list.sales().completeUntil(last.state().timeMs())
+                  + ", with "
+                  + last.name()
+                  + "; later sales are in no backup");
+    }
+    long untilMs = which.untilMs().orElse(Long.MIN_VALUE);
+    long early =
+        list.sales().rows().stream()
+            .filter(row -> Instant.parse(row.time()).toEpochMilli() <= untilMs)
+            .count();
+    if (early > 0) {
+      context
+          .output()
+          .warn(
+              "the list has "
+                  + Plural.of(early, "line", "lines")
+                  + " from before --at, because the backups have no moment with just these. To keep them,"
+                  + " restore a later moment, and undo its changes of products by hand");
+    }
+    if (!list.sales().rows().isEmpty() && context.output().isVerbose()) {
+      context.output().data(list.sales().rows(), list::table);
+    }
+    if (!ends.isEmpty()) {
+      BackupCommand.notes(context).noteListed(ends, list.sales());
+    }
+  }
+
+  private void announce(BackupFiles files) {
+    context.output().progress("restoring " + BackupHistory.describe(files));
+    if (files.manifest().format() == 1) {
+      context
+          .output()
+          .warn("this backup lacks the keys of product changes, so a repeated one happens again");
+    }
+  }
+}

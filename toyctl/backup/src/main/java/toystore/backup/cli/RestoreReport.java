@@ -1,0 +1,106 @@
+package toystore.backup.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.protocol.journal.RestoreEffects;
+import toystore.runtime.authority.TokenFile;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cluster.TextTable;
+
+/**
+ * Tells the operator what a restore or a recovery has done besides keeping the orders.
+ *
+ * @param waiting the number of waiting checkouts that have expired
+ * @param tokens the names of the tokens that the store accepts afterwards
+ */
+public record RestoreReport(
+    List<RestoreEffects.Reservation> closed,
+    long waiting,
+    List<String> tokens,
+    List<String> warnings) {
+
+  /**
+   * Describes the effects on this host.
+   *
+   * @param orders the number of orders that were kept
+   * @param when ends a sentence about the changes that are lost
+   */
+  public static RestoreReport of(
+      RestoreEffects effects, long orders, StoreConfig config, String when) throws IOException {
+    List<String> tokens = config.security().encrypted() ? tokens(effects, config) : List.of();
+    int closed = effects.closed().size();
+    List<String> warnings = new ArrayList<>();
+    warnings.add(
+        "changes that were made "
+            + when
+            + " are lost, and order numbers from "
+            + orders
+            + " on may be given again");
+    warnings.add(
+        "admissions, replacements of tickets and cancellations "
+            + when
+            + " are lost, so such codes work again");
+    if (effects.keepsCodes() == null) {
+      warnings.add(
+          "these data are from before the store had its secret, so the codes of all tickets change;"
+              + " if buyers have codes, send them the new ones");
+    }
+    if (closed > 0) {
+      warnings.add(
+          closed
+              + (closed == 1 ? " reservation is" : " reservations are")
+              + " closed for good, like all expired checkouts; refund what was paid for them");
+    }
+    long waiting = effects.waiting();
+    if (waiting > 0) {
+      warnings.add(
+          waiting
+              + (waiting == 1 ? " waiting checkout has" : " waiting checkouts have")
+              + " expired for good; the queues are empty, and customers must enter them again");
+    }
+    if (!tokens.isEmpty()) {
+      warnings.add(
+          "these access tokens are valid again, even if you revoked or replaced them "
+              + when
+              + ": "
+              + String.join(", ", tokens));
+    }
+    return new RestoreReport(effects.closed(), waiting, tokens, warnings);
+  }
+
+  /** The front ends of this host pass on to the log what it lacks of their files of tokens. */
+  private static List<String> tokens(RestoreEffects effects, StoreConfig config)
+      throws IOException {
+    TokenFile file =
+        new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens());
+    Set<String> names = new TreeSet<>();
+    if (effects.tokens() == null) {
+      file.read().forEach(token -> names.add(token.name()));
+    } else {
+      names.addAll(effects.tokens());
+    }
+    for (TokenFile.Change change : file.changes()) {
+      if (!effects.tokenChanges().contains(change.id())) {
+        var _ = change.created() == null ? names.remove(change.name()) : names.add(change.name());
+      }
+    }
+    return List.copyOf(names);
+  }
+
+  /**
+   * Prints the warnings, and for people the closed checkouts. Programs find them in the outcome.
+   */
+  public void print(CommandOutput output) {
+    warnings.forEach(output::warn);
+    if (!closed.isEmpty() && output.isVerbose()) {
+      TextTable table = new TextTable("CLOSED CHECKOUT", "TOTAL", "CUSTOMER", "REFERENCE");
+      closed.forEach(one -> table.row(one.id(), one.total(), one.customer(), one.reference()));
+      output.data(closed, table::render);
+    }
+  }
+}

@@ -1,0 +1,210 @@
+package toystore.backup.place;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.TlsTrustManagersProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import toystore.protocol.api.FailureText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/**
+ * The address and the credentials of an S3 server. The SDK's own search for them is switched off,
+ * because it would read the home directory, run programs, and ask the metadata service of a cloud.
+ */
+public final class BucketAccess {
+  private static final Pattern LINE =
+      Pattern.compile("(?:export\\s+)?(\\w+)\\s*=\\s*(['\"]?)(.*?)\\2(?:\\s+[#;].*)?");
+  private static final String CA_BUNDLE = "AWS_CA_BUNDLE";
+  static final String SINGLE_WRITER = "BUCKET_SINGLE_WRITER";
+  private static final Duration CONNECT_TIME = Duration.ofSeconds(3);
+  private static final Duration SILENCE = Duration.ofSeconds(20);
+
+  private final Map<String, String> values;
+  private final Duration silence;
+
+  /**
+   * @param file has the variables in place of the environment, or is null
+   */
+  public BucketAccess(Map<String, String> environment, @Nullable Path file) throws IOException {
+    this(environment, file, SILENCE);
+  }
+
+  BucketAccess(Map<String, String> environment, @Nullable Path file, Duration silence)
+      throws IOException {
+    this.silence = silence;
+    values = new HashMap<>(file == null ? environment : read(file, "default"));
+    values.values().removeIf(String::isEmpty);
+    for (String name : List.of("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY")) {
+      // A proxy belongs to the host, so its variables also count beside a file.
+      String own = environment.getOrDefault(name.toLowerCase(Locale.ROOT), environment.get(name));
+      if (own != null && !own.isEmpty()) {
+        values.putIfAbsent(name, own);
+      }
+    }
+    if (file != null) {
+      // The service does not run in the directory in which it was installed.
+      values.computeIfPresent(CA_BUNDLE, (_, name) -> file.resolveSibling(name).toString());
+    }
+    String shared = values.get("AWS_SHARED_CREDENTIALS_FILE");
+    if (shared != null && !values.containsKey("AWS_ACCESS_KEY_ID")) {
+      read(Path.of(shared), values.getOrDefault("AWS_PROFILE", "default"))
+          .forEach(values::putIfAbsent);
+    }
+  }
+
+  /** Reads lines of the form NAME=VALUE, but none in the section of another profile. */
+  private static Map<String, String> read(Path file, String profile) throws IOException {
+    Map<String, String> found = new HashMap<>();
+    boolean wanted = true;
+    for (String text :
+        Files.readString(file).replace("\ufeff", "").lines().map(String::strip).toList()) {
+      Matcher line = LINE.matcher(text);
+      if (text.startsWith("[")) {
+        wanted = text.equals("[" + profile + "]");
+      } else if (wanted && line.matches()) {
+        found.put(
+            line.group(1)
+                .toUpperCase(Locale.ROOT)
+                .replaceFirst("^(?!AWS_|BUCKET_|.*_PROXY$)", "AWS_"),
+            line.group(3));
+      } else if (wanted && !text.matches("([#;].*)?")) {
+        // The line can have a secret, so the message does not show it.
+        throw wrong(file + " has a line that is neither NAME=VALUE nor a comment");
+      }
+    }
+    return found;
+  }
+
+  private AwsCredentials credentials() {
+    String id = values.getOrDefault("AWS_ACCESS_KEY_ID", "");
+    String secret = values.getOrDefault("AWS_SECRET_ACCESS_KEY", "");
+    String token = values.get("AWS_SESSION_TOKEN");
+    if (id.isBlank() || secret.isBlank()) {
+      throw wrong(
+          "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, in the environment or in the file of --credentials");
+    }
+    return token == null
+        ? AwsBasicCredentials.create(id, secret)
+        : AwsSessionCredentials.create(id, secret, token);
+  }
+
+  /** Whether the user promises that one follower writes, so that no write needs a condition. */
+  boolean hasSingleWriter() {
+    String value = values.getOrDefault(SINGLE_WRITER, "false");
+    if (!value.matches("true|false")) {
+      throw wrong(SINGLE_WRITER + " must be true or false");
+    }
+    return value.equals("true");
+  }
+
+  private SdkHttpClient http(URI server) {
+    var http =
+        UrlConnectionHttpClient.builder()
+            .connectionTimeout(CONNECT_TIME)
+            .socketTimeout(silence)
+            .proxyConfiguration(BucketProxy.of(values, server));
+    String bundle = values.get(CA_BUNDLE);
+    return (bundle == null ? http : http.tlsTrustManagersProvider(trusting(bundle))).build();
+  }
+
+  private static TlsTrustManagersProvider trusting(String bundle) {
+    String why = "it has no certificate in the form PEM";
+    try (InputStream in = Files.newInputStream(Path.of(bundle))) {
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      for (var authority : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+        trusted.setCertificateEntry("authority-" + trusted.size(), authority);
+      }
+      if (trusted.size() > 0) {
+        TrustManagerFactory managers = TrustManagerFactory.getInstance("PKIX");
+        managers.init(trusted);
+        return managers::getTrustManagers;
+      }
+    } catch (IOException e) {
+      why = FailureText.reason(e);
+    } catch (GeneralSecurityException _) {
+      // The same advice helps.
+    }
+    throw wrong(CA_BUNDLE + " names " + bundle + ": " + why);
+  }
+
+  S3Client client() {
+    String region =
+        values.getOrDefault("AWS_REGION", values.getOrDefault("AWS_DEFAULT_REGION", "us-east-1"));
+    if (!region.matches("[A-Za-z0-9-]+")) {
+      throw wrong("AWS_REGION must be a name such as eu-central-1");
+    }
+    String endpoint = values.getOrDefault("AWS_ENDPOINT_URL_S3", values.get("AWS_ENDPOINT_URL"));
+    URI server = url(endpoint == null ? "https://s3." + region + ".amazonaws.com" : endpoint);
+    S3ClientBuilder builder =
+        S3Client.builder()
+            .credentialsProvider(StaticCredentialsProvider.create(credentials()))
+            .region(Region.of(region))
+            .defaultsMode(DefaultsMode.STANDARD)
+            .overrideConfiguration(all -> all.defaultProfileFile(ProfileFile.aggregator().build()))
+            // Many servers know only the checksum MD5.
+            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+            .addPlugin(LegacyMd5Plugin.create())
+            .serviceConfiguration(
+                s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false))
+            .httpClient(new StallGuard(http(server), silence));
+    if (endpoint != null) {
+      builder.endpointOverride(server).forcePathStyle(true);
+    }
+    return builder.build();
+  }
+
+  private static URI url(String endpoint) {
+    URI url = parse(endpoint);
+    if (url == null || !endpoint.matches("https?://[^@?#]+")) {
+      throw wrong("AWS_ENDPOINT_URL must be an address such as https://s3.example.com");
+    }
+    return url;
+  }
+
+  /** Null unless the text is the address of a server. */
+  static @Nullable URI parse(String text) {
+    try {
+      URI url = new URI(text);
+      return url.getHost() != null && url.getPort() < 1 << 16 ? url : null;
+    } catch (URISyntaxException _) {
+      return null;
+    }
+  }
+
+  static ToyctlException wrong(String why) {
+    return new ToyctlException(
+        ExitCode.USAGE, "access to the bucket", why, "toyctl backup list --help");
+  }
+}

@@ -1,5 +1,0 @@
-/** The entry of the add-on for backups, with its commands: backups, archives and {@code heal}. */
-@NullMarked
-package toystore.toyctl.cli.backup;
-
-import org.jspecify.annotations.NullMarked;

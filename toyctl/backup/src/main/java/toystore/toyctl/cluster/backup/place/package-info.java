@@ -1,5 +1,0 @@
-/** The places that keep backups: a directory, or a bucket of S3. */
-@NullMarked
-package toystore.toyctl.cluster.backup.place;
-
-import org.jspecify.annotations.NullMarked;

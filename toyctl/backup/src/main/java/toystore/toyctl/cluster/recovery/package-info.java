@@ -1,5 +1,0 @@
-/** Makes a store, or a backup, from the stopped replicas of one host. */
-@NullMarked
-package toystore.toyctl.cluster.recovery;
-
-import org.jspecify.annotations.NullMarked;

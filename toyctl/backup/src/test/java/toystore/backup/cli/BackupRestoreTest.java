@@ -1,0 +1,348 @@
+package toystore.backup.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.backup.BackupDirectory;
+import toystore.db.log.files.DurableFiles;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.JournalFile;
+import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.TicketEntry;
+import toystore.protocol.journal.TicketSecret;
+import toystore.protocol.journal.TokensChanged;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.token.TokenChange;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.authority.TokenRole;
+import toystore.runtime.cluster.LoggedTokens;
+import toystore.settings.RecordedSettings;
+import toystore.settings.RememberedSettings;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.CliHarness;
+import toystore.toyctl.cluster.ExitCode;
+
+/** Which backup and which settings a restore takes, and where it puts the store. */
+class BackupRestoreTest {
+  private static final String ONE_OF_EACH =
+      """
+      nodes:
+        - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
+        - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
+        - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
+      """;
+
+  @TempDir private Path directory = Path.of("");
+  private CliHarness cli = new CliHarness(directory, 1);
+  private Path backups = directory;
+  private String settings = ONE_OF_EACH;
+
+  /** The time of the first record of the journal, in which stores differ. */
+  private long begunMs = 1;
+
+  private final List<JournalEntry> journal = new ArrayList<>(List.of(new JournalEntry.Begun()));
+
+  @BeforeEach
+  void choosePaths() {
+    cli = CliHarness.onFreePorts(directory);
+    backups = directory.resolve("data-backups");
+  }
+
+  /** Writes a backup with one order for each letter, whose hash stands for the letters so far. */
+  private Path backup(String name, int hour, String orders) throws Exception {
+    Path target = Files.createDirectories(backups.resolve(name));
+    List<BackupManifest.OrderFile> files = new ArrayList<>();
+    for (int first = 0; first < orders.length(); first += 2) {
+      try (OrderFileWriter file = new OrderFileWriter(target, first)) {
+        for (int n = first; n < Math.min(first + 2, orders.length()); n++) {
+          UUID id = new UUID(1, n);
+          file.write(new LoggedOrder(n, id, id, "Tux", 1, 1, 1, 1, 1, orders.substring(0, n + 1)));
+        }
+        files.add(file.finish());
+      }
+    }
+    List<JournalRecord> records = new ArrayList<>();
+    for (JournalEntry entry : journal) {
+      records.add(
+          new JournalRecord(records.size(), new JournalRecord.Stamp(1, 1, begunMs), 0, entry, "")
+              .after(
+                  new RunningHash(),
+                  records.isEmpty() ? RunningHash.START : records.getLast().hash()));
+    }
+    BackupFiles.writeManifest(
+        target,
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            "2026-12-23T0" + hour + ":00:00Z",
+            "toy-store",
+            new BackupManifest.Orders(
+                orders.length(), orders.isEmpty() ? RunningHash.START : orders, 1, files),
+            BackupFiles.writeProducts(target, List.of(), 0),
+            ChangesFile.write(target, _ -> List.of()),
+            JournalFile.write(target, records.size(), _ -> records, new JournalChain()),
+            BackupFiles.writeSettings(target, settings)));
+    return target;
+  }
+
+  private Path chosen() throws InterruptedException {
+    return new BackupDirectory(backups, _ -> {}).find(null).directory();
+  }
+
+  private void assertRefused(int exitCode, String reason, String... command) {
+    CliHarness.Result result = cli.run(command);
+    assertThat(result.err()).contains(reason);
+    assertThat(result.exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  @DisplayName("Backups are sorted by their moments, not by their names")
+  void namesDoNotCount() throws Exception {
+    backup("z-empty", 1, "");
+    backup("before-upgrade", 2, "abc");
+    Path newest = backup("2026.incomplete", 3, "abcde");
+
+    assertThat(chosen()).isEqualTo(newest);
+    var listed = cli.run("backup", "list", "-o", "json").json();
+    assertThat(listed.findValuesAsText("orders")).containsExactly("0", "3", "5");
+    assertThat(listed.findValuesAsText("store_id"))
+        .hasSize(3)
+        .containsOnly(listed.at("/0/store_id").asText());
+    assertThat(new BackupDirectory(newest, _ -> {}).find(null).directory()).isEqualTo(newest);
+    assertThat(new BackupDirectory(directory, _ -> {}).find(newest + "/").directory())
+        .isEqualTo(newest);
+  }
+
+  @Test
+  @DisplayName("Without a name, no command takes a backup that may lack data of another one")
+  void stopsWhereTheChoiceIsDoubtful() throws Exception {
+    Path newest = backup("newest", 5, "abcd");
+    // The first is from before a restore, and the second from a host whose clock is slow.
+    for (String orders : List.of("abx", "abcde")) {
+      Path other = backup("other", 4, orders);
+      assertRefused(ExitCode.USAGE, "lacks data of other", "backup", "restore");
+      assertRefused(ExitCode.USAGE, "lacks data of other", "backup", "check");
+      DurableFiles.deleteTree(other);
+    }
+    begunMs = 2;
+    Path other = backup("other", 4, "");
+    assertThatThrownBy(this::chosen).hasMessageContaining("different stores");
+    assertThat(cli.run("backup", "list", "-o", "json").json().findValuesAsText("store_id"))
+        .doesNotHaveDuplicates();
+    Files.writeString(other.resolve("manifest.json"), "{");
+    assertThatThrownBy(this::chosen).hasMessageContaining("other cannot be read");
+    Files.delete(other.resolve("manifest.json"));
+    assertThatThrownBy(this::chosen).hasMessageContaining("other cannot be read");
+
+    assertThat(cli.data).doesNotExist();
+    assertThat(new BackupDirectory(backups, _ -> {}).find("newest").directory()).isEqualTo(newest);
+  }
+
+  @Test
+  @DisplayName("A restore fills the directory that is there, and gives the store its settings")
+  void restoresInPlaceWithSettings() throws Exception {
+    settings += "cluster: shop\ncatalog: {restock-to: 0}\nsecurity: {anonymous: read}\n";
+    backup("only", 1, "a");
+    Path found = Files.createDirectories(cli.data.resolve("lost+found")).resolve("#12");
+    Files.writeString(found, "some");
+    Path otherDisk = Files.createDirectory(directory.resolve("disk"));
+    Files.createSymbolicLink(cli.data.resolve("order-1"), otherDisk);
+
+    CliHarness.Result result = cli.run("backup", "restore");
+
+    assertThat(result.out())
+        .as(result.err())
+        .contains("only (store toy-store ", "2026-12-23T01:00:00Z");
+    assertThat(found).hasContent("some");
+    assertThat(otherDisk.resolve("orders.mv.db")).exists();
+    DurableFiles.deleteTree(backups);
+    Path moved = Files.move(cli.data, directory.resolve("moved"));
+    StoreConfig config = RememberedSettings.load(moved, null, RecordedSettings.read(moved));
+    assertThat(config.sharedValues())
+        .containsEntry("cluster", "shop")
+        .containsEntry("catalog.restock-to", "0")
+        .containsEntry("security.anonymous", "read");
+    new CliHarness(moved, cli.portBase).succeeds("down", "--wipe", "--yes");
+    assertThat(RememberedSettings.restored(moved)).doesNotExist();
+  }
+
+  private CheckoutRow reserve(String reference) {
+    UUID id = new UUID(0, journal.size());
+    List<CheckoutRow.Line> lines = List.of(new CheckoutRow.Line("Tux", 2, 150, 1));
+    CheckoutRow row =
+        new CheckoutRow(id, id, Checkout.State.RESERVED, false, "ada", reference, 1, 9, -1, lines);
+    journal.add(new CheckoutEntry.Reserved(new RequestKey(id, id), row));
+    return row;
+  }
+
+  @Test
+  @DisplayName("A restore names the reservations that it closes, and no others")
+  void namesClosedReservations() throws Exception {
+    CheckoutRow earlier = reserve("closed-by-an-earlier-restore");
+    journal.add(new JournalEntry.Restored());
+    journal.add(new CheckoutEntry.Expired(earlier.ended(Checkout.State.EXPIRED, true)));
+    CheckoutRow open = reserve("cart-1");
+    CheckoutRow released = reserve("cart-2");
+    journal.add(new CheckoutEntry.Released(released.ended(Checkout.State.RELEASED, false)));
+    backup("only", 1, "a");
+
+    CliHarness.Result text = cli.run("backup", "restore");
+    cli.succeeds("down", "--wipe", "--yes");
+    CliHarness.Result json = cli.run("backup", "restore", "-o", "json");
+
+    assertThat(text.err()).contains("1 reservation is closed", "order numbers from 1 on");
+    assertThat(text.out()).containsPattern(open.id() + " +3.00 +ada +cart-1\n");
+    assertThat(json.json().path("closed_checkouts").findValuesAsText("reference"))
+        .containsExactly("cart-1");
+  }
+
+  @Test
+  @DisplayName("A restore says what becomes of the codes of tickets, and never prints their secret")
+  void saysWhatBecomesOfCodes() throws Exception {
+    UUID half = UUID.fromString("5ec2e75e-c2e7-5ec2-e75e-c2e75ec2e75e");
+    RequestKey key = new RequestKey(new UUID(1, 1), new UUID(1, 2));
+    backup("before", 1, "a");
+    journal.add(new TicketSecret(half, half));
+    journal.add(new TicketEntry.TicketAdmitted(key, 0, 1, "Hall", 4, "north"));
+    journal.add(new TicketEntry.TicketUndone(key, 0, 1, "Hall", 4, null));
+    journal.add(new TicketEntry.TicketReplaced(key, 0, 1, null));
+    backup("after", 2, "a");
+
+    CliHarness.Result before = cli.run("backup", "restore", "before");
+    cli.succeeds("down", "--wipe", "--yes");
+    CliHarness.Result after = cli.run("backup", "restore", "after", "-o", "json");
+
+    assertThat(before.err()).contains("the codes of all tickets change");
+    assertThat(after.exitCode()).as(after.err()).isZero();
+    assertThat(after.out() + after.err())
+        .contains("after the backup are lost, so such codes work again")
+        .doesNotContain("all tickets change", "5ec2e75e");
+  }
+
+  private CheckoutRow enterQueue() {
+    UUID id = new UUID(0, journal.size());
+    var row =
+        new CheckoutRow(
+            id,
+            CheckoutRow.NO_HOLD,
+            Checkout.State.WAITING,
+            false,
+            "c" + id,
+            null,
+            1,
+            0,
+            -1,
+            List.of(new CheckoutRow.Line("Tux", 1, 150, 0)),
+            null,
+            new QueueEntry("Hall", 60, null, false),
+            null,
+            null,
+            null);
+    journal.add(new CheckoutEntry.Waiting(new RequestKey(id, id), row));
+    return row;
+  }
+
+  @Test
+  @DisplayName("A restore counts the waiting checkouts that it ends, and no others")
+  void countsWaitingCheckouts() throws Exception {
+    CheckoutRow earlier = enterQueue();
+    journal.add(new JournalEntry.Restored());
+    journal.add(new CheckoutEntry.Left(earlier.ended(Checkout.State.EXPIRED, true), true));
+    CheckoutRow served = enterQueue();
+    CheckoutRow gone = enterQueue();
+    var _ = enterQueue();
+    var _ = enterQueue();
+    UUID turn = new UUID(1, 1);
+    journal.add(
+        new CheckoutEntry.Turn(
+            new RequestKey(turn, turn), served.ended(Checkout.State.RESERVED, false)));
+    journal.add(new CheckoutEntry.Left(gone.ended(Checkout.State.RELEASED, false), false));
+    backup("only", 1, "a");
+
+    CliHarness.Result result = cli.run("backup", "restore", "-o", "json");
+
+    assertThat(result.err())
+        .contains("2 waiting checkouts have expired", "1 reservation is closed");
+    assertThat(result.json().path("ended_waiting").asLong()).isEqualTo(2);
+    assertThat(result.json().path("closed_checkouts").findValuesAsText("id"))
+        .containsExactly(served.id().toString());
+  }
+
+  @Test
+  @DisplayName("A restore names exactly the tokens that are valid afterwards")
+  void namesValidTokens() throws Exception {
+    Path keys = directory.resolve("keys");
+    settings += "security: {certificates: '" + keys + "'}\n";
+    for (String name : List.of("ca", "catalog", "order-1")) {
+      Files.createFile(Files.createDirectories(keys).resolve(name + ".pem"));
+    }
+    TokenFile tokens = new TokenFile(new CertificateFiles(keys).tokens());
+    for (String name : List.of("shop", "revoked-in-the-log", "revoked-in-the-file")) {
+      var _ = tokens.add(name, TokenRole.BUY, "2026-12-01");
+    }
+    tokens.changes().forEach(change -> journal.add(new TokensChanged(LoggedTokens.change(change))));
+    journal.add(new TokensChanged(TokenChange.revoke(new UUID(1, 1), "revoked-in-the-log")));
+    backup("only", 1, "");
+    var _ = tokens.remove("revoked-in-the-file");
+    var _ = tokens.add("late", TokenRole.BUY, "2026-12-02");
+
+    CliHarness.Result result = cli.run("backup", "restore", "-o", "json");
+
+    assertThat(result.err()).contains("valid again", "after the backup: late, shop");
+    assertThat(result.json().path("tokens")).map(JsonNode::asText).containsExactly("late", "shop");
+  }
+
+  @Test
+  @DisplayName("A restore stops if vital settings, the keys or the hosts of the store are missing")
+  void needsWhatTheStoreHad() throws Exception {
+    settings += "catalog: {restock-to: 0}\n";
+    Path finite = backup("finite", 1, "");
+    String file = Files.writeString(directory.resolve("own.yaml"), ONE_OF_EACH).toString();
+    assertRefused(
+        ExitCode.USAGE, "catalog.restock-to: 0", "backup", "restore", "finite", "--config", file);
+    Files.writeString(finite.resolve("settings.yaml"), "");
+    assertRefused(ExitCode.FAILED, "its settings cannot be used", "backup", "restore", "finite");
+
+    settings = ONE_OF_EACH + "security: {certificates: '" + directory.resolve("keys") + "'}\n";
+    backup("secure", 2, "");
+    assertRefused(ExitCode.USAGE, "keys lacks ca.pem, catalog.pem", "backup", "restore", "secure");
+
+    settings = settings.replace("127.0.0.1", "192.0.2.1");
+    backup("far", 3, "");
+    assertRefused(ExitCode.USAGE, "name the hosts 192.0.2.1", "backup", "restore", "far");
+    assertThat(cli.data).doesNotExist();
+  }
+
+  @Test
+  @DisplayName("No node starts in a directory whose restore was interrupted")
+  void interruptedRestoreIsNoStore() throws IOException {
+    Files.createDirectories(cli.data.resolve("all.restoring-999999999/catalog"));
+
+    assertRefused(ExitCode.IN_USE, "a restore is running or was interrupted", "up");
+
+    cli.succeeds("down", "--wipe", "--yes");
+    assertThat(cli.data.resolve("all.restoring-999999999")).doesNotExist();
+  }
+}

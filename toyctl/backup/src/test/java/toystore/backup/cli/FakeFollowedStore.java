@@ -1,0 +1,263 @@
+package toystore.backup.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import toystore.backup.BackupCreator;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupFollower;
+import toystore.backup.BackupNotes;
+import toystore.backup.Moment;
+import toystore.client.ApiHttpClient;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.CatalogEdits;
+import toystore.protocol.message.OrderHead;
+import toystore.protocol.message.Stock;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.FakeServer.Reply;
+import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** Fake replicas that a follower can follow, one round at a time. */
+abstract class FakeFollowedStore extends FakeBackupSource {
+  final List<AutoCloseable> opened = new ArrayList<>();
+  final List<Long> prices = new ArrayList<>();
+  final List<String> paths = new CopyOnWriteArrayList<>();
+  final List<String> told = new CopyOnWriteArrayList<>();
+  UUID process = new UUID(1, 1);
+  String leader = "order-3";
+  final Map<Integer, Long> priceTimes = new HashMap<>();
+  long changedMs;
+  Runnable afterHead = () -> {};
+
+  String address() {
+    return backups().toString();
+  }
+
+  @Nullable Path credentials() {
+    return null;
+  }
+
+  byte[] load(String file) throws IOException {
+    return Files.readAllBytes(backups().resolve(file));
+  }
+
+  void store(String file, byte[] content) throws IOException {
+    Files.write(backups().resolve(file), content);
+  }
+
+  void delete(String file) throws IOException {
+    DurableFiles.deleteTree(backups().resolve(file));
+  }
+
+  @BeforeEach
+  void beginJournal() {
+    append(new JournalEntry.Begun());
+  }
+
+  @AfterEach
+  void closeAll() throws Exception {
+    for (AutoCloseable each : opened.reversed()) {
+      each.close();
+    }
+    opened.clear();
+  }
+
+  @Override
+  synchronized Reply answer(String node, Request request) {
+    paths.add(request.method() + " " + request.path() + "?" + request.query());
+    boolean glance = request.query().equals(OrderHead.GLANCE);
+    var mark = new CatalogEdits.Mark(process, prices.size(), prices.size());
+    return switch (request.path()) {
+      case OrderHead.PATH -> {
+        if (!node.equals(leader)) {
+          yield Reply.problem(421, "this replica does not lead");
+        }
+        var head =
+            new OrderHead(
+                orders.size() + journal.size(),
+                orders.size(),
+                orders.isEmpty() ? RunningHash.START : orders.getLast().hash(),
+                journal.size(),
+                journal.getLast().hash());
+        if (!glance) {
+          afterHead.run();
+        }
+        yield Reply.ok(head);
+      }
+      case CatalogEdits.PATH -> {
+        boolean whole = !request.query().contains(process.toString());
+        List<Stock> rows = List.of(new Stock(product, priceCents, STOCKED, STOCKED, 0, 0, 9));
+        yield Reply.ok(
+            glance
+                ? mark
+                : new CatalogEdits(
+                    mark,
+                    12,
+                    whole,
+                    whole || request.parameter("after", 0) < prices.size() ? rows : List.of()));
+      }
+      case ApiPaths.PRODUCT_CHANGES ->
+          Reply.data(
+              IntStream.range(0, prices.size())
+                  .skip(request.parameter("after", -1) + 1)
+                  .limit(2)
+                  .mapToObj(
+                      n ->
+                          Map.of(
+                              "number",
+                              n,
+                              "time_ms",
+                              priceTimes.get(n),
+                              "user",
+                              user,
+                              "action",
+                              "price",
+                              "name",
+                              product,
+                              "price",
+                              BigDecimal.valueOf(prices.get(n), 2),
+                              "version",
+                              1))
+                  .toList());
+      default -> super.answer(node, request);
+    };
+  }
+
+  @Override
+  JournalRecord.Stamp nextStamp() {
+    return new JournalRecord.Stamp(
+        orders.size() + journal.size() + 1L, 1, System.currentTimeMillis());
+  }
+
+  synchronized void price(long cents) {
+    priceCents = cents;
+    priceTimes.put(prices.size(), System.currentTimeMillis() + changedMs);
+    prices.add(cents);
+  }
+
+  BackupDirectory openPlace() throws IOException {
+    return BackupDirectory.at(address(), credentials(), directory, told::add);
+  }
+
+  BackupFollower follower() {
+    return follower(1_000);
+  }
+
+  BackupFollower follower(int pieces) {
+    ApiHttpClient http = new ApiHttpClient();
+    Duration timeout = Duration.ofSeconds(5);
+    var follower =
+        new BackupFollower(
+            new BackupFollower.Surroundings() {
+              @Override
+              public StoreConfig connect() {
+                return cli.config();
+              }
+
+              @Override
+              public NodeClient client(StoreConfig config) {
+                return new NodeClient(http, config);
+              }
+
+              @Override
+              public BackupDirectory open() throws IOException {
+                return openPlace();
+              }
+
+              @Override
+              public BackupFiles create(BackupDirectory place, StoreConfig config)
+                  throws IOException, InterruptedException {
+                return new BackupCreator(config, client(config), timeout, ORDERS_PER_FILE, _ -> {})
+                    .create(place, new BackupDirectory(directory.resolve("archive"), told::add));
+              }
+
+              @Override
+              public void join(BackupDirectory place, BackupNotes.Work<BackupFiles> join)
+                  throws IOException, InterruptedException {
+                var _ = join.run();
+              }
+
+              @Override
+              public void following(BackupDirectory place, Moment moment) {}
+
+              @Override
+              public boolean compare(BackupDirectory place) {
+                return true;
+              }
+
+              @Override
+              public void warn(String text) {
+                told.add(text);
+              }
+            },
+            timeout,
+            new BackupFollower.Limits(pieces, Duration.ofDays(1), Duration.ZERO, ORDERS_PER_FILE));
+    opened.addAll(List.of(http, follower));
+    return follower;
+  }
+
+  Moment sell(BackupFollower follower, int count) throws Exception {
+    place(count, "a");
+    Moment moment = follower.copy();
+    while (System.currentTimeMillis() <= moment.state().timeMs()) {
+      Thread.onSpinWait();
+    }
+    return moment;
+  }
+
+  BackupFiles find(@Nullable String name) throws Exception {
+    BackupDirectory place = openPlace();
+    opened.add(place);
+    return place.find(name);
+  }
+
+  void assertHasAll(@Nullable String name) throws Exception {
+    BackupFiles files = find(name);
+    assertThat(read(files)).isEqualTo(orders);
+    assertThat(records(files)).isEqualTo(journal);
+    assertThat(files.products())
+        .containsExactly(
+            new Stock(product, priceCents, STOCKED, STOCKED - orders.size(), 0, orders.size(), 9));
+    try (ChangesFile changes = files.changes()) {
+      assertThat(changes.nextPage()).map(ProductChangeLine::priceCents).isEqualTo(prices);
+    }
+  }
+
+  static String base(Moment moment) {
+    return BackupDirectory.name(moment.backup());
+  }
+
+  static String file(Moment moment) {
+    return base(moment) + "/pieces/000000/00000000" + moment.piece() + ".jsonl.gz";
+  }
+
+  static Moment awaitNewBase(BackupFollower follower, Moment old) {
+    return Awaitility.await()
+        .pollInSameThread()
+        .ignoreExceptions()
+        .until(follower::copy, moment -> !base(moment).equals(base(old)));
+  }
+}

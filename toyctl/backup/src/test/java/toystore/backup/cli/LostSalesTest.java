@@ -1,0 +1,520 @@
+package toystore.backup.cli;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.backup.BackupDirectory;
+import toystore.backup.BackupFollower;
+import toystore.backup.BackupNotes;
+import toystore.backup.Moment;
+import toystore.backup.MomentChoice;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.message.Stock;
+import toystore.runtime.notes.BackupState;
+import toystore.runtime.notes.LossNote;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.CliHarness;
+import toystore.toyctl.cluster.ExitCode;
+
+/** What an operator learns about sales that a store has lost, or that a restore drops. */
+class LostSalesTest extends FakeFollowedStore {
+  private int restores;
+
+  /** The store continues from its first rows, as after a snapshot or a restore. */
+  private void goBack(int keptOrders, int keptRecords) {
+    orders.subList(keptOrders, orders.size()).clear();
+    journal.subList(keptRecords, journal.size()).clear();
+    fence = keptOrders;
+    process = UUID.randomUUID();
+  }
+
+  private static String pause() {
+    long begun = System.currentTimeMillis();
+    while (System.currentTimeMillis() < begun + 2) {
+      Thread.onSpinWait();
+    }
+    return Instant.ofEpochMilli(begun + 1).toString().replaceFirst("(:..)Z", "$1.000Z");
+  }
+
+  private CliHarness.Result restore(String... arguments) throws IOException {
+    if (Files.exists(cli.data)) {
+      Files.move(cli.data, directory.resolve("aside-" + restores++));
+    }
+    List<String> words = new ArrayList<>(List.of("restore", "-o", "json"));
+    words.addAll(List.of(arguments));
+    CliHarness.Result result = backup(words.toArray(String[]::new));
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    return result;
+  }
+
+  private static List<String> dropped(CliHarness.Result restore, String column) throws IOException {
+    return restore.json().get("dropped").findValuesAsText(column);
+  }
+
+  private BackupFiles at(String time) throws Exception {
+    BackupDirectory place = openPlace();
+    opened.add(place);
+    return new MomentChoice(place)
+        .choose(null, Instant.parse(time).toEpochMilli(), all -> all)
+        .files();
+  }
+
+  @Test
+  @DisplayName("A store that has gone back says what it lacks, until the operator accepts the loss")
+  void wentBack() throws Exception {
+    BackupFollower follower = follower();
+    sell(follower, 2);
+    restore();
+    Moment lost = sell(follower, 3);
+    Instant lastSale = Instant.ofEpochMilli(orders.getLast().placedAtMs());
+    goBack(2, 1);
+    place(4, "again");
+
+    assertThat(backup("create").err())
+        .contains("gone back in time", "3 sales for 47.97", "after " + lastSale)
+        .contains(
+            "backup create --stopped", "backup restore " + lost.name(), "backup compare --accept");
+    assertThat(Files.readAllLines(cli.data.resolve("missing-sales-" + base(lost) + ".csv")))
+        .hasSize(4);
+    assertThat(cli.run("status", "-o", "json").json().at("/backup/failures/0").asText())
+        .contains("3 sales");
+    assertThat(cli.run("doctor").out()).containsPattern("backups +problem +.*3 sales");
+    CliHarness.Result compared = backup("compare", "-o", "json");
+    assertThat(compared.json().findValuesAsText("order")).containsExactly("2", "3", "4");
+    assertThat(compared.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
+
+    assertThat(backup("compare", "--accept").exitCode()).isZero();
+    assertThat(backup("create").err()).doesNotContain("gone back");
+    assertThat(cli.run("status", "-o", "json").json().at("/backup/failures")).isEmpty();
+  }
+
+  /** A store that has gone back, and has said so. */
+  private void warnOfLoss() throws Exception {
+    BackupFollower follower = follower();
+    sell(follower, 2);
+    restore();
+    sell(follower, 3);
+    goBack(2, 1);
+    assertThat(backup("compare").exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
+  }
+
+  private boolean warns() {
+    return BackupState.read(cli.data).loss() != null;
+  }
+
+  private CliHarness.Result createElsewhere() {
+    CliHarness.Result result = cli.run("backup", "create", "--dir=" + directory.resolve("second"));
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    return result;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A warning whose backups are gone stays until the operator accepts the loss")
+  void backupsGone(boolean newBackup) throws Exception {
+    warnOfLoss();
+    Files.move(backups(), directory.resolve("away"));
+    if (newBackup) {
+      assertThat(backup("create").err()).contains("gone back");
+    }
+    createElsewhere();
+    assertThat(backup("compare").err()).contains("3 sales", "no longer", "--accept");
+    assertThat(warns()).isTrue();
+
+    CliHarness.Result accepted = cli.run("backup", "compare", "--accept");
+
+    assertThat(accepted.exitCode()).as(accepted.err()).isZero();
+    assertThat(accepted.err()).contains("no longer", "not mounted");
+    assertThat(warns()).isFalse();
+    assertThat(cli.run("backup", "compare", "--dir=" + directory.resolve("away")).err())
+        .as("the backups were only out of sight")
+        .contains("3 sales");
+  }
+
+  @Test
+  @DisplayName("A disk that is known not to be mounted ends no warning, and the way out is named")
+  void backupsUnmounted() throws Exception {
+    warnOfLoss();
+    Files.move(backups(), directory.resolve("away"));
+    // Another file system, to which nothing is written.
+    Files.createSymbolicLink(backups(), Path.of("/dev"));
+    BackupNotes.ofCreate(cli.data, _ -> {}).expect(backups().toString());
+    Files.delete(backups());
+
+    CliHarness.Result refused = backup("compare", "--accept");
+
+    assertThat(refused.exitCode()).isNotZero();
+    assertThat(refused.err()).contains("not mounted", "delete " + LossNote.file(cli.data));
+    assertThat(warns()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restore", "accept"})
+  @DisplayName("Sales that an operator has got on a list are no news in a second place")
+  void secondPlace(String listedBy) throws Exception {
+    BackupFollower follower = follower();
+    Moment kept = sell(follower, 2);
+    restore();
+    sell(follower, 1);
+    createElsewhere();
+    sell(follower, 2);
+    // The second place also has a backup that ends later, with a record that is no sale.
+    append(new JournalEntry.Begun());
+    createElsewhere();
+    goBack(2, 1);
+    if (listedBy.equals("restore")) {
+      assertThat(dropped(restore(kept.name()), "order")).containsExactly("2", "3", "4");
+      append(new JournalEntry.Restored());
+    } else {
+      assertThat(backup("compare", "--accept").err()).contains("3 sales");
+    }
+
+    assertThat(createElsewhere().err()).doesNotContain("close your shop");
+    assertThat(warns()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A sale that only a second place has is news after a restore")
+  void secondPlaceHasMore() throws Exception {
+    BackupFollower follower = follower();
+    Moment kept = sell(follower, 2);
+    sell(follower, 1);
+    place(1, "a");
+    createElsewhere();
+    assertThat(dropped(restore(kept.name()), "order")).containsExactly("2");
+    goBack(2, 1);
+    append(new JournalEntry.Restored());
+
+    assertThat(createElsewhere().err()).contains("close your shop");
+  }
+
+  /** Runs {@code backup follow} during some steps. */
+  private CliHarness.Result following(String option, ThrowingCallable steps) throws Throwable {
+    var command = new FutureTask<>(() -> backup("follow", "--every=10ms", option));
+    Thread thread = Thread.ofPlatform().start(command);
+    try {
+      Awaitility.await()
+          .until(() -> command.isDone() || !BackupState.read(cli.data).followers().isEmpty());
+      steps.call();
+    } finally {
+      thread.interrupt();
+      thread.join();
+    }
+    assertThat(command.get().exitCode()).as(command.get().err()).isZero();
+    return command.get();
+  }
+
+  @Test
+  @DisplayName("A follower with an age of zero warns, copies, and deletes nothing")
+  void followerWithZeroAge() throws Throwable {
+    List<Path> old = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      place(1, "a");
+      old.add(create().directory());
+    }
+    restore();
+    // After this record, the follower makes a new backup, and would then delete.
+    append(new JournalEntry.Restored());
+
+    assertThat(following("--keep-for=0d", () -> place(1, "a")).err()).contains("for ever");
+
+    assertThat(read(find(null))).hasSize(4);
+    assertThat(old).allMatch(Files::exists);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A restored store has the nodes that have replaced others beside a follower")
+  void replacedNodes(boolean meanwhile) throws Throwable {
+    sell(follower(), 1);
+    restore();
+    Node old = cli.config().node("frontend");
+    Node successor = cli.config().topology().successor(old, "127.0.0.4");
+    NodeChanges changes = NodeChanges.adding(successor).and(NodeChanges.removing(old));
+    if (!meanwhile) {
+      changes.recordIn(cli.data);
+      place(1, "a");
+    }
+    following("--keep-for=30d", () -> changes.recordIn(cli.data));
+
+    restore();
+
+    assertThat(requireNonNull(RecordedSettings.read(cli.data)).nodes())
+        .contains(successor)
+        .doesNotContain(old);
+  }
+
+  @Test
+  @DisplayName("A restore says if its settings can be from before the replacement of a host")
+  void outdatedHosts() throws Exception {
+    sell(follower(), 1);
+    restore();
+    Node old = cli.config().node("frontend");
+    NodeChanges.adding(cli.config().topology().successor(old, "127.0.0.4")).recordIn(cli.data);
+    String early = backup("create", "-o", "json").json().get("name").asText();
+    place(1, "a");
+    assertThat(backup("create").exitCode()).isZero();
+    Path file = Files.writeString(directory.resolve("old.yaml"), "cache: {size: 7}");
+
+    assertThat(restore().err()).doesNotContain("127.0.0.4");
+    assertThat(restore("--config=" + file).err()).contains("127.0.0.4", "without --config");
+    assertThat(restore(early).err()).contains("127.0.0.4", "replaced a host since");
+  }
+
+  @Test
+  @DisplayName("A new store in the place of one with sales is a loss, and of one without is none")
+  void replaced() throws Exception {
+    assertThat(backup("create").exitCode()).isZero();
+    for (int sales : List.of(0, 1)) {
+      place(sales, "old");
+      assertThat(backup("create").exitCode()).isZero();
+      goBack(0, 0);
+      pause();
+      append(new JournalEntry.Begun());
+      assertThat(backup("create").err().contains("1 sale for 15.99")).isEqualTo(sales == 1);
+      assertThat(backup("compare").exitCode() == 0).isEqualTo(sales == 0);
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "Each restore lists the sales of the store as it last ran, and a trial changes nothing")
+  void secondRestore() throws Exception {
+    BackupFollower first = follower();
+    Moment early = sell(first, 1);
+    Moment tooLate = sell(first, 1);
+    Moment abandoned = sell(first, 6);
+    for (int trial = 0; trial < 2; trial++) {
+      assertThat(dropped(restore(tooLate.name()), "order"))
+          .containsExactly("2", "3", "4", "5", "6", "7");
+    }
+    goBack(2, 1);
+    append(new JournalEntry.Restored());
+    assertThat(backup("compare", "--accept").exitCode()).isZero();
+    assertThat(abandoned.backup().directory().resolve("dropped")).doesNotExist();
+    assertThat(backup("create").err()).as("a listed loss is no news").doesNotContain("gone back");
+    place(2, "since");
+    Moment since = follower().copy();
+
+    assertThat(find(null).manifest().head().hasSameRows(since.head()))
+        .as("the history that ran last")
+        .isTrue();
+    CliHarness.Result further = restore("--at", early.time());
+    assertThat(dropped(further, "order")).containsExactly("1", "2", "3");
+    assertThat(dropped(further, "backup")).containsOnly(since.name());
+    assertThat(further.err())
+        .contains(
+            "no sales after " + Instant.ofEpochMilli(orders.getFirst().placedAtMs()),
+            "ends at " + dropped(further, "time").getLast() + ", with " + since.name());
+    assertThat(dropped(restore(abandoned.name()), "order")).containsExactly("2", "3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  @DisplayName("A time after a restore means the restored store, also before its first backup")
+  void timeAfterRestore(int mistakenSales) throws Exception {
+    BackupFollower first = follower();
+    sell(first, 2);
+    price(1);
+    Moment abandoned = sell(first, mistakenSales);
+    String beforeRestore = pause();
+    pause();
+    goBack(2, 1);
+    prices.clear();
+    priceCents = 1599;
+    append(new JournalEntry.Restored());
+    append(new JournalEntry.Begun());
+    place(2, "since");
+    String time = pause();
+    pause();
+    place(1, "since");
+    var _ = follower().copy();
+
+    BackupFiles files = at(time);
+    assertThat(read(files)).isEqualTo(orders.subList(0, 4));
+    assertThat(files.products().getFirst().priceCents()).isEqualTo(1599);
+    assertThat(files.manifest().changes().count()).isZero();
+    assertThat(find(BackupDirectory.name(files)).manifest()).isEqualTo(files.manifest());
+    assertThat(BackupDirectory.name(at(beforeRestore))).isEqualTo(abandoned.name());
+  }
+
+  @Test
+  @DisplayName("A history whose loss was accepted is restored only by its name")
+  void acceptedLoss() throws Exception {
+    Moment lost = sell(follower(), 2);
+    goBack(1, 1);
+    assertThat(backup("compare", "--accept").err()).contains("backup create");
+
+    assertThat(backup("restore").err()).contains("has given up", "backup restore " + lost.name());
+    assertThat(cli.data).doesNotExist();
+  }
+
+  @Test
+  @DisplayName("A host that sells on after its history was given up is noticed")
+  void oldHostReturns() throws Exception {
+    BackupFollower oldHost = follower();
+    Moment kept = sell(oldHost, 1);
+    sell(oldHost, 1);
+    restore(kept.name());
+    sell(oldHost, 1);
+    goBack(1, 1);
+    append(new JournalEntry.Restored());
+
+    assertThat(backup("create").err()).contains("2 sales for 31.98");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A follower that is stopped after a failed round copies once more, or else fails")
+  void lastCopy(boolean recovers) throws Exception {
+    sell(follower(), 1);
+    restore();
+    place(3, "a");
+    damaged.putAll(Map.of("order-1", 2, "order-2", 2, "order-3", 2));
+    var stopped = new FutureTask<>(() -> backup("follow", "--every=1d"));
+    Thread thread = Thread.ofPlatform().start(stopped);
+    Awaitility.await()
+        .until(
+            () ->
+                BackupState.read(cli.data).followers().stream()
+                    .anyMatch(note -> note.failure() != null));
+    if (recovers) {
+      damaged.clear();
+    }
+    thread.interrupt();
+
+    assertThat(stopped.get().exitCode())
+        .as(stopped.get().err())
+        .isEqualTo(recovers ? ExitCode.OK : ExitCode.FAILED);
+    assertThat(read(find(null))).hasSize(recovers ? 4 : 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A time within a piece, or between two backups, keeps all that came before it")
+  void withinPause(boolean followed) throws Exception {
+    BackupFollower follower = follower();
+    sell(follower, 1);
+    place(5, "a");
+    String time = pause();
+    pause();
+    price(1);
+    place(2, "a");
+    if (followed) {
+      var _ = follower.copy();
+    } else {
+      assertThat(backup("create").exitCode()).isZero();
+    }
+
+    BackupFiles files = at(time);
+    assertThat(read(files)).isEqualTo(orders.subList(0, 6));
+    assertThat(files.products())
+        .containsExactly(new Stock(product, 1599, STOCKED, STOCKED - 6, 0, 6, 9));
+    assertThat(find(BackupDirectory.name(files)).manifest()).isEqualTo(files.manifest());
+    CliHarness.Result result = restore("--at", time);
+    assertThat(dropped(result, "order")).containsExactly("6", "7");
+    assertThat(result.err()).doesNotContain("from before --at");
+  }
+
+  @Test
+  @DisplayName(
+      "If a product changed on both sides of a time, the restore says that it drops earlier sales")
+  void changedTwice() throws Exception {
+    BackupFollower follower = follower();
+    sell(follower, 1);
+    place(1, "a");
+    pause();
+    price(1);
+    place(2, "a");
+    String time = pause();
+    pause();
+    price(2);
+    var _ = follower.copy();
+
+    assertThat(at(time).products().getFirst().priceCents()).isEqualTo(1599);
+    CliHarness.Result result = restore("--at", time);
+    assertThat(dropped(result, "order")).containsExactly("2", "3");
+    assertThat(result.err()).contains("2 lines from before --at");
+  }
+
+  @Test
+  @DisplayName(
+      "A time is read as the lists and the pages show it: to the second, and in the store's zone")
+  void shownTimes() throws Exception {
+    place(1, "a");
+    BackupFiles made = create();
+    assertThat(backup("restore", "--at", made.manifest().created()).exitCode()).isZero();
+
+    ZoneId zone = ZoneId.of("Pacific/Kiritimati");
+    Path manifest = made.directory().resolve(BackupFiles.MANIFEST);
+    String settings = Files.readString(requireNonNull(made.settings())) + "zone: " + zone + "\n";
+    Files.writeString(
+        manifest,
+        Files.readString(manifest)
+            .replace(
+                requireNonNull(made.manifest().settings()).sha256(),
+                BackupFiles.writeSettings(made.directory(), settings).sha256()));
+    String onPage =
+        DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")
+            .format(Instant.parse(made.manifest().created()).atZone(zone));
+    assertThat(restore("--at", onPage).err()).contains("+14:00 in the store's zone");
+  }
+
+  @Test
+  @DisplayName(
+      "No flipped bit in the files of a backup costs its pieces while the one before it has the rows")
+  void flippedBit() throws Exception {
+    BackupFollower follower = follower();
+    sell(follower, 3);
+    price(1);
+    Moment old = sell(follower, 4);
+    assertThat(backup("create").exitCode()).isZero();
+    Moment nightly = sell(follower, 1);
+    assertThat(base(nightly)).isNotEqualTo(base(old));
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("seed " + seed);
+    Random random = new Random(seed);
+    List<Path> files;
+    try (Stream<Path> all = Files.list(nightly.backup().directory())) {
+      files =
+          all.filter(Files::isRegularFile)
+              .filter(file -> !file.endsWith("README.txt"))
+              .sorted()
+              .toList();
+    }
+    for (Path file : files) {
+      byte[] intact = Files.readAllBytes(file);
+      for (int round = 0; round < Integer.getInteger("repetitions", 1) * 8; round++) {
+        byte[] content = intact.clone();
+        content[random.nextInt(content.length)] ^= (byte) (1 << random.nextInt(8));
+        Files.write(file, content);
+        assertHasAll(null);
+      }
+      Files.write(file, intact);
+    }
+    assertThat(told)
+        .anyMatch(text -> text.contains("is damaged") && text.contains("taken from " + old.name()));
+  }
+}

@@ -1,0 +1,95 @@
+package toystore.deploy.change;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.client.ApiHttpClient;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.GroupMembers;
+import toystore.protocol.message.NodeStatus;
+import toystore.runtime.cluster.LeaderFinder;
+import toystore.runtime.cluster.ProbeResult;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** Finds out which nodes are members of the replicated groups, and what they do. */
+public final class GroupMemberReader {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private final StoreConfig config;
+  private final NodeClient client;
+
+  public GroupMemberReader(StoreConfig config, NodeClient client) {
+    this.config = config;
+    this.client = client;
+  }
+
+  /**
+   * A node that the settings name as a member of a group.
+   *
+   * @param address the host and the HTTP port
+   * @param votes whether the node counts for a majority; null if no node of the group answers
+   * @param state what the node reports about itself, or "down" if it does not answer
+   * @param leads whether the node leads the group
+   */
+  public record GroupMember(
+      String node, int id, String address, @Nullable Boolean votes, String state, boolean leads) {
+    /** Whether the node counts for a majority, in words. */
+    public String role() {
+      return votes == null ? "unknown" : votes ? "voting" : "catching up";
+    }
+  }
+
+  /** Reads the members of a group, ordered by id. */
+  public List<GroupMember> read(Role role) throws InterruptedException {
+    List<Node> nodes = config.nodes(role).reversed();
+    Map<Node, ProbeResult> probes = client.probeAll(nodes, TIMEOUT);
+    String leader =
+        LeaderFinder.claimed(probes.values().stream()).map(NodeStatus::node).orElse(null);
+    List<String> voting = voting(nodes, leader);
+    List<GroupMember> members = new ArrayList<>();
+    for (Node node : nodes) {
+      members.add(
+          new GroupMember(
+              node.name(),
+              node.id(),
+              node.address(config.httpPort(node)),
+              voting == null ? null : Boolean.valueOf(voting.contains(node.name())),
+              probes.get(node) instanceof ProbeResult.Answered answer
+                  ? answer.status().state()
+                  : "down",
+              node.name().equals(leader)));
+    }
+    return List.copyOf(members);
+  }
+
+  /**
+   * The members that count, as the leader knows them. Without a leader, any other member answers.
+   */
+  private @Nullable List<String> voting(List<Node> nodes, @Nullable String leader)
+      throws InterruptedException {
+    List<Node> order = new ArrayList<>(nodes);
+    order.sort(
+        (one, other) -> Boolean.compare(other.name().equals(leader), one.name().equals(leader)));
+    for (Node node : order) {
+      try {
+        ApiHttpClient.Response answer = client.get(node, ApiPaths.MEMBERS, TIMEOUT);
+        if (answer.ok()) {
+          List<String> members = Json.fromJson(answer.body(), GroupMembers.class).members();
+          if (!members.isEmpty()) {
+            return members;
+          }
+        }
+      } catch (IOException _) {
+        // The state of this node is "down". Another member may know the members.
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,143 @@
+package toystore.deploy.change;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import toystore.client.Deadline;
+import toystore.settings.NodeChanges;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.NodePorts;
+
+/**
+ * Moves the nodes of one host to this host while clients use the store. Each node gets a successor
+ * with a new name, so the old host can never vote in the name of the new one. A plan without an old
+ * host only adds nodes.
+ *
+ * <p>A replica that is ready leaves its group after its successor has joined, so that the group
+ * tolerates a failure all the time. Any other replica leaves first, because a replica can join only
+ * while all members take part. The {@link NodeChanges} show how far an interrupted replacement has
+ * come.
+ */
+public final class HostReplacement {
+  private final ReplacementPlan plan;
+  private final Path data;
+  private final NodeClient client;
+  private final Function<StoreConfig, Cluster> clusters;
+  private final Consumer<String> progress;
+
+  private StoreConfig config;
+
+  /**
+   * Creates an object for one replacement.
+   *
+   * @param config the settings with all changes that the store knows
+   * @param clusters starts the nodes of given settings on this host
+   * @param progress receives a sentence after each step
+   */
+  public HostReplacement(
+      StoreConfig config,
+      ReplacementPlan plan,
+      Path data,
+      NodeClient client,
+      Function<StoreConfig, Cluster> clusters,
+      Consumer<String> progress) {
+    this.config = config;
+    this.plan = plan;
+    this.data = data;
+    this.client = client;
+    this.clusters = clusters;
+    this.progress = progress;
+  }
+
+  /** Replaces the host. The nodes of the old host stop as soon as they learn of their removal. */
+  public void run(Deadline deadline) throws IOException, InterruptedException {
+    requirePossible();
+    for (Node added : plan.newNodes()) {
+      if (!plan.successors().containsValue(added)) {
+        start(added, deadline);
+      }
+    }
+    for (Map.Entry<Node, Node> pair : plan.successors().entrySet()) {
+      replace(pair.getKey(), pair.getValue(), deadline);
+    }
+  }
+
+  /** Finds the usual obstacles before the first group has changed. */
+  private void requirePossible() throws InterruptedException {
+    NodePorts.requireFree(
+        config, plan.newNodes().stream().filter(node -> !config.nodes().contains(node)).toList());
+    List<Node> replicas =
+        config.nodes().stream()
+            .filter(node -> node.role() != Role.FRONTEND && !plan.newNodes().contains(node))
+            .toList();
+    List<Node> notReady = change().notReady(replicas);
+    List<String> missing =
+        notReady.stream()
+            .filter(node -> !plan.successors().containsKey(node))
+            .map(Node::name)
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.NOT_RUNNING,
+          String.join(", ", missing),
+          "a host can be added or replaced only while the replicas of all other hosts are ready",
+          "toyctl status");
+    }
+    for (Node old : plan.successors().keySet()) {
+      if (old.role() != Role.FRONTEND && plan.result().nodes(old.role()).size() == 1) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            old.name(),
+            "the only replica of a group cannot be replaced; add two more first",
+            "toyctl member add " + config.topology().nextName(old.role()));
+      }
+    }
+  }
+
+  private void replace(Node old, Node successor, Deadline deadline)
+      throws IOException, InterruptedException {
+    boolean isReplica = old.role() != Role.FRONTEND;
+    if (config.topology().changes().removes(old.name())) {
+      // A recovery has left the node behind.
+      start(successor, deadline);
+    } else if (isReplica && !change().notReady(List.of(old)).isEmpty()) {
+      change().leaveGroup(old, deadline);
+      // The store learns both changes at once, so that a repeated call finds the successor.
+      config = config.withChanges(NodeChanges.removing(old));
+      start(successor, deadline);
+    } else {
+      start(successor, deadline);
+      StoreConfig without = config.withChanges(NodeChanges.removing(old));
+      if (isReplica) {
+        change().leaveGroup(old, deadline);
+        new NodeChangesClient(without, client).dismiss(old);
+      }
+      config = without;
+      new NodeChangesClient(config, client).publish(data);
+    }
+    progress.accept(successor.name() + " has replaced " + old.name());
+  }
+
+  private void start(Node added, Deadline deadline) throws IOException, InterruptedException {
+    config = config.withChanges(NodeChanges.adding(added));
+    if (added.role() == Role.FRONTEND) {
+      new NodeChangesClient(config, client).publish(data);
+      var _ = clusters.apply(config).start(List.of(added), deadline);
+    } else {
+      var _ = change().add(added, deadline);
+    }
+  }
+
+  private ReplicaChange change() {
+    return new ReplicaChange(config, data, client, clusters.apply(config), progress);
+  }
+}

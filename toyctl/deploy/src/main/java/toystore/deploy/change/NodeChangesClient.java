@@ -1,0 +1,105 @@
+package toystore.deploy.change;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import toystore.client.ApiHttpClient;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.codec.Json;
+import toystore.runtime.cluster.ProbeResult;
+import toystore.settings.NodeChanges;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** Reads the {@link NodeChanges} of a running store, and reports further ones to its replicas. */
+public final class NodeChangesClient {
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+  private final StoreConfig config;
+  private final NodeClient client;
+
+  public NodeChangesClient(StoreConfig config, NodeClient client) {
+    this.config = config;
+    this.client = client;
+  }
+
+  /** Returns the settings with all changes that the replicas know. */
+  public StoreConfig fetch() throws InterruptedException {
+    return config.withChanges(
+        readAll().values().stream().reduce(NodeChanges.NONE, NodeChanges::and));
+  }
+
+  /**
+   * Reports the changes in the settings to each replica that answers, and then records them on this
+   * host. Other nodes get them from these replicas. All commands tell the replicas in the same
+   * order, so the first replica refuses the later one of two changes that contradict each other.
+   */
+  void publish(Path data) throws IOException, InterruptedException {
+    byte[] changes = Json.toJson(config.topology().changes());
+    for (Node replica : readAll().keySet()) {
+      requireSuccess(replica, client.post(replica, ApiPaths.NODES, changes, REQUEST_TIMEOUT));
+    }
+    Files.createDirectories(data);
+    config.topology().changes().recordIn(data);
+  }
+
+  /**
+   * Tells a replica at once that it was removed, so that it stops in order. Ratis soon closes the
+   * log of a removed member, at which the node would halt with all nodes that share its process.
+   */
+  void dismiss(Node removed) throws InterruptedException {
+    try {
+      byte[] changes = Json.toJson(config.topology().changes());
+      var _ = client.post(removed, ApiPaths.NODES, changes, PROBE_TIMEOUT);
+    } catch (IOException _) {
+      // It has stopped, or learns of its removal from the others.
+    }
+  }
+
+  /** The changes of each replica that answers, sorted by the name of the replica. */
+  private Map<Node, NodeChanges> readAll() throws InterruptedException {
+    List<Node> replicas =
+        config.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
+    Map<Node, NodeChanges> answers = new TreeMap<>(Comparator.comparing(Node::name));
+    ParallelTasks.forEach(replicas, this::read)
+        .forEach((node, answer) -> answer.ifPresent(changes -> answers.put(node, changes)));
+    if (answers.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.NOT_RUNNING, "store", "no replica is ready", "toyctl status");
+    }
+    return answers;
+  }
+
+  private Optional<NodeChanges> read(Node replica) throws IOException, InterruptedException {
+    // A replica without a leader may have another history. If not, it asks the others later.
+    if (!(client.probe(replica, PROBE_TIMEOUT) instanceof ProbeResult.Answered probe)
+        || probe.status().leader() == null) {
+      return Optional.empty();
+    }
+    ApiHttpClient.Response answer = client.get(replica, ApiPaths.NODES, REQUEST_TIMEOUT);
+    requireSuccess(replica, answer);
+    return Optional.of(NodeChanges.parse(answer.body()));
+  }
+
+  private static void requireSuccess(Node replica, ApiHttpClient.Response answer) {
+    if (!answer.ok()) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          replica.name(),
+          "the node refuses the change: " + answer.errorMessage(),
+          "toyctl status");
+    }
+  }
+}

@@ -1,0 +1,270 @@
+package toystore.deploy.cli.hosts;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.deploy.change.ReplacementPlan;
+import toystore.deploy.cli.security.CertsCommand;
+import toystore.runtime.authority.CertificateSummary;
+import toystore.settings.NodeChanges;
+import toystore.settings.RecordedSettings;
+import toystore.settings.RememberedSettings;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.ClusterFile;
+import toystore.toyctl.cluster.process.NodePorts;
+
+/** {@code toyctl config pack} */
+@Command(
+    name = "pack",
+    description = {
+      "Writes toystore-HOST.tar with the programs, the settings and only the keys of that host.",
+      "There, 'tar -xf FILE -C /' puts them at the same paths as here."
+    })
+public final class ConfigPackCommand implements Callable<Integer> {
+  /** The files in config/ that the distribution brings. The user's own ones may have secrets. */
+  private static final Pattern SHIPPED =
+      Pattern.compile(
+          "toystore[.]yaml|catalog[.]csv|logging.*[.]properties|prometheus-rules.*|Caddyfile|nginx[.]conf|profiles/.*");
+
+  private final CommandContext context;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "HOST",
+      description = "Hosts, as the settings name them. Default: all except this one.")
+  private List<String> hosts = List.of();
+
+  @Option(
+      names = "--directory",
+      paramLabel = "DIR",
+      description = "Where to write the files (default: the current directory).")
+  private Path directory = Path.of("");
+
+  @Option(
+      names = "--certificates-only",
+      description = "Pack only keys and certificates, for a host whose nodes run.")
+  private boolean certificatesOnly;
+
+  @Option(
+      names = "--replaces",
+      paramLabel = "OLD",
+      description = "HOST is new, and will replace this host with 'toyctl member replace'.")
+  private @Nullable String replaced;
+
+  @Option(
+      names = "--joins",
+      description = "HOST is new, and will join the store with 'toyctl member join'.")
+  private boolean joins;
+
+  public ConfigPackCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON output for one host. */
+  record Packed(String host, List<String> nodes, String file) {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    context.interruption().interruptThisThread();
+    CertsCommand.Issuer issuer =
+        new CertsCommand.Issuer(context, new CertsCommand.Validity()).requireAuthority();
+    StoreConfig config = isForNewHost() ? withNewHost(issuer) : issuer.config;
+    List<String> chosen = chosenHosts(config);
+    Map<Path, Boolean> common = certificatesOnly ? Map.of() : commonFiles(issuer);
+    List<Packed> packed = new ArrayList<>();
+    TextTable table = new TextTable("HOST", "NODES", "FILE");
+    for (String host : chosen) {
+      Packed one = pack(issuer, config, host, common);
+      packed.add(one);
+      table.row(host, String.join(", ", one.nodes()), one.file());
+    }
+    context.output().data(packed, table::render);
+    context
+        .output()
+        .hint("(umask 022; tar -xf FILE -C /)   # on its host; then delete it, since it has keys");
+    return ExitCode.OK;
+  }
+
+  private boolean isForNewHost() {
+    return joins || replaced != null;
+  }
+
+  /** Issues the certificates of a new host, and returns the settings with its nodes. */
+  private StoreConfig withNewHost(CertsCommand.Issuer issuer)
+      throws IOException, InterruptedException {
+    if (joins && replaced != null) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--joins",
+          "a host either joins or replaces another one; omit this option or --replaces",
+          "toyctl config pack --help");
+    }
+    if (hosts.size() != 1) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          joins ? "--joins" : "--replaces",
+          "name exactly one new host",
+          "toyctl config pack --help");
+    }
+    RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
+    StoreConfig present =
+        recorded == null ? issuer.config : recorded.withRecordedReplicas(issuer.config);
+    if (replaced == null) {
+      ReplacementPlan plan = ReplacementPlan.joining(present, hosts.getFirst());
+      for (Node node : plan.newNodes()) {
+        // A proxy expects the same name from all front ends.
+        issuer.issue(node, furtherNames(issuer, present.nodes(node.role()).getLast()));
+      }
+      return plan.result();
+    }
+    ReplacementPlan plan = new ReplacementPlan(present, replaced, hosts.getFirst());
+    for (Map.Entry<Node, Node> pair : plan.successors().entrySet()) {
+      issuer.issue(pair.getValue(), furtherNames(issuer, pair.getKey()));
+    }
+    return plan.result();
+  }
+
+  /** Clients may know a front end under other names than its host. */
+  private static List<String> furtherNames(CertsCommand.Issuer issuer, Node node)
+      throws IOException {
+    List<String> names = new ArrayList<>(issuer.authority.hostsOf(node.name()));
+    names.remove(node.host());
+    return names;
+  }
+
+  /** The files of the data directory that say what the settings file of a changed store lacks. */
+  private List<Path> recordedFiles() {
+    Path data = context.dataDirectory();
+    return !isForNewHost()
+            && !Files.exists(NodeChanges.file(data))
+            && !Files.exists(RememberedSettings.restored(data))
+        ? List.of()
+        : Stream.of(
+                RecordedSettings.file(data),
+                NodeChanges.file(data),
+                RememberedSettings.pointer(data))
+            .filter(Files::exists)
+            .toList();
+  }
+
+  private List<String> chosenHosts(StoreConfig config) throws InterruptedException {
+    List<String> all = config.nodes().stream().map(Node::host).distinct().toList();
+    List<String> others = new ArrayList<>(all);
+    NodePorts.local(config.nodes()).forEach(node -> others.remove(node.host()));
+    List<String> chosen = hosts.isEmpty() ? others : hosts;
+    if (chosen.isEmpty() || !all.containsAll(chosen)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "HOST",
+          "name hosts of the store, which are " + String.join(", ", all),
+          "toyctl config pack --help");
+    }
+    return chosen;
+  }
+
+  /** The files that all hosts get. The value says whether everybody may read the file. */
+  private Map<Path, Boolean> commonFiles(CertsCommand.Issuer issuer) throws IOException {
+    Map<Path, Boolean> files = new HashMap<>();
+    Path config = context.distribution().home().resolve("config");
+    for (Path part : context.distribution().parts()) {
+      try (Stream<Path> all = Files.walk(part, FileVisitOption.FOLLOW_LINKS)) {
+        // A user may keep keys, their temporary files, or the archives of other hosts in config/.
+        all.filter(Files::isRegularFile)
+            .filter(file -> !file.getFileName().toString().matches("[.].*|.*[.](pem|tar).*"))
+            .forEach(
+                file ->
+                    files.put(
+                        file.toAbsolutePath().normalize(),
+                        !part.equals(config)
+                            || SHIPPED.matcher(part.relativize(file).toString()).matches()));
+      }
+    }
+    // A service becomes the owner of the directories of the data and of the certificates.
+    Path settings = settingsFile(issuer.config).toAbsolutePath().normalize();
+    files.put(
+        settings,
+        Stream.of(context.dataDirectory(), issuer.files.directory())
+            .noneMatch(owned -> settings.startsWith(owned.toAbsolutePath().normalize())));
+    recordedFiles().forEach(file -> files.put(file, false));
+    if (Files.exists(issuer.files.tokens())) {
+      files.put(issuer.files.tokens(), false);
+    }
+    return files;
+  }
+
+  /** The settings file, which must describe the store unless recorded files go with it. */
+  private Path settingsFile(StoreConfig config) {
+    Path given = context.configFile();
+    Path file = given == null ? RememberedSettings.file(context.dataDirectory()) : given;
+    if (file == null
+        || (recordedFiles().isEmpty()
+            && !identity(StoreConfig.loadOnly(file)).equals(identity(config)))) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--config",
+          "the other hosts need a settings file with the present name, nodes, port base, engine and"
+              + " certificates of the store",
+          "toyctl config show --changed");
+    }
+    return file;
+  }
+
+  private static List<Object> identity(StoreConfig config) {
+    return List.of(
+        config.cluster(),
+        Set.copyOf(config.nodes()),
+        config.portBase(),
+        config.replication().engine(),
+        config.security().certificates());
+  }
+
+  private Packed pack(
+      CertsCommand.Issuer issuer, StoreConfig config, String host, Map<Path, Boolean> common)
+      throws IOException, InterruptedException {
+    CertificateFiles files = issuer.files;
+    List<String> nodes =
+        config.nodes().stream().filter(node -> node.host().equals(host)).map(Node::name).toList();
+    // tar and scp take a name with a colon for a file on another host.
+    Path target = directory.resolve("toystore-" + host.replace(':', '-') + ".tar");
+    try (HostArchive archive = new HostArchive(target, context.distribution().home())) {
+      for (Path file : common.keySet()) {
+        if (Boolean.TRUE.equals(common.get(file))) {
+          archive.addForEverybody(file);
+        } else {
+          archive.add(file);
+        }
+      }
+      archive.add(files.authority());
+      long lastExpiryMs = System.currentTimeMillis();
+      for (String node : nodes) {
+        archive.add(files.of(node));
+        lastExpiryMs = Math.max(lastExpiryMs, CertificateSummary.read(files.of(node)).expiryMs());
+      }
+      // No metric shows the end of this certificate, so it outlasts those of the nodes.
+      Duration validity = Duration.ofMillis(lastExpiryMs - System.currentTimeMillis()).plusDays(2);
+      issuer.authority.issueOperator(archive.place(files.of(CertificateFiles.OPERATOR)), validity);
+      archive.write();
+    }
+    return new Packed(host, nodes, target.toString());
+  }
+}

@@ -1,0 +1,78 @@
+package toystore.deploy.cli.hosts;
+
+import java.util.List;
+
+/** A job that systemd repeats while the service of the store runs. It consists of two units. */
+enum SystemdTimer {
+  /** Few sales open at this hour, and no clock change skips it. */
+  BACKUP("toystore-backup", "Back up the toy store", "*-*-* 04:30", "1h"),
+
+  /** By this time, the backup of the night has ended. */
+  CHECK("toystore-check", "Check the newest backup of the toy store", "Tue *-*-* 05:40", "2h"),
+
+  /** Certificates last 90 days, so many renewals in a row can fail. */
+  RENEWAL("toystore-renew", "Renew the certificates of the toy store", "Mon *-*-* 04:45", "10min");
+
+  private final String name;
+  private final String description;
+  private final String calendar;
+  private final String timeLimit;
+
+  SystemdTimer(String name, String description, String calendar, String timeLimit) {
+    this.name = name;
+    this.description = description;
+    this.calendar = calendar;
+    this.timeLimit = timeLimit;
+  }
+
+  String timerFile() {
+    return name + ".timer";
+  }
+
+  String serviceFile() {
+    return name + ".service";
+  }
+
+  List<String> files() {
+    return List.of(timerFile(), serviceFile());
+  }
+
+  String timerText() {
+    return """
+    # Written by 'toyctl service install'. The service of the store starts and stops this timer.
+    [Unit]
+    Description=%s
+    PartOf=%s
+
+    [Timer]
+    OnCalendar=%s
+    Persistent=true
+    """
+        .formatted(description, SystemdUnit.NAME, calendar);
+  }
+
+  /**
+   * @param needs further lines of the section Unit
+   * @param commands the lines of the section Service that say what the job does
+   */
+  String serviceText(String needs, String commands) {
+    return """
+    # Written by 'toyctl service install'. The job runs as root, so the nodes cannot use the key of the
+    # certificate authority or change old backups.
+    [Unit]
+    Description=%s
+    After=%s
+    %s
+    [Service]
+    Type=oneshot
+    %s
+    # A job that hangs must fail, because its timer starts no second one.
+    TimeoutStartSec=%s
+    # If memory runs out, the kernel ends this job and not the store.
+    OOMScoreAdjust=1000
+    UMask=0077
+    NoNewPrivileges=yes
+    """
+        .formatted(description, SystemdUnit.NAME, needs, commands, timeLimit);
+  }
+}

@@ -1,0 +1,5 @@
+/** The entry of the add-on for servers and hosts. */
+@NullMarked
+package toystore.deploy.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,235 @@
+package toystore.deploy.cli.security;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.tls.CertificateFiles;
+import toystore.protocol.token.StoredToken;
+import toystore.protocol.token.TokenChange;
+import toystore.runtime.authority.AccessToken;
+import toystore.runtime.authority.TokenFile;
+import toystore.runtime.authority.TokenRole;
+import toystore.runtime.cluster.LoggedTokens;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.ClusterFile;
+import toystore.toyctl.cluster.process.NodePorts;
+
+/**
+ * The access tokens of a store: those in its order log, or those in this host's files while the log
+ * does not run or has not taken them over.
+ */
+final class StoreTokens {
+  /** Front ends look at the files this often. */
+  private static final Duration FILE_CHECK = Duration.ofSeconds(1);
+
+  private final CommandContext context;
+  private final StoreConfig config;
+  private final TokenFile file;
+
+  private final TokenLogClient log;
+  private final boolean started;
+
+  StoreTokens(CommandContext context) {
+    this.context = context;
+    this.config = context.settings(OWN_PORTS);
+    if (!config.security().encrypted()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "access tokens",
+          "this store has no certificates, so only this computer can reach it, and clients need no"
+              + " token",
+          "toyctl certs init --help");
+    }
+    this.file =
+        new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens());
+    this.log =
+        new TokenLogClient(context.nodeClient(config), config.nodes(Role.ORDER), context.timeout());
+    this.started = ClusterFile.read(context.dataDirectory()) != null;
+  }
+
+  private @Nullable List<StoredToken> inLog() throws IOException, InterruptedException {
+    return log.list(started).orElse(null);
+  }
+
+  private String whyFiles() {
+    return log.awaitsTakeover()
+        ? "the order log has the tokens only after all nodes have run this version together"
+        : "no order replica answers";
+  }
+
+  List<StoredToken> list() throws IOException, InterruptedException {
+    List<StoredToken> tokens = inLog();
+    if (tokens != null) {
+      return tokens;
+    }
+    if (started) {
+      context.output().warn(whyFiles() + "; " + file.path() + " may differ from the valid tokens");
+    }
+    return file.read().stream().map(LoggedTokens::stored).toList();
+  }
+
+  /** Returns the secret. */
+  String create(String name, TokenRole role) throws IOException, InterruptedException {
+    if (inLog() != null) {
+      String secret = AccessToken.newSecret();
+      add(name, LoggedTokens.create(UUID.randomUUID(), token(name, role, secret)));
+      return secret;
+    }
+    if (role == TokenRole.DOOR && (started || log.awaitsTakeover())) {
+      // Any node of such a store may be of an older version, even one that is stopped now.
+      throw new ToyctlException(
+          log.awaitsTakeover() ? ExitCode.FAILED : ExitCode.NOT_RUNNING,
+          "--role door",
+          whyFiles()
+              + ", and an older front end that found this role in a file would refuse every token;"
+              + " nothing was created",
+          log.awaitsTakeover() ? "toyctl status" : "toyctl up");
+    }
+    String secret = file.add(name, role, today());
+    if (secret == null) {
+      throw new ToyctlException(
+          ExitCode.USAGE, name, "a token has this name already", "toyctl token replace " + name);
+    }
+    awaitLocalFrontEnds();
+    if (started && !log.awaitsTakeover()) {
+      context
+          .output()
+          .warn(whyFiles() + "; the token will not work if the store has one with this name");
+    }
+    if (started && !otherHosts().isEmpty()) {
+      context
+          .output()
+          .warn(
+              whyFiles()
+                  + "; other hosts accept the token once a front end of this host has passed it to"
+                  + " the log. Before an upgrade is complete, copy "
+                  + file.path()
+                  + " to them");
+    }
+    return secret;
+  }
+
+  private static AccessToken token(String name, TokenRole role, String secret) {
+    return new AccessToken(name, role, today(), AccessToken.hash(secret));
+  }
+
+  private static String today() {
+    return LocalDate.now(ZoneOffset.UTC).toString();
+  }
+
+  private void add(String name, TokenChange change) throws IOException, InterruptedException {
+    List<String> behind = log.change(name, change, false);
+    if (!behind.isEmpty()) {
+      context.output().warn(String.join(", ", behind) + " may not know the token yet");
+    }
+  }
+
+  /**
+   * Replaces the secrets of a name.
+   *
+   * @param onValid learns the role as soon as the new secret is valid, even if the command fails
+   *     while it waits for the old ones to end
+   */
+  void replace(String name, String secret, Duration overlap, Consumer<TokenRole> onValid)
+      throws IOException, InterruptedException {
+    List<StoredToken> tokens = inLog();
+    if (tokens == null) {
+      throw new ToyctlException(
+          log.awaitsTakeover() ? ExitCode.FAILED : ExitCode.NOT_RUNNING,
+          name,
+          whyFiles() + "; nothing was replaced",
+          "toyctl status");
+    }
+    TokenRole role =
+        tokens.reversed().stream()
+            .filter(token -> token.name().equals(name))
+            .findFirst()
+            .map(LoggedTokens::role)
+            .orElseThrow(() -> unknown(name));
+    TokenChange change =
+        new TokenChange(
+            UUID.randomUUID(),
+            name,
+            overlap.toMillis(),
+            List.of(LoggedTokens.stored(token(name, role, secret))));
+    add(name, change);
+    onValid.accept(role);
+    forget(name);
+    if (overlap.isZero()) {
+      var _ = log.change(name, change, true);
+    }
+  }
+
+  /** Returns only if no front end accepts the token any more. */
+  void revoke(String name) throws IOException, InterruptedException {
+    if (inLog() != null) {
+      forget(name);
+      var _ = log.change(name, TokenChange.revoke(UUID.randomUUID(), name), true);
+      return;
+    }
+    if (!file.remove(name)) {
+      throw started && !log.awaitsTakeover()
+          ? new ToyctlException(
+              ExitCode.NOT_RUNNING,
+              name,
+              "no order replica answers, and this host's file has no such token; nothing was revoked",
+              "toyctl up")
+          : unknown(name);
+    }
+    awaitLocalFrontEnds();
+    if (!otherHosts().isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          name,
+          "revoked only on this host, because "
+              + whyFiles()
+              + "; the token may work at "
+              + String.join(", ", otherHosts())
+              + " until a front end of this host has passed the revocation to the log",
+          "toyctl token revoke " + name + "   # on each of these hosts");
+    }
+  }
+
+  private static ToyctlException unknown(String name) {
+    return new ToyctlException(
+        ExitCode.USAGE, name, "there is no token with this name", "toyctl token list");
+  }
+
+  private void forget(String name) {
+    try {
+      file.forget(name);
+    } catch (IOException e) {
+      context.output().warn(file.path() + " was not updated: " + ErrorText.reason(e));
+    }
+  }
+
+  /** The hosts of front ends that may have other files, as each address of a computer may. */
+  private List<String> otherHosts() throws InterruptedException {
+    List<Node> all = config.nodes(Role.FRONTEND).reversed();
+    List<String> local = NodePorts.local(all).stream().map(Node::host).distinct().toList();
+    return all.stream()
+        .map(Node::host)
+        .distinct()
+        .filter(host -> !local.equals(List.of(host)))
+        .toList();
+  }
+
+  private void awaitLocalFrontEnds() throws InterruptedException {
+    if (log.awaitsTakeover() || context.isFrontEndRunning(config)) {
+      Thread.sleep(FILE_CHECK);
+    }
+  }
+}

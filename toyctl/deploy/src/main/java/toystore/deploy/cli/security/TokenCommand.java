@@ -1,0 +1,196 @@
+package toystore.deploy.cli.security;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.protocol.token.StoredToken;
+import toystore.runtime.authority.AccessToken;
+import toystore.runtime.authority.TokenRole;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl token …} */
+@Command(
+    name = "token",
+    description = {
+      "Manages the access tokens with which clients identify themselves to front ends.",
+      "The order log contains their hashes, so you can run these commands on any host. All front"
+          + " ends follow a change within two seconds."
+    },
+    synopsisSubcommandLabel = "(create | list | replace | revoke)")
+public final class TokenCommand {
+  /** The JSON output for a new token. */
+  record Created(String name, String role, String secret) {}
+
+  /** {@code toyctl token create NAME} */
+  @Command(
+      name = "create",
+      description = {
+        "Creates an access token and prints its secret, which nobody can find out later.",
+        "Clients send the secret in the header 'Authorization: Bearer SECRET'. Browsers ask for a"
+            + " user name, which can be anything, and for a password, which is the secret."
+      })
+  public static final class CreateCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "NAME", description = "A name by which you can revoke the token.")
+    private String name = "";
+
+    @Option(
+        names = "--role",
+        paramLabel = "read|buy|door|sell|operate",
+        required = true,
+        description =
+            "What the client may do: read products and orders, also buy, also cancel and"
+                + " see who has bought, or also operate the"
+                + " store. The role door may only admit tickets and read products; sell may do that too.")
+    private TokenRole role = TokenRole.READ;
+
+    public CreateCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "name of the token",
+            "it must have 1 to 63 letters, digits, dots, hyphens and underscores",
+            null);
+      }
+      StoreTokens tokens = new StoreTokens(context);
+      String secret = tokens.create(name, role);
+      context.output().data(new Created(name, role.word(), secret), () -> secret);
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl token replace NAME} */
+  @Command(
+      name = "replace",
+      description = {
+        "Gives an access token a new secret, and prints it.",
+        "The client keeps its name, its role and its idempotency keys."
+      })
+  public static final class ReplaceCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the token.")
+    private String name = "";
+
+    @Option(
+        names = "--overlap",
+        paramLabel = "DURATION",
+        converter = DurationConverter.class,
+        description = "How long the old secret stays valid, for example 0s or 30m. Default: 1h.")
+    private Duration overlap = Duration.ofHours(1);
+
+    public ReplaceCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      String secret = AccessToken.newSecret();
+      StoreTokens tokens = new StoreTokens(context);
+      tokens.replace(
+          name,
+          secret,
+          overlap,
+          role -> context.output().data(new Created(name, role.word(), secret), () -> secret));
+      if (overlap.isPositive() && !context.output().isQuiet()) {
+        Instant until = Instant.now().plus(overlap).truncatedTo(ChronoUnit.SECONDS);
+        context.output().warn("earlier secrets can stay valid until " + until + "; see --overlap");
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl token list} */
+  @Command(name = "list", description = "Lists the access tokens, without their secrets.")
+  public static final class ListCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    public ListCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /**
+     * The JSON output for one token.
+     *
+     * @param until the end of the overlap of a replaced token
+     */
+    record Row(String name, String role, String created, @Nullable String until) {
+      static Row of(StoredToken token) {
+        Long until = token.untilMs();
+        return new Row(
+            token.name(),
+            token.role(),
+            token.created(),
+            until == null
+                ? null
+                : Instant.ofEpochMilli(until).truncatedTo(ChronoUnit.SECONDS).toString());
+      }
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      StoreTokens tokens = new StoreTokens(context);
+      List<Row> rows = tokens.list().stream().map(Row::of).toList();
+      context.output().rows(Row.class, rows, () -> render(rows));
+      return ExitCode.OK;
+    }
+
+    private static String render(List<Row> rows) {
+      TextTable table = new TextTable("NAME", "ROLE", "CREATED (UTC)", "UNTIL");
+      for (Row row : rows) {
+        table.row(
+            row.name(), row.role(), row.created(), Objects.requireNonNullElse(row.until(), "-"));
+      }
+      return table.render();
+    }
+  }
+
+  /** {@code toyctl token revoke NAME} */
+  @Command(
+      name = "revoke",
+      description = {
+        "Makes an access token invalid, with all its secrets.",
+        "Waits until no front end accepts the token. One that is cut off stops after ten seconds."
+      })
+  public static final class RevokeCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the token.")
+    private String name = "";
+
+    public RevokeCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /** The JSON output. */
+    record Revoked(String name) {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      StoreTokens tokens = new StoreTokens(context);
+      tokens.revoke(name);
+      context
+          .output()
+          .outcome(new Revoked(name), () -> "the token " + name + " is no longer valid");
+      return ExitCode.OK;
+    }
+  }
+}

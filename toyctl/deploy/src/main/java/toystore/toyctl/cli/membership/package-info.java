@@ -1,5 +1,0 @@
-/** The commands that change the replicas of a store, their leader, release or engine. */
-@NullMarked
-package toystore.toyctl.cli.membership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,189 @@
+package toystore.sell.cli;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.RehearsalState;
+import toystore.protocol.message.RehearsalState.Phase;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** {@code toyctl rehearse} */
+@Command(
+    name = "rehearse",
+    description = {
+      "Sells on a throwaway copy of the store, so that its code is compiled when the buyers come.",
+      "The front ends rehearse one after the other, each with the replicas of its host. A rehearsal"
+          + " changes no data, and pauses for real requests and on a busy machine. Before an"
+          + " opens_at, the store rehearses by itself."
+    })
+public final class RehearseCommand implements Callable<Integer> {
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /** A front end ends its wait and its rehearsal by itself, in half of this time. */
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  private final CommandContext context;
+
+  @Parameters(paramLabel = "FRONTEND", description = "Names of front ends (default: all).")
+  private List<String> names = new ArrayList<>();
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "Longest rehearsal of each front end, without pauses: 10s to 90s (default: 90s).")
+  private @Nullable Duration duration;
+
+  @Option(names = "--stop", description = "End a rehearsal that runs or waits, and start none.")
+  private boolean stop;
+
+  public RehearseCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    String query = "?seconds=" + seconds();
+    StoreConfig config = context.settings(OWN_PORTS);
+    List<Node> frontEnds = frontEnds(config);
+    NodeClient client = context.nodeClient(config);
+    context.interruption().interruptThisThread();
+    List<RehearsalState> states = new ArrayList<>();
+    List<ToyctlException> failures = new ArrayList<>();
+    for (Node node : frontEnds) {
+      try {
+        RehearsalState state = follow(client, node, ask(client, node, query));
+        states.add(state);
+        if (!stop && state.phase() != Phase.FINISHED) {
+          failures.add(failure(ExitCode.FAILED, state.sentence(), "toyctl status"));
+        }
+      } catch (ToyctlException e) {
+        // The other front ends gain from their rehearsals all the same.
+        failures.add(e);
+      } catch (InterruptedException e) {
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            "interrupted",
+            node.name() + " may go on with its rehearsal",
+            "toyctl rehearse --stop",
+            e);
+      }
+    }
+    if (!states.isEmpty()) {
+      print(states);
+    }
+    if (failures.isEmpty()) {
+      return ExitCode.OK;
+    }
+    throw failure(
+        failures.getFirst().exitCode(),
+        failures.stream().map(ToyctlException::why).collect(Collectors.joining("; ")),
+        failures.getFirst().remedy());
+  }
+
+  private long seconds() {
+    if (duration == null) {
+      return stop ? 0 : RehearsalState.LONGEST.toSeconds();
+    }
+    if (stop) {
+      throw failure(ExitCode.USAGE, "--stop takes no --duration", "toyctl rehearse --stop");
+    }
+    // The throwaway store needs some seconds to start.
+    if (duration.toSeconds() < 10 || duration.compareTo(RehearsalState.LONGEST) > 0) {
+      throw failure(
+          ExitCode.USAGE, "--duration must be from 10s to 90s", "toyctl rehearse --duration 30s");
+    }
+    return duration.toSeconds();
+  }
+
+  private List<Node> frontEnds(StoreConfig config) {
+    List<Node> nodes = names.stream().distinct().map(name -> context.node(config, name)).toList();
+    for (Node node : nodes) {
+      if (node.role() != Role.FRONTEND) {
+        throw failure(
+            ExitCode.USAGE,
+            node.name() + " is no front end; a replica rehearses with the front end of its host",
+            "toyctl rehearse");
+      }
+    }
+    return nodes.isEmpty() ? config.nodes(Role.FRONTEND).reversed() : nodes;
+  }
+
+  private RehearsalState follow(NodeClient client, Node node, RehearsalState first)
+      throws InterruptedException {
+    Deadline deadline = Deadline.in(LIMIT);
+    RehearsalState state = first;
+    boolean announced = stop;
+    while (state.phase().isUnderWay()) {
+      if (deadline.passed()) {
+        throw failure(ExitCode.TIMED_OUT, state.sentence(), "toyctl rehearse --stop");
+      }
+      if (!announced && state.phase().hasCopies()) {
+        announced = true;
+        context.output().progress(node.name() + " rehearses");
+      }
+      context.output().describeProgress(state::sentence);
+      deadline.pause(POLL);
+      state = ask(client, node, null);
+    }
+    return state;
+  }
+
+  /**
+   * @param query that of a POST, or null to only read the state
+   */
+  private RehearsalState ask(NodeClient client, Node node, @Nullable String query)
+      throws InterruptedException {
+    try {
+      ApiHttpClient.Response answer =
+          query == null
+              ? client.getObserved(node, RehearsalState.PATH, context.timeout())
+              : client.postObserved(node, RehearsalState.PATH + query, context.timeout());
+      if (!answer.ok()) {
+        throw failure(ExitCode.FAILED, answer.errorMessage(), "toyctl status");
+      }
+      return Json.fromJson(answer.body(), RehearsalState.class);
+    } catch (IOException e) {
+      throw failure(
+          ExitCode.NOT_RUNNING,
+          node.name() + " does not answer: " + FailureText.reason(e),
+          "toyctl status");
+    }
+  }
+
+  /** People read of a failure only in the error. */
+  private void print(List<RehearsalState> states) {
+    if (context.output().isForPeople()) {
+      states.stream()
+          .filter(state -> stop || state.phase() == Phase.FINISHED)
+          .forEach(state -> context.output().say(state.sentence()));
+    } else {
+      context.output().data(states, () -> "");
+    }
+  }
+
+  private static ToyctlException failure(int exitCode, String why, @Nullable String remedy) {
+    return new ToyctlException(exitCode, "rehearse", why, remedy);
+  }
+}

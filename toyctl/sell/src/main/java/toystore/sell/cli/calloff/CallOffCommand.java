@@ -1,0 +1,238 @@
+package toystore.sell.cli.calloff;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Deadline;
+import toystore.client.Sales;
+import toystore.client.StoreException;
+import toystore.protocol.api.CallOff;
+import toystore.protocol.api.CallOffRequest;
+import toystore.protocol.api.CallOffState;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.ProductName;
+import toystore.sell.cli.checkout.AmountGuard;
+import toystore.sell.cli.terms.PoolReader;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl pool call-off NAME} */
+@Command(
+    name = "call-off",
+    description = {
+      "Calls an event off: closes its pool, releases its reservations, and refunds its orders.",
+      "Each product of the pool needs a choice, as in 'Friday --refund Pass=20 --cancel-others'."
+          + " The command shows what will happen, and asks. Waiting checkouts expire, late payments"
+          + " are refused, and a reservation is released with all its lines.",
+      "Anybody can repeat the command, or continue in the box office. No order is refunded twice."
+    })
+public final class CallOffCommand implements Callable<Integer> {
+  private static final String REPEAT = "repeat the command, which refunds no order twice";
+
+  private final CommandContext context;
+  private final Set<String> warned = new HashSet<>();
+
+  /** Whether an earlier attempt has ended the call-off. */
+  private boolean wasDone;
+
+  @Parameters(paramLabel = "NAME", description = "Name of the pool.")
+  private String name = "";
+
+  @Mixin private final RefundChoices choices = new RefundChoices();
+
+  @Option(names = "--dry-run", description = "Show what would happen, and change nothing.")
+  private boolean dryRun;
+
+  @Option(names = "--yes", description = "Do not ask first.")
+  private boolean yes;
+
+  public CallOffCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    name = ProductName.canonical(name);
+    String partial = choices.partialOption();
+    StoreConfig config = context.settings(OWN_PORTS);
+    ThrowingStoreClient store = context.store(config);
+    String what = PoolReader.what(name);
+    Duration timeout = context.timeout();
+
+    CallOff preview = store.sales(what, null, timeout, sales -> preview(sales, partial));
+    if (!approve(CalledOff.since(preview, preview, wasDone))) {
+      return ExitCode.OK;
+    }
+
+    // The catalog may wait for doubt-after before it asks what has become of held units.
+    Duration patience = config.catalog().doubtAfter().plus(timeout);
+    context.interruption().interruptThisThread();
+    CallOff last =
+        store.repeatingReads().sales(what, REPEAT, timeout, sales -> run(sales, preview, patience));
+    warnOf(last);
+    report(CalledOff.since(preview, last, wasDone));
+    if (!last.done()) {
+      throw new ToyctlException(
+          ExitCode.TIMED_OUT,
+          what,
+          Plural.of(last.held(), "unit is", "units are")
+              + " still held, and may become orders; "
+              + REPEAT,
+          "toyctl status");
+    }
+    return ExitCode.OK;
+  }
+
+  private CallOff preview(Sales sales, @Nullable String partial) throws InterruptedException {
+    Pool pool = PoolReader.readUnlessRetired(sales, name);
+    wasDone = pool != null && pool.calledOff() == CallOffState.DONE;
+    AmountGuard.check(sales, partial);
+    context.output().describeProgress(() -> "searching the orders of the pool");
+    CallOff preview;
+    do {
+      preview = sales.callOff(name, choices.request(true));
+    } while (!preview.done());
+    warnOf(preview);
+    return preview;
+  }
+
+  private void warnOf(CallOff answer) {
+    answer.warnings().stream()
+        .filter(warned::add)
+        .map(sentence -> "warning: " + TextTable.printable(sentence))
+        .forEach(context.output()::warn);
+  }
+
+  /** Shows the preview. Returns false after a dry run, and fails unless the seller agrees. */
+  private boolean approve(CalledOff preview) throws IOException, InterruptedException {
+    CommandOutput output = context.output();
+    String open =
+        preview.products().stream()
+            .filter(row -> row.choice() == null)
+            .map(row -> TextTable.printable(row.name()))
+            .collect(Collectors.joining("; "));
+    String effects =
+        "closes the %s, releases %s, %sand refunds %s"
+            .formatted(
+                PoolReader.what(name),
+                preview.reservations(),
+                preview.waiting() == 0
+                    ? ""
+                    : "ends "
+                        + Plural.of(preview.waiting(), "waiting checkout, ", "waiting checkouts, "),
+                preview.inWords());
+    if (preview.free().signum() > 0) {
+      output.warn(
+          "of all refunds for this pool, " + preview.free() + " were free; nobody pays that back");
+    }
+    if (dryRun) {
+      output.data(preview, () -> preview.table() + "\nwithout --dry-run, the command " + effects);
+      if (!open.isEmpty()) {
+        output.warn("choose --cancel or --refund for " + open);
+      }
+      return false;
+    }
+    if (output.isVerbose()) {
+      output.data(preview.products(), preview::table);
+    }
+    if (!open.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          PoolReader.what(name),
+          "choose --cancel or --refund for " + open + "; nothing was changed",
+          "toyctl pool call-off --help");
+    }
+    if (!yes) {
+      confirm(effects);
+    }
+    return true;
+  }
+
+  /** No refund can be undone, so the question is never skipped for lack of a terminal. */
+  private void confirm(String effects) throws IOException, InterruptedException {
+    String withoutQuestion = context.withOption("--yes");
+    if (!context.output().canAsk()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "no confirmation",
+          "there is no terminal to ask, and nothing was changed. The command " + effects,
+          withoutQuestion);
+    }
+    if (!context.output().confirm("This " + effects + ".\nCall it off?", withoutQuestion)) {
+      throw new ToyctlException(
+          ExitCode.FAILED, PoolReader.what(name), "nothing was changed", "toyctl pool list");
+    }
+  }
+
+  /** Repeats the request until it is done, or has only waited for held units for too long. */
+  private CallOff run(Sales sales, CallOff preview, Duration patience) throws InterruptedException {
+    CommandOutput output = context.output();
+    output.describeProgress(() -> "calling off the " + PoolReader.what(name));
+    long expected = CalledOff.since(preview, preview, wasDone).orders();
+    Deadline stalled = Deadline.in(patience);
+    CalledOff reached = null;
+    CallOffRequest request = choices.request(false);
+    try {
+      while (true) {
+        CallOff answer = sales.callOff(name, request);
+        request = request.after(answer);
+        CalledOff now = CalledOff.since(preview, answer, wasDone);
+        // A new leader counts from the beginning.
+        if (!answer.done() && now.orders() > (reached == null ? 0 : reached.orders())) {
+          reached = now;
+          stalled = Deadline.in(patience);
+          output.progress("refunded " + now.inWords() + " of " + expected);
+        } else if (answer.done() || (answer.held() > 0 && stalled.passed())) {
+          return answer;
+        }
+      }
+    } catch (StoreException | InterruptedException e) {
+      if (reached != null) {
+        output.warn("so far, this command has refunded at least " + reached.inWords());
+      }
+      if (e instanceof StoreException refused && refused.status() == 400) {
+        // The preview has accepted the arguments, so the store has changed since.
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            PoolReader.what(name),
+            ErrorText.reason(refused.failure()),
+            "toyctl pool call-off --help",
+            e);
+      }
+      throw e;
+    }
+  }
+
+  private void report(CalledOff result) {
+    CommandOutput output = context.output();
+    output.outcome(
+        result,
+        () ->
+            "called off the %s: released %s, and refunded %s"
+                .formatted(PoolReader.what(name), result.reservations(), result.inWords()));
+    if (result.byHand().signum() > 0) {
+      output.warn(
+          "of all refunds for this pool, "
+              + result.byHand()
+              + " were paid at the counter or by an exchange; return that money yourself"
+              + (result.owed().signum() > 0 ? ", and record it with 'toyctl order payout'" : ""));
+    }
+  }
+}

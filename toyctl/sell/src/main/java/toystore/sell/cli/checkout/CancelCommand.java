@@ -1,0 +1,190 @@
+package toystore.sell.cli.checkout;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Payout;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.RefundRequest;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.order.KeyOption;
+import toystore.toyctl.cli.order.RefundText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.origin.OrderOrigin;
+
+/** {@code toyctl order cancel NUMBER QUANTITY} */
+@Command(
+    name = "cancel",
+    description = {
+      "Takes back units of an order, or gives money back. The order itself never changes.",
+      "For example, '41 2 --units 1,3 --restock' cancels two chosen tickets of order 41, and"
+          + " '41 0 --amount 20' refunds 20.00 and leaves all tickets valid."
+    })
+public final class CancelCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Parameters(index = "0", paramLabel = "NUMBER", description = "Number of the order.")
+  private long number;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "QUANTITY",
+      description = "Units to take back, or 0 with --amount.")
+  private int quantity;
+
+  @Option(names = "--restock", description = "The units can be bought again.")
+  private boolean restock;
+
+  @Option(
+      names = "--no-restock",
+      description = "The units are gone, for example because they are damaged.")
+  private boolean noRestock;
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the record.")
+  private @Nullable String reason;
+
+  @Option(
+      names = "--units",
+      paramLabel = "UNIT",
+      split = ",",
+      description =
+          "Which tickets, as many as QUANTITY (default: unused ones first, from the highest number"
+              + " down).")
+  private @Nullable List<Integer> units;
+
+  @Option(names = "--if-unused", description = "Refuse if one of these tickets was ever admitted.")
+  private boolean ifUnused;
+
+  @Option(
+      names = "--amount",
+      paramLabel = "AMOUNT",
+      description =
+          "The money that the buyer gets back (default: the price of the units, or what is left of"
+              + " the order's total, with a warning if the tickets were worth less).")
+  private @Nullable BigDecimal amount;
+
+  @Option(
+      names = "--no-pay-back",
+      description = "The money is settled in another way, as in cash, so the shop pays nothing.")
+  private boolean noPayBack;
+
+  @Option(
+      names = "--paid-by",
+      paramLabel = "LABEL",
+      description =
+          "How you return the money yourself, such as cash or card. The shop pays nothing. Without it, the shop pays back what it took, and what staff took is owed.")
+  private @Nullable String paidBy;
+
+  @Option(
+      names = "--once",
+      paramLabel = "LABEL",
+      description = "Refuse if anybody has cancelled or refunded this order with this label.")
+  private @Nullable String once;
+
+  @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final ProofOption proof = new ProofOption();
+
+  public CancelCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    boolean onlyMoney = quantity == 0 && amount != null;
+    if (restock == noRestock && (restock || !onlyMoney)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "order cancel",
+          "give either --restock or --no-restock",
+          "toyctl order cancel --help");
+    }
+    ProofOption.Meant meant = proof.of(context, number, key);
+    ValueWarning values =
+        amount != null ? null : ifKnown(sales -> ValueWarning.prepare(sales.tickets(), number));
+    if (units != null || ifUnused || once != null || optionForMoney() != null) {
+      refund(meant);
+    } else {
+      cancel(meant);
+    }
+    String warning = values == null ? null : ifKnown(sales -> values.text(sales.tickets()));
+    if (warning != null && !warning.isEmpty()) {
+      context.output().warn(warning);
+    }
+    return ExitCode.OK;
+  }
+
+  private <T> @Nullable T ifKnown(ThrowingStoreClient.SalesCall<T> read)
+      throws InterruptedException {
+    return context.store().ifKnown(context.timeout(), read);
+  }
+
+  /** The option with which the shop must not simply pay the price, or null. */
+  private @Nullable String optionForMoney() {
+    return amount != null
+        ? "--amount"
+        : paidBy != null ? "--paid-by" : noPayBack ? "--no-pay-back" : null;
+  }
+
+  private void cancel(ProofOption.Meant meant) throws InterruptedException {
+    Cancellation made =
+        context.sales(
+            "order " + number,
+            meant.howToRepeat(),
+            sales -> sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
+    context
+        .output()
+        .outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
+    Payout.Account debt = ifKnown(sales -> sales.tickets().payouts(number));
+    warnOfDebt(debt == null ? null : debt.owed());
+  }
+
+  private void warnOfDebt(@Nullable BigDecimal owed) {
+    if (owed != null && owed.signum() > 0) {
+      context
+          .output()
+          .warn(
+              "the shop pays back only what it took; staff owe this buyer %s, and 'toyctl order payout %d --paid-by cash' records that it was paid"
+                  .formatted(owed, number));
+    }
+  }
+
+  private void refund(ProofOption.Meant meant) throws InterruptedException {
+    String what = "order " + number;
+    if (optionForMoney() != null) {
+      var _ =
+          context.sales(
+              what,
+              null,
+              sales -> {
+                AmountGuard.check(sales, optionForMoney());
+                return true;
+              });
+    }
+    RefundRequest request =
+        new RefundRequest(
+            quantity,
+            restock,
+            reason,
+            units,
+            ifUnused,
+            amount,
+            !noPayBack && paidBy == null,
+            once,
+            paidBy);
+    Refund made =
+        context.sales(
+            what,
+            meant.howToRepeat(),
+            sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
+    context.output().outcome(made, () -> what + ": " + RefundText.inWords(made));
+    warnOfDebt(made.owed());
+  }
+}

@@ -1,0 +1,159 @@
+package toystore.sell.cli.pool;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Deadline;
+import toystore.client.Sales;
+import toystore.client.StoreException;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.message.Stock;
+import toystore.sell.cli.terms.PoolReader;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.draw.DrawCheck;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.verify.StockReader;
+
+/** {@code toyctl pool draw NAME} */
+@Command(
+    name = "draw",
+    description = {
+      "Recomputes each draw of a pool from the feed, and says whether the turns followed it.",
+      "The exit code is 7 if somebody passed a checkout that certainly fitted or stood before a draw, and 4 if the feed does not suffice to tell.",
+      "It cannot show that a seed was the first one: whoever controls the store's disks can draw again."
+    })
+final class DrawCommand implements Callable<Integer> {
+  private static final Duration CATALOG_WAIT = Duration.ofSeconds(4);
+
+  private final CommandContext context;
+
+  @Parameters(paramLabel = "NAME", description = "Name of the pool.")
+  private String name = "";
+
+  @Option(
+      names = "--places",
+      description =
+          "List every checkout that has waited, in the recomputed order, with its secret id.")
+  private boolean listsPlaces;
+
+  @Option(
+      names = "--lots",
+      description =
+          "List the places in a form that you can publish: each id is replaced by the SHA-256 of SEED:ID.")
+  private boolean listsLots;
+
+  DrawCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (listsPlaces && listsLots) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--lots", "cannot be combined with --places", "toyctl pool draw --help");
+    }
+    DrawCheck check = context.sales(PoolReader.what(name), null, this::check);
+    if (listsLots) {
+      check.hideIds();
+    }
+    DrawCheck.Report report = check.report();
+    CommandOutput output = context.output();
+    if (listsLots) {
+      List<DrawCheck.Lot> lots = check.lots();
+      output.rows(DrawCheck.Lot.class, lots, () -> DrawText.ofLots(lots, report));
+    } else if (listsPlaces) {
+      List<DrawCheck.Place> places = check.places();
+      output.rows(DrawCheck.Place.class, places, () -> DrawText.ofPlaces(places, report));
+    } else {
+      output.data(report, () -> DrawText.of(report));
+    }
+    if ((listsLots || listsPlaces) && !output.isForPeople()) {
+      // The rows have no room for the reason of the exit code.
+      report.findings().forEach(finding -> output.warn(TextTable.printable(finding)));
+    }
+    if (listsPlaces || (!listsLots && !report.findings().isEmpty())) {
+      output.warn("the ids of checkouts are secrets; to publish the result, use --lots");
+    }
+    return switch (report.verdict()) {
+      case FOLLOWED, NO_DRAW -> ExitCode.OK;
+      case VIOLATED, PRECEDED -> ExitCode.VERIFICATION_FAILED;
+      case UNKNOWN -> ExitCode.STATE_UNKNOWN;
+    };
+  }
+
+  private DrawCheck check(Sales sales) throws InterruptedException {
+    String opensAt = opensAt(sales);
+    String end = sales.endOfFeed();
+    DrawCheck check = new DrawCheck(ProductName.canonical(name), uses(sales));
+    if (opensAt != null) {
+      check.expectDrawAt(Instant.parse(opensAt));
+    }
+    if (isFeedCut(sales)) {
+      check.markFeedAsCut();
+    }
+    List<FeedEvent> newer = List.of();
+    List<FeedEvent> page = sales.allEvents(null, FeedEvent.MAX_PAGE);
+    while (!page.isEmpty()) {
+      // During a sale the feed never ends, so the check stops where it ended at the start.
+      newer = newer.isEmpty() ? sales.allEvents(end, 1) : newer;
+      for (FeedEvent event : page) {
+        if (!newer.isEmpty() && event.id().equals(newer.getFirst().id())) {
+          return check;
+        }
+        check.accept(event);
+      }
+      page = sales.allEvents(page.getLast().id(), FeedEvent.MAX_PAGE);
+    }
+    return check;
+  }
+
+  /** Also null for a retired pool, whose draws can still be checked. */
+  private @Nullable String opensAt(Sales sales) throws InterruptedException {
+    Pool pool = PoolReader.readUnlessRetired(sales, name);
+    return pool == null ? null : pool.opensAt();
+  }
+
+  private static boolean isFeedCut(Sales sales) throws InterruptedException {
+    try {
+      var _ = sales.order(0);
+      return false;
+    } catch (StoreException e) {
+      if (e.status() != 404 && e.status() != 410) {
+        throw e;
+      }
+      return e.status() == 410;
+    }
+  }
+
+  /** The pools of each product. Only the catalog knows those of retired products. */
+  private Map<String, List<PoolUse>> uses(Sales sales) throws InterruptedException {
+    Map<String, List<PoolUse>> uses = new HashMap<>();
+    StoreConfig config = context.settings(OWN_PORTS);
+    Stock.Report all =
+        new StockReader(config, context.nodeClient(config)).read(Deadline.in(CATALOG_WAIT));
+    if (all == null) {
+      sales.products().forEach(product -> uses.put(product.name(), TermsWords.uses(product)));
+      context.output().warn("no catalog answers this host, so retired products are left out");
+    } else {
+      all.stock().forEach(product -> uses.put(product.name(), product.saleTerms().uses()));
+    }
+    return uses;
+  }
+}

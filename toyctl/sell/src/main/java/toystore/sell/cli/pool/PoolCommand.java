@@ -1,0 +1,253 @@
+package toystore.sell.cli.pool;
+
+import static toystore.sell.cli.terms.TermsWords.with;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Sales;
+import toystore.protocol.api.Pool;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.Description;
+import toystore.protocol.pool.TermsChange;
+import toystore.sell.cli.calloff.CallOffCommand;
+import toystore.sell.cli.product.ProductChangeCommands;
+import toystore.sell.cli.product.ProductChangeCommands.ChangeCommand;
+import toystore.sell.cli.product.StockCommands;
+import toystore.sell.cli.terms.DescriptionOptions;
+import toystore.sell.cli.terms.PoolReader;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.terms.TimeOptions;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.WatchOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl pool …} */
+@Command(
+    name = "pool",
+    description =
+        "Shows and changes pools: stock that products share, such as the places of a hall.",
+    synopsisSubcommandLabel =
+        "(list | get | add | set | restock | adjust | count | retire | draw | call-off)")
+public final class PoolCommand {
+  private PoolCommand() {}
+
+  public static CommandLine withSubcommands(CommandContext context) {
+    return new CommandLine(new PoolCommand())
+        .addSubcommand(new ListCommand(context))
+        .addSubcommand(new GetCommand(context))
+        .addSubcommand(new AddCommand(context))
+        .addSubcommand(new SetCommand(context))
+        .addSubcommand(
+            forPool(new ProductChangeCommands.RestockCommand(context), "Adds units to a pool."))
+        .addSubcommand(
+            forPool(
+                new StockCommands.AdjustCommand(context),
+                "Corrects the free units of a pool. Never takes reserved or sold units."))
+        .addSubcommand(
+            forPool(
+                new StockCommands.CountCommand(context),
+                "Sets the free units of a pool, unless it has changed since you began to count."))
+        .addSubcommand(
+            forPool(
+                new ProductChangeCommands.RetireCommand(context),
+                "Retires a pool that no product on sale uses. To use it again, add it again."))
+        .addSubcommand(new DrawCommand(context))
+        .addSubcommand(new CallOffCommand(context));
+  }
+
+  private static CommandLine forPool(ChangeCommand command, String description) {
+    command.subject = ChangeCommand.Subject.POOL;
+    CommandLine line = new CommandLine(command);
+    line.getCommandSpec().usageMessage().description(description);
+    return line;
+  }
+
+  private static String table(List<Pool> pools) {
+    String[] header = {
+      "NAME",
+      "STATE",
+      "FREE",
+      "RESERVED",
+      "SOLD",
+      "LIMIT",
+      "QUEUE",
+      "WAITING",
+      "PACE",
+      "OPENS",
+      "CLOSES",
+      "VERSION",
+      "DESCRIPTION"
+    };
+    boolean plain = pools.stream().map(TermsWords::description).allMatch(Description.NONE::equals);
+    int columns = header.length - (plain ? 1 : 0);
+    TextTable table = new TextTable(Arrays.copyOf(header, columns));
+    for (Pool p : pools) {
+      @Nullable Object[] cells = {
+        p.name(),
+        p.calledOff() == null ? p.state() : p.state() + " (call-off " + p.calledOff() + ")",
+        p.quantity(),
+        p.reserved(),
+        p.sold(),
+        p.limit() == 0 ? null : p.limit(),
+        p.queue() ? "yes" : "no",
+        p.waiting(),
+        p.pace() == 0 ? null : p.pace(),
+        TermsWords.local(p.opensAt()),
+        TermsWords.local(p.closesAt()),
+        p.version(),
+        TermsWords.cell(TermsWords.description(p))
+      };
+      table.row(Arrays.copyOf(cells, columns));
+    }
+    return table.render();
+  }
+
+  /** {@code toyctl pool list} */
+  @Command(name = "list", description = "Lists all pools, with their units, sale times and queues.")
+  static final class ListCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin private final WatchOption watch = new WatchOption();
+
+    ListCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+      return watch.repeat(context, this::list);
+    }
+
+    private int list() throws InterruptedException {
+      List<Pool> pools = context.sales("pool", null, Sales::pools);
+      context.output().rows(Pool.class, pools, () -> table(pools));
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl pool get NAME} */
+  @Command(name = "get", description = "Shows one pool.")
+  static final class GetCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "NAME", description = "Name of the pool.")
+    private String name = "";
+
+    GetCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      Pool pool = PoolReader.read(context, name);
+      context.output().data(pool, () -> table(List.of(pool)));
+      return ExitCode.OK;
+    }
+  }
+
+  /** A command with the options of {@code pool add} and {@code pool set}. */
+  abstract static class WithRules extends ChangeCommand {
+    @Option(
+        names = "--limit",
+        paramLabel = "N",
+        description =
+            "The most units for one customer, over all products of the pool; 0 for any number.")
+    private @Nullable Long limit;
+
+    @Mixin private final TimeOptions times = new TimeOptions();
+
+    @Mixin private final DescriptionOptions.OfPool described = new DescriptionOptions.OfPool();
+
+    @Option(
+        names = "--queue",
+        description =
+            "Let checkouts wait. Those that enter before the opening are ordered by a draw.")
+    private boolean queue;
+
+    @Option(names = "--no-queue", description = "Have no queue. All waiting checkouts expire.")
+    private boolean noQueue;
+
+    @Option(
+        names = "--pace",
+        paramLabel = "N",
+        description = "The most turns in a minute, or 0 for any number.")
+    private @Nullable Integer pace;
+
+    WithRules(CommandContext context, Subject subject) {
+      super(context);
+      this.subject = subject;
+    }
+
+    Map<String, Object> withLimit(Map<String, Object> fields) {
+      return with(fields, "limit", limit);
+    }
+
+    @Override
+    protected TermsChange terms() {
+      if (queue && noQueue) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--queue",
+            "cannot be combined with --no-queue",
+            "toyctl pool set --help");
+      }
+      return times.terms(null, (queue || noQueue) ? queue : null, pace).with(described.change());
+    }
+  }
+
+  /** {@code toyctl pool add NAME} */
+  @Command(
+      name = "add",
+      description = "Adds a pool, or uses a retired one again. Products join it with --uses.")
+  static final class AddCommand extends WithRules {
+    @Option(
+        names = "--quantity",
+        required = true,
+        paramLabel = "N",
+        description = "Units of the pool, besides those of a retired one.")
+    private long quantity;
+
+    AddCommand(CommandContext context) {
+      super(context, Subject.NEW_POOL);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return withLimit(Map.of("action", "add-pool", "quantity", quantity));
+    }
+
+    @Override
+    protected List<String> warnings(ProductChanges.State pool) {
+      return warningsOfAdd(pool, quantity);
+    }
+  }
+
+  /** {@code toyctl pool set NAME} */
+  @Command(
+      name = "set",
+      description = "Sets the limit, sale times, queue, pace or description of a pool.")
+  static final class SetCommand extends WithRules {
+    SetCommand(CommandContext context) {
+      super(context, Subject.POOL);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      if (withLimit(Map.of()).isEmpty() && terms().equals(TermsChange.NONE)) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "pool set", "no option says what to set", "toyctl pool set --help");
+      }
+      return withLimit(Map.of("action", "set"));
+    }
+  }
+}

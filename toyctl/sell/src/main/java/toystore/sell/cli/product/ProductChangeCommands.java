@@ -1,0 +1,441 @@
+package toystore.sell.cli.product;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.productfile.ItemTerms;
+import toystore.productfile.NameAppearance;
+import toystore.productfile.UsesText;
+import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.TermsChange;
+import toystore.sell.cli.productfile.ImportedNames;
+import toystore.sell.cli.productfile.Unbuyable;
+import toystore.sell.cli.terms.PoolReader;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** The commands that change products, and the record of all changes. */
+public final class ProductChangeCommands {
+  private static final String ADD = "add";
+  private static final String PRICE = "price";
+  private static final String QUANTITY = "quantity";
+
+  private ProductChangeCommands() {}
+
+  /** A command that makes one change. */
+  public abstract static class ChangeCommand implements Callable<Integer> {
+    /** What the name must mean. The API has the same actions for products and pools. */
+    public enum Subject {
+      PRODUCT,
+      POOL,
+      NEW_POOL
+    }
+
+    private final CommandContext context;
+    public Subject subject = Subject.PRODUCT;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product or pool.")
+    private String name = "";
+
+    public ChangeCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /** The fields of the change in the API, without the name. */
+    protected abstract Map<String, Object> fields();
+
+    /** The pools, sale times and queue that the change sets. */
+    protected TermsChange terms() {
+      return TermsChange.NONE;
+    }
+
+    /** Whether the output says if the product refills itself. */
+    protected boolean setsRules() {
+      return false;
+    }
+
+    /** What may surprise the user about the changed product. */
+    protected List<String> warnings(ProductChanges.State product) {
+      return List.of();
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      TermsChange terms = terms();
+      Map<String, Object> fields = new HashMap<>(fields());
+      fields.putAll(TermsWords.fields(terms));
+      Pool before = subject == Subject.POOL ? PoolReader.read(context, name) : null;
+      for (PoolUse use : ItemTerms.uses(terms)) {
+        var _ = PoolReader.read(context, use.name());
+      }
+      ThrowingStoreClient store = context.store();
+      ProductChanges.State product = send(store, fields);
+      context.output().outcome(product, () -> text(product));
+      if (!terms.equals(TermsChange.NONE)) {
+        context.output().progress(String.join(", ", TermsWords.words(terms)));
+      }
+      warnings(product).forEach(context.output()::warn);
+      unbuyable(store, product, fields).forEach(context.output()::warn);
+      if (before != null && moves(before, terms.described().startsAtMs())) {
+        warnOfAdmitted(store, before.name());
+      }
+      FullProduct full =
+          setsRules() && context.output().isVerbose()
+              ? store.ifKnown(context.timeout(), sales -> sales.product(name))
+              : null;
+      if (full != null) {
+        context.output().say(StockCommands.Rules.inWords(full));
+      }
+      return ExitCode.OK;
+    }
+
+    private static boolean moves(Pool pool, @Nullable Long startsAtMs) {
+      return pool.startsAt() != null
+          && startsAtMs != null
+          && startsAtMs != TermsChange.NO_TIME
+          && startsAtMs != TermsWords.ms(pool.startsAt());
+    }
+
+    /** An admission belongs to a pool, and so stays when its evening moves. */
+    private void warnOfAdmitted(ThrowingStoreClient store, String evening)
+        throws InterruptedException {
+      AdmissionCount count =
+          store.ifKnown(context.timeout(), sales -> sales.tickets().admitted(evening));
+      if (count != null && count.tickets() > 0) {
+        context
+            .output()
+            .warn(
+                "the door has already admitted %s, and refuses an admitted ticket at the new time too; undo each admission at the door, or with 'toyctl ticket admit CODE --undo --at %s'"
+                    .formatted(
+                        Plural.of(count.tickets(), "ticket", "tickets"),
+                        ShellWord.quoted(evening)));
+      }
+    }
+
+    /** The change is made, so a store that does not answer only costs the warnings. */
+    private List<String> unbuyable(
+        ThrowingStoreClient store, ProductChanges.State changed, Map<String, Object> fields)
+        throws InterruptedException {
+      String action = String.valueOf(fields.get("action"));
+      boolean isPool = subject != Subject.PRODUCT;
+      boolean mayHinder =
+          isPool
+              ? !action.equals("retire")
+              : !terms().equals(TermsChange.NONE) || changed.ownQuantity() != null;
+      List<String> warnings =
+          mayHinder
+              ? store.ifKnown(
+                  context.timeout(),
+                  sales ->
+                      Unbuyable.afterChange(
+                          sales, ProductName.canonical(name), isPool, action.startsWith(ADD)))
+              : null;
+      return requireNonNullElse(warnings, List.of());
+    }
+
+    private ProductChanges.State send(ThrowingStoreClient store, Map<String, Object> fields)
+        throws InterruptedException {
+      try {
+        return store.changeProduct(name, fields, context.timeout());
+      } catch (ToyctlException e) {
+        if (subject == Subject.PRODUCT || !e.what().startsWith("product")) {
+          throw e;
+        }
+        String remedy =
+            e.exitCode() == ExitCode.USAGE
+                ? "toyctl pool --help"
+                : e.exitCode() != ExitCode.FAILED
+                    ? e.remedy()
+                    : fields.containsValue("retire") ? "toyctl product list" : "toyctl pool list";
+        throw new ToyctlException(e.exitCode(), PoolReader.what(name), e.why(), remedy, e);
+      }
+    }
+
+    /** What may surprise a user who has added a product or pool with this quantity. */
+    public static List<String> warningsOfAdd(ProductChanges.State added, long quantity) {
+      // Only a new one has the first version.
+      if (requireNonNullElse(added.ownVersion(), added.version()) > 1) {
+        return List.of(
+            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; '%s' says how to correct the stock"
+                .formatted(
+                    added.name(),
+                    quantity,
+                    Math.max(
+                        0, requireNonNullElse(added.ownQuantity(), added.quantity()) - quantity),
+                    added.pool() == null
+                        ? "toyctl product adjust --help"
+                        : "toyctl pool adjust --help"));
+      }
+      return NameAppearance.hasStrayCharacter(added.name())
+          ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(added.name()) + "'")
+          : List.of();
+    }
+
+    private static String text(ProductChanges.State product) {
+      if (product.pool() != null) {
+        return "pool "
+            + product.name()
+            + (product.retired() ? " is retired" : ": " + product.quantity() + " free")
+            + ", version "
+            + product.version();
+      }
+      if (product.ownQuantity() != null && !product.retired()) {
+        return "%s: price %s, %s left, %s in its own stock, own version %s"
+            .formatted(
+                product.name(),
+                product.price(),
+                product.quantity(),
+                product.ownQuantity(),
+                product.ownVersion());
+      }
+      return product.name()
+          + (product.retired()
+              ? " is no longer sold"
+              : ": price " + product.price() + ", " + product.quantity() + " in stock")
+          + ", version "
+          + product.version();
+    }
+  }
+
+  /** {@code toyctl product add} */
+  @Command(
+      name = ADD,
+      description = "Adds a product, or sells a retired product again, with its old stock too.")
+  public static final class AddCommand extends ChangeCommand {
+    @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price.")
+    private BigDecimal price = BigDecimal.ZERO;
+
+    @Option(
+        names = "--quantity",
+        paramLabel = "N",
+        description = "Units to put in stock, besides those of a retired product (default: 0).")
+    private long quantity;
+
+    @Mixin private final StockCommands.Rules rules = new StockCommands.Rules();
+
+    public AddCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return rules.addTo(Map.of("action", ADD, PRICE, price, QUANTITY, quantity));
+    }
+
+    @Override
+    protected boolean setsRules() {
+      return true;
+    }
+
+    @Override
+    protected List<String> warnings(ProductChanges.State product) {
+      return warningsOfAdd(product, quantity);
+    }
+
+    @Override
+    protected TermsChange terms() {
+      return rules.terms();
+    }
+  }
+
+  /** {@code toyctl product price} */
+  @Command(name = PRICE, description = "Changes the price of a product.")
+  public static final class PriceCommand extends ChangeCommand {
+    @Parameters(index = "1", paramLabel = "PRICE", description = "New price, such as 15.99.")
+    private BigDecimal price = BigDecimal.ZERO;
+
+    public PriceCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return Map.of("action", PRICE, PRICE, price);
+    }
+  }
+
+  /** {@code toyctl product restock} */
+  @Command(name = "restock", description = "Adds units to the stock of a product.")
+  public static final class RestockCommand extends ChangeCommand {
+    @Parameters(index = "1", paramLabel = "N", description = "Number of additional units.")
+    private long quantity;
+
+    public RestockCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return Map.of("action", "restock", QUANTITY, quantity);
+    }
+  }
+
+  /** {@code toyctl product retire} */
+  @Command(
+      name = "retire",
+      description =
+          "Ends the sale of a product. Its orders remain. To sell it again, add it again.")
+  public static final class RetireCommand extends ChangeCommand {
+    public RetireCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return Map.of("action", "retire");
+    }
+  }
+
+  /** {@code toyctl product history} */
+  @Command(name = "history", description = "Shows who changed which product, oldest change first.")
+  public static final class HistoryCommand implements Callable<Integer> {
+    /** Automatic restocks can make the history larger than memory, so it is printed in parts. */
+    private static final int PART = 2_000;
+
+    private final CommandContext context;
+    private final List<JsonNode> unprinted = new ArrayList<>();
+    private final Set<String> columns = new LinkedHashSet<>();
+    private boolean first = true;
+
+    /** The changes after this number are not printed, because they may need further columns. */
+    private long end = Long.MAX_VALUE;
+
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "NAME",
+        description = "Show only this product or pool.")
+    private @Nullable String name;
+
+    @Option(
+        names = "--full",
+        description = "Include automatic restocks and pools in the formats for programs too.")
+    private boolean full;
+
+    public HistoryCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      ThrowingStoreClient store = context.store();
+      boolean fullView = full || context.output().isVerbose();
+      if (context.output().isCsv()) {
+        // The header names the fields of all rows, so the history is read twice.
+        end = -1;
+        store.productChanges(fullView, context.timeout(), this::addColumns);
+      }
+      store.productChanges(fullView, context.timeout(), this::add);
+      if (unprinted.isEmpty()) {
+        context.output().rows(ProductChanges.Listed.class, List.of(), table(List.of())::render);
+      } else {
+        print(true);
+      }
+      return ExitCode.OK;
+    }
+
+    private boolean isSelected(JsonNode change) {
+      return name == null || ProductName.canonical(name).equals(change.path("name").asText());
+    }
+
+    private boolean addColumns(JsonNode change) {
+      if (isSelected(change)) {
+        change.fieldNames().forEachRemaining(columns::add);
+        end = change.path("number").asLong();
+      }
+      return true;
+    }
+
+    /** Returns whether further changes are wanted. */
+    private boolean add(JsonNode change) {
+      if (change.path("number").asLong() > end) {
+        return false;
+      }
+      if (!isSelected(change)) {
+        return true;
+      }
+      boolean read = unprinted.size() < PART || print(false);
+      unprinted.add(change);
+      return read;
+    }
+
+    /** Returns whether somebody still reads the output. */
+    private boolean print(boolean last) {
+      List<JsonNode> changes = List.copyOf(unprinted);
+      unprinted.clear();
+      context.output().part(columns, changes, first, last, () -> table(changes).render());
+      first = false;
+      return context.output().isRead();
+    }
+
+    private static TextTable table(List<JsonNode> changes) {
+      TextTable table =
+          new TextTable("TIME", "USER", "ACTION", "NAME", "PRICE", "QUANTITY", "VERSION", "NOTE");
+      for (JsonNode change : changes) {
+        table.row(
+            Instant.ofEpochMilli(change.path("time_ms").longValue()),
+            change.path("user").asText(),
+            change.path("action").asText(),
+            change.path("name").asText(),
+            change.has(PRICE) ? change.get(PRICE).decimalValue().setScale(2) : null,
+            change.has(QUANTITY) ? change.get(QUANTITY).longValue() : null,
+            change.path("version").longValue(),
+            Stream.of(
+                    "restock",
+                    "limit",
+                    "uses",
+                    "opens_at",
+                    "closes_at",
+                    "queue",
+                    "pace",
+                    "title",
+                    "group",
+                    "listed",
+                    "starts_at",
+                    "part_of",
+                    "door",
+                    "reason")
+                .filter(change::has)
+                .map(field -> field + ": " + note(field, change.get(field)))
+                .collect(Collectors.joining(", ")));
+      }
+      return table;
+    }
+
+    private static String note(String field, JsonNode value) {
+      if (!field.equals("uses")) {
+        return value.asText();
+      }
+      List<PoolUse> uses = new ArrayList<>();
+      value.forEach(
+          use -> uses.add(new PoolUse(use.path("name").asText(), use.path(QUANTITY).asInt())));
+      return UsesText.format(uses);
+    }
+  }
+}

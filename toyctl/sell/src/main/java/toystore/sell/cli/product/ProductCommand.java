@@ -1,0 +1,187 @@
+package toystore.sell.cli.product;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Sales;
+import toystore.client.StoreClient;
+import toystore.productfile.UsesText;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Product;
+import toystore.protocol.pool.Description;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.WatchOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+
+/** {@code toyctl product …} */
+@Command(
+    name = "product",
+    description = "Shows and changes products.",
+    synopsisSubcommandLabel =
+        "(list | get | add | price | restock | set | adjust | count | retire"
+            + " | import | export | history)")
+public final class ProductCommand {
+  /** A store whose catalog is down can still answer from its cache, but has no full view. */
+  private static final Duration FULL_VIEW_WAIT = Duration.ofSeconds(3);
+
+  private static final String FULL = "Show all fields, as -o wide does, in any format.";
+
+  /** The table for people. It has further columns if pools or times decide what can be bought. */
+  private static String table(List<Product> products, @Nullable List<FullProduct> full) {
+    if (full != null && full.stream().anyMatch(TermsWords::hasTerms)) {
+      TextTable table = new TextTable("NAME", "PRICE", "QUANTITY", "STATE", "USES");
+      full.forEach(p -> table.row(p.name(), p.price().amount(), p.quantity(), p.state(), uses(p)));
+      return table.render();
+    }
+    TextTable table = new TextTable("NAME", "PRICE", "QUANTITY");
+    for (Product product : products) {
+      table.row(product.name(), product.price().amount(), product.quantity());
+    }
+    return table.render();
+  }
+
+  private static @Nullable List<FullProduct> forPeople(
+      CommandContext context, ThrowingStoreClient.SalesCall<List<FullProduct>> read)
+      throws InterruptedException {
+    return context.output().isVerbose() ? context.store().ifKnown(FULL_VIEW_WAIT, read) : null;
+  }
+
+  private static @Nullable String uses(FullProduct product) {
+    return TermsWords.uses(product).isEmpty() ? null : UsesText.format(TermsWords.uses(product));
+  }
+
+  private static String wide(List<FullProduct> products) {
+    boolean hasTerms =
+        products.stream()
+            .anyMatch(
+                p ->
+                    TermsWords.hasTerms(p)
+                        || requireNonNullElse(p.ownVersion(), p.version()) != p.version());
+    String[] header = {
+      "NAME",
+      "PRICE",
+      "QUANTITY",
+      "RESERVED",
+      "SOLD",
+      "RESTOCK",
+      "LIMIT",
+      "VERSION",
+      "OWN STOCK",
+      "OWN VERSION",
+      "STATE",
+      "USES",
+      "OPENS",
+      "CLOSES",
+      "DESCRIPTION"
+    };
+    boolean plain =
+        products.stream().map(TermsWords::description).allMatch(Description.NONE::equals);
+    int columns = hasTerms ? header.length - (plain ? 1 : 0) : List.of(header).indexOf("OWN STOCK");
+    TextTable table = new TextTable(Arrays.copyOf(header, columns));
+    for (FullProduct p : products) {
+      @Nullable Object[] cells = {
+        p.name(),
+        p.price().amount(),
+        p.quantity(),
+        p.reserved(),
+        p.sold(),
+        p.restock(),
+        p.limit() == 0 ? null : p.limit(),
+        p.version(),
+        p.ownQuantity(),
+        p.ownVersion(),
+        p.state(),
+        uses(p),
+        TermsWords.local(p.opensAt()),
+        TermsWords.local(p.closesAt()),
+        TermsWords.cell(TermsWords.description(p))
+      };
+      table.row(Arrays.copyOf(cells, columns));
+    }
+    return table.render();
+  }
+
+  /** {@code toyctl product list} */
+  @Command(
+      name = "list",
+      description =
+          "Lists all products. With -o wide, also their reserved units, rules and sale times.")
+  public static final class ListCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin private final WatchOption watch = new WatchOption();
+
+    @Option(names = "--full", description = FULL)
+    private boolean full;
+
+    public ListCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+      return watch.repeat(context, this::list);
+    }
+
+    private int list() throws InterruptedException {
+      if (full || context.output().isWide()) {
+        List<FullProduct> all = context.sales("product", null, Sales::products);
+        context.output().rows(FullProduct.class, all, () -> wide(all));
+        return ExitCode.OK;
+      }
+      List<Product> products = context.store().products(context.timeout());
+      List<FullProduct> details = forPeople(context, Sales::products);
+      context.output().rows(Product.class, products, () -> table(products, details));
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl product get NAME} */
+  @Command(name = "get", description = "Shows one product.")
+  public static final class GetCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "NAME", description = "Name of the product, such as Tux.")
+    private String name = "";
+
+    @Option(names = "--full", description = FULL)
+    private boolean full;
+
+    public GetCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /** The JSON output. */
+    record Versioned(String name, Price price, long quantity, @Nullable Long version) {}
+
+    @Override
+    public Integer call() throws InterruptedException {
+      if (full || context.output().isWide()) {
+        FullProduct all = context.sales("product", null, sales -> sales.product(name));
+        context.output().data(all, () -> wide(List.of(all)));
+        return ExitCode.OK;
+      }
+      StoreClient.ProductWithVersion found = context.store().product(name, context.timeout());
+      Product product = found.product();
+      List<FullProduct> details = forPeople(context, sales -> List.of(sales.product(name)));
+      context
+          .output()
+          .data(
+              new Versioned(product.name(), product.price(), product.quantity(), found.version()),
+              () -> table(List.of(product), details));
+      return ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package toystore.sell.cli.product;
+
+import static toystore.sell.cli.terms.TermsWords.with;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.productfile.UsesText;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.SaleState;
+import toystore.protocol.pool.TermsChange;
+import toystore.sell.cli.terms.DescriptionOptions;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.terms.TimeOptions;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** The commands for finite stock: the rules of a product, and corrections. */
+public final class StockCommands {
+  private StockCommands() {}
+
+  /** The options of {@code product add} and {@code product set}. */
+  static final class Rules {
+    @Option(
+        names = "--restock",
+        paramLabel = "auto|never",
+        description =
+            "Whether the product refills itself when it is sold out. A new product does, unless catalog.restock-to is 0.")
+    private @Nullable RestockPolicy restock;
+
+    @Option(
+        names = "--limit",
+        paramLabel = "N",
+        description = "The most units for one customer, or 0 for any number.")
+    private @Nullable Long limit;
+
+    @Option(
+        names = "--uses",
+        paramLabel = "POOL[=N]|none",
+        description =
+            "The pools from which each unit takes units, such as Hall, Hall=4 or Saturday+Sunday. It replaces all earlier ones.")
+    private List<String> uses = new ArrayList<>();
+
+    @Mixin private final TimeOptions times = new TimeOptions();
+
+    @Mixin
+    private final DescriptionOptions.OfProduct described = new DescriptionOptions.OfProduct();
+
+    TermsChange terms() {
+      try {
+        return times
+            .terms(uses.isEmpty() ? null : UsesText.parse(String.join("+", uses)), null, null)
+            .with(described.change());
+      } catch (IllegalArgumentException e) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--uses",
+            String.valueOf(e.getMessage()),
+            "toyctl product set --help",
+            e);
+      }
+    }
+
+    Map<String, Object> addTo(Map<String, Object> fields) {
+      return with(with(fields, "restock", restock), "limit", limit);
+    }
+
+    /** Says what the rules of a product are now. */
+    static String inWords(FullProduct product) {
+      return (product.restock() == RestockPolicy.AUTO
+              ? "It refills itself when it is sold out; --restock never ends that."
+              : !TermsWords.uses(product).isEmpty()
+                  ? "It uses a pool, so it never refills itself."
+                  : "It is never restocked automatically (by --restock never or catalog.restock-to: 0).")
+          + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".")
+          + (product.state() == null || product.state() == SaleState.OPEN
+              ? ""
+              : " Its sale is " + product.state() + ".");
+    }
+  }
+
+  /** The option of {@code product adjust} and {@code product count}. */
+  static final class Reason {
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the history.")
+    private @Nullable String reason;
+
+    Map<String, Object> addTo(Map<String, Object> fields) {
+      return with(fields, "reason", reason);
+    }
+  }
+
+  /** {@code toyctl product set} */
+  @Command(
+      name = "set",
+      description =
+          "Sets whether a product refills itself, its limit for each customer, its pools, its sale times or its description.")
+  public static final class SetCommand extends ProductChangeCommands.ChangeCommand {
+    @Mixin private final Rules rules = new Rules();
+
+    public SetCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return rules.addTo(Map.of("action", "set"));
+    }
+
+    @Override
+    protected TermsChange terms() {
+      return rules.terms();
+    }
+
+    @Override
+    protected boolean setsRules() {
+      return true;
+    }
+  }
+
+  /** {@code toyctl product adjust} */
+  @Command(
+      name = "adjust",
+      description = "Corrects the stock on hand. Never takes reserved or sold units.")
+  public static final class AdjustCommand extends ProductChangeCommands.ChangeCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "N",
+        description = "Units to add, or with a minus sign to remove.")
+    private long quantity;
+
+    @Mixin private final Reason reason = new Reason();
+
+    public AdjustCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return reason.addTo(Map.of("action", "adjust", "quantity", quantity));
+    }
+  }
+
+  /** {@code toyctl product count} */
+  @Command(
+      name = "count",
+      description =
+          "Sets the stock on hand, unless the product has changed since you began to count.")
+  public static final class CountCommand extends ProductChangeCommands.ChangeCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "N",
+        description = "Units on hand, without the reserved ones, and whatever pools allow.")
+    private long quantity;
+
+    @Option(
+        names = "--if-version",
+        required = true,
+        paramLabel = "VERSION",
+        description =
+            "The version that toyctl product list -o wide or toyctl pool list showed before the count. If it shows an OWN VERSION, that one.")
+    private long version;
+
+    @Mixin private final Reason reason = new Reason();
+
+    public CountCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected Map<String, Object> fields() {
+      return reason.addTo(Map.of("action", "count", "quantity", quantity, "if_version", version));
+    }
+  }
+}

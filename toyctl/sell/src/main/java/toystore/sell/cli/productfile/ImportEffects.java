@@ -1,0 +1,256 @@
+package toystore.sell.cli.productfile;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import toystore.productfile.ProductCsv.Item;
+import toystore.productfile.UsesText;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.SaleState;
+import toystore.sell.cli.productfile.ImportPlan.Quantities;
+import toystore.toyctl.cli.context.Plural;
+
+/**
+ * What an import does to a sale, in the seller's terms, and which of it needs the seller's consent.
+ */
+final class ImportEffects {
+  private static final String EXPIRE = ", and its waiting checkouts expire";
+
+  /** What an import does only with a further option. */
+  enum Risk {
+    REOPENS,
+    /** The file's quantity would come on top of the sold units. */
+    SELLS_AGAIN,
+    /** A pool would not count all units of a product. */
+    PASSES_POOL
+  }
+
+  /** A risk of one row, with a message that says what helps. */
+  record Objection(int line, Risk risk, String text) {}
+
+  private final Map<String, StoredProduct> before;
+  private final Map<String, StoredProduct> after;
+  private final ImportPlan.Mode mode;
+  private final long nowMs = System.currentTimeMillis();
+  private final List<String> consequences = new ArrayList<>();
+  private final List<Objection> objections = new ArrayList<>();
+
+  ImportEffects(
+      Map<String, StoredProduct> before, Map<String, StoredProduct> after, ImportPlan.Mode mode) {
+    this.before = before;
+    this.after = after;
+    this.mode = mode;
+  }
+
+  List<String> consequences() {
+    return consequences;
+  }
+
+  List<Objection> objections() {
+    return objections;
+  }
+
+  /**
+   * Compares one row's product or pool before and after the import.
+   *
+   * @param isEvent if not, the quantity is a shop's count of its shelves, and needs no consent
+   */
+  void add(Item row, int line, boolean isEvent) {
+    StoredProduct will = Objects.requireNonNull(after.get(row.name()));
+    StoredProduct was = before.get(row.name());
+    if (was == null) {
+      if (row.pool()) {
+        say(row, "gets " + inAll(will));
+      }
+      if (row.pool() || !SaleWindow.own(will).equals(SaleWindow.ALWAYS)) {
+        say(row, SaleWindow.withPools(will, after).inWords(nowMs));
+      }
+      return;
+    }
+    if (will.isFinite(mode.storeRefills())
+        && will.total() != was.total()
+        && (isEvent || was.sold() > 0)) {
+      compareUnits(row, line, was, will);
+    } else if (isEvent
+        && mode.quantities() == Quantities.UNSOLD
+        && will.isFinite(mode.storeRefills())
+        && will.sold() > 0) {
+      // A new size of a hall can happen to equal its free places.
+      say(row, "keeps " + inAll(will) + ", " + will.sold() + " of them sold");
+    }
+    if (isEvent) {
+      compareTimes(row, line, was, will);
+      comparePools(row, line, was, will);
+      compareRules(row, was, will);
+    }
+    if (will.hasPlaces()
+        && was.isFinite(mode.storeRefills())
+        && !will.isFinite(mode.storeRefills())) {
+      say(row, "refills itself whenever it is sold out");
+      object(
+          line,
+          Risk.SELLS_AGAIN,
+          "'%s' would refill itself whenever it is sold out; empty its restock, or else add --allow-oversell"
+              .formatted(row.name()));
+    }
+  }
+
+  private void compareUnits(Item row, int line, StoredProduct was, StoredProduct will) {
+    long free = will.product().quantity();
+    long reserved = will.reserved() + will.held();
+    say(
+        row,
+        "gets %s (so far %s): %s sold, %s%s free"
+            .formatted(
+                inAll(will),
+                was.total(),
+                will.sold(),
+                reserved == 0 ? "" : reserved + " reserved, ",
+                free));
+    // Without an option, the stock of a product on sale can only fall from a made-up one.
+    boolean wasMadeUp = mode.quantities() == Quantities.KEPT && !was.retired();
+    if ((was.hasPlaces() || will.hasPlaces())
+        && !wasMadeUp
+        && mode.quantities() != Quantities.TOTAL
+        && will.sold() > 0
+        && free > 0) {
+      object(
+          line,
+          Risk.SELLS_AGAIN,
+          "'%s' would have %s, because the file's %s would come on top of %s sold; for %s in all use --set-totals, or else add --allow-oversell"
+              .formatted(row.name(), inAll(will), row.quantity(), will.sold(), row.quantity()));
+    }
+  }
+
+  private void compareTimes(Item row, int line, StoredProduct was, StoredProduct will) {
+    SaleWindow from = SaleWindow.withPools(was, before);
+    SaleWindow to = SaleWindow.withPools(will, after);
+    boolean moves = !poolNames(was).equals(poolNames(will));
+    boolean hasNewTimes = !SaleWindow.own(was).equals(SaleWindow.own(will));
+    if (was.retired()) {
+      say(row, "is sold again: it " + to.inWords(nowMs));
+      object(
+          line,
+          Risk.REOPENS,
+          "'"
+              + row.name()
+              + "' is retired, and the file would sell it again; delete the row, or add --reopen");
+    } else if (hasNewTimes || (moves && !from.equals(to))) {
+      say(row, change(from, to, hasQueue(was)) + " (so far: " + from.inWords(nowMs) + ")");
+      boolean byTimes = SaleWindow.own(will).reopens(SaleWindow.own(was), nowMs);
+      if (byTimes || (moves && to.reopens(from, nowMs))) {
+        object(
+            line,
+            Risk.REOPENS,
+            "'%s' %s, but with this file it %s; to keep it as it is, empty its %s, or else add --reopen"
+                .formatted(
+                    row.name(),
+                    from.inWords(nowMs),
+                    change(from, to, false),
+                    byTimes ? "opens_at and closes_at" : "uses"));
+      }
+    }
+  }
+
+  private String change(SaleWindow from, SaleWindow to, boolean hasQueue) {
+    if (from.state(nowMs) == to.state(nowMs) || to.state(nowMs) == SaleState.UPCOMING) {
+      return to.inWords(nowMs);
+    }
+    return to.state(nowMs) == SaleState.OPEN
+        ? "opens at once and " + to.closeInWords()
+        : "closes at once" + (hasQueue ? EXPIRE : "");
+  }
+
+  private void comparePools(Item row, int line, StoredProduct was, StoredProduct will) {
+    if (Set.copyOf(was.uses()).equals(Set.copyOf(will.uses()))) {
+      return;
+    }
+    List<PoolUse> left = only(was, will);
+    List<PoolUse> joined = only(will, was);
+    boolean leavesQueue =
+        left.stream().anyMatch(use -> hasQueue(before.getOrDefault(use.name(), was)));
+    say(
+        row,
+        "takes %s from now on (so far %s)%s"
+            .formatted(uses(will), uses(was), leavesQueue ? EXPIRE : ""));
+    if (was.taken() > 0) {
+      for (PoolUse use : joined) {
+        object(
+            line,
+            Risk.PASSES_POOL,
+            "'%s' would not count the %s that '%s' has sold or reserved; if they belong to it, lower its quantity by as many; then add --allow-oversell"
+                .formatted(
+                    use.name(),
+                    Plural.of(was.taken() * use.quantity(), "place", "places"),
+                    row.name()));
+      }
+    }
+    if (!left.isEmpty() && joined.isEmpty()) {
+      object(
+          line,
+          Risk.PASSES_POOL,
+          "'%s' would be sold beyond the places of '%s'; to keep its pools, empty its uses, or else add --allow-oversell"
+              .formatted(row.name(), left.getFirst().name()));
+    }
+  }
+
+  private void compareRules(Item row, StoredProduct was, StoredProduct will) {
+    if (was.limit() != will.limit()) {
+      say(
+          row,
+          "gets %s for each customer (so far %s)"
+              .formatted(
+                  will.limit() == 0 ? "no limit" : "a limit of " + will.limit(),
+                  orNone(was.limit())));
+    }
+    if (hasQueue(was) != hasQueue(will)) {
+      say(row, hasQueue(will) ? "gets a queue" : "loses its queue" + EXPIRE);
+    }
+    int from = Objects.requireNonNull(was.terms().pace());
+    int to = Objects.requireNonNull(will.terms().pace());
+    if (from != to) {
+      say(
+          row,
+          "gets %s (so far %s)"
+              .formatted(
+                  to == 0 ? "no pace" : "a pace of " + to + " turns in a minute", orNone(from)));
+    }
+  }
+
+  /** The uses of the pools that only the first product has. */
+  private static List<PoolUse> only(StoredProduct first, StoredProduct second) {
+    return first.uses().stream().filter(use -> !poolNames(second).contains(use.name())).toList();
+  }
+
+  private static Set<String> poolNames(StoredProduct item) {
+    return item.uses().stream().map(PoolUse::name).collect(Collectors.toSet());
+  }
+
+  private static boolean hasQueue(StoredProduct item) {
+    return Boolean.TRUE.equals(item.terms().queue());
+  }
+
+  private static String uses(StoredProduct item) {
+    return item.uses().isEmpty() ? "no places" : UsesText.format(item.uses());
+  }
+
+  private static String inAll(StoredProduct item) {
+    String noun = item.product().pool() ? "place" : "unit";
+    return Plural.of(item.total(), noun, noun + "s") + " in all";
+  }
+
+  private static String orNone(long number) {
+    return number == 0 ? "none" : Long.toString(number);
+  }
+
+  private void say(Item row, String fact) {
+    consequences.add("'" + row.name() + "' " + fact);
+  }
+
+  private void object(int line, Risk risk, String text) {
+    objections.add(new Objection(line, risk, text));
+  }
+}

@@ -1,0 +1,433 @@
+package toystore.sell.cli.productfile;
+
+import static java.util.Objects.requireNonNull;
+import static toystore.sell.cli.terms.TermsWords.with;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.productfile.ItemTerms;
+import toystore.productfile.ProductCsv;
+import toystore.productfile.ProductCsv.Item;
+import toystore.productfile.ProductWarnings;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.SaleState;
+import toystore.protocol.codec.Json;
+import toystore.protocol.pool.CatalogSize;
+import toystore.protocol.pool.TermsChange;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.settings.ConfigException;
+
+/** Decides which changes make the products of a store as a file describes them. */
+final class ImportPlan {
+  /** The most changes in one request. Fewer are sent if they would pass the limit of a body. */
+  private static final int PART = 200;
+
+  static final int MOST_NAMED = 20;
+
+  private static final int ENVELOPE_BYTES = 500;
+  private static final String QUANTITY = "quantity";
+  private static final String PRICE = "price";
+
+  /**
+   * What decides the changes, apart from the file and the products.
+   *
+   * @param storeRefills whether the store restocks sold-out products at all
+   */
+  record Mode(Quantities quantities, boolean storeRefills) {}
+
+  /** What the quantities of the file mean for the products that are on sale. */
+  enum Quantities {
+    KEPT(""),
+    /** The free, the reserved and the sold units. */
+    TOTAL(" --set-totals"),
+    /** The free and the reserved units. */
+    UNSOLD(" --set-quantities");
+
+    final String option;
+
+    Quantities(String option) {
+      this.option = option;
+    }
+  }
+
+  /**
+   * One difference between the store and the file, for people.
+   *
+   * @param from the value in the store, or null for a new product
+   */
+  record Difference(String name, Kind change, @Nullable String from, String to) {}
+
+  enum Kind {
+    ADD("add"),
+    ADD_POOL("add pool"),
+    SELL_AGAIN("sell again"),
+    PRICE("price"),
+    RULES("rules"),
+    QUANTITY("quantity"),
+    IGNORED("ignore quantity");
+
+    private final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+
+    @JsonValue
+    @Override
+    public String toString() {
+      return words;
+    }
+  }
+
+  private final Mode mode;
+  private final ProductWarnings warnings = new ProductWarnings(MOST_NAMED);
+  private final List<Difference> differences = new ArrayList<>();
+
+  /** The changes of each changed row, with the fields of the API. Pools come first. */
+  private final List<List<Map<String, Object>>> changes = new ArrayList<>();
+
+  /** The pools that can get their queue only after products have left other queues. */
+  private final Set<String> lateQueues = new HashSet<>();
+
+  private final Map<String, StoredProduct> before;
+
+  /** The store as the import will leave it. */
+  private final Map<String, StoredProduct> after;
+
+  private final ImportedQuantities quantities;
+  private final ImportEffects effects;
+  private final List<String> unbuyable;
+
+  private int unchangedProducts;
+  private int unchangedPools;
+
+  /**
+   * Compares a file with a store.
+   *
+   * @throws ConfigException for what the catalog would refuse only in the middle of the import
+   */
+  ImportPlan(String file, ProductCsv.Content content, Map<String, StoredProduct> store, Mode mode) {
+    this.mode = mode;
+    this.before = store;
+    this.after = new LinkedHashMap<>(store);
+    this.quantities = new ImportedQuantities(mode, content.columns().contains("is_pool"), warnings);
+    if (content.unreadTerms()
+        && store.values().stream().anyMatch(known -> known.product().pool())) {
+      throw new ConfigException(
+          file
+              + " has a column for pools or sale times, but none called is_pool, so its products would be sold outside the store's pools; add that column, which may be empty, or pass over the other one, as with --columns uses=");
+    }
+    Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
+    ProductCsv.Content resolved = ImportedNames.resolve(file, content, store.keySet(), warnings);
+    Map<String, Item> stored = new LinkedHashMap<>();
+    store.forEach((name, known) -> stored.put(name, known.product()));
+    Set<String> retired =
+        store.keySet().stream()
+            .filter(name -> requireNonNull(store.get(name)).retired())
+            .collect(Collectors.toSet());
+    List<Item> rows =
+        resolved.items().stream()
+            .map(row -> quantities.withoutInvented(row, resolved, store.get(row.name())))
+            .toList();
+    ItemTerms.check(file, rows, resolved.lines(), stored, retired);
+    findLateQueues(rows, stored, retired);
+    for (Item item :
+        rows.stream()
+            .sorted(Comparator.comparingInt(row -> phase(row, stored.get(row.name()))))
+            .toList()) {
+      StoredProduct known = unlisted.remove(item.name());
+      List<Map<String, Object>> needed =
+          known == null || known.retired() ? add(item, known) : update(item, known);
+      if (!needed.isEmpty()) {
+        changes.add(needed);
+      } else if (item.pool()) {
+        unchangedPools++;
+      } else {
+        unchangedProducts++;
+      }
+      if (known != null) {
+        warnOfEmptyRules(item, known.product(), content.columns());
+        warnOfTerms(item, known.product(), content.columns());
+      }
+      if (item.restock() == RestockPolicy.AUTO && !mode.storeRefills()) {
+        warnings.add("restock auto has no effect while catalog.restock-to is 0", item.name());
+      }
+    }
+    lateQueues.forEach(
+        pool -> changes.add(List.of(Map.of("action", "set", "name", pool, "queue", true))));
+    // A deleted row retires nothing, and an edited name renames nothing.
+    unlisted.values().stream()
+        .filter(known -> !known.retired() && !known.product().pool())
+        .forEach(
+            k -> warnings.add("products that the file lacks stay on sale", k.product().name()));
+    int added = count(Kind.ADD) + count(Kind.ADD_POOL);
+    if (store.size() + added > ProductCsv.MAX_PRODUCTS) {
+      throw new ConfigException(
+          "a store can have at most %s products, retired ones included; it has %s, and the file adds %s"
+              .formatted(ProductCsv.MAX_PRODUCTS, store.size(), added));
+    }
+    long bytes = StoredProduct.bytes(after.values());
+    if (bytes > CatalogSize.MAX_BYTES && bytes > StoredProduct.bytes(store.values())) {
+      throw new ConfigException(CatalogSize.refusal(bytes));
+    }
+    effects = new ImportEffects(store, after, mode);
+    for (Item row : rows) {
+      effects.add(
+          row,
+          requireNonNull(resolved.lines().get(row.name())),
+          quantities.isEvent(store.get(row.name())));
+    }
+    Set<String> listed = rows.stream().map(Item::name).collect(Collectors.toSet());
+    unbuyable =
+        Unbuyable.warnings(
+            after, listed, name -> !store.containsKey(name) || retired.contains(name));
+  }
+
+  /**
+   * A queue is switched off before another one is switched on. New shares follow their evenings,
+   * and products come last.
+   */
+  private static int phase(Item row, @Nullable Item now) {
+    return !row.pool() ? 3 : joinsEvening(row, now) ? 2 : hasQueue(row) ? 1 : 0;
+  }
+
+  private static boolean joinsEvening(@Nullable Item row, @Nullable Item now) {
+    return row != null && newTerms(row, now).described().joinsEvening();
+  }
+
+  /** Whether a pool can have a queue while the import changes other pools. */
+  private static boolean mayHaveQueue(@Nullable Item now, @Nullable Item row) {
+    return hasQueue(now, row) || (hasQueue(now) && joinsEvening(row, now));
+  }
+
+  private static boolean hasQueue(@Nullable Item... rows) {
+    return Boolean.TRUE.equals(ItemTerms.after(rows).queue());
+  }
+
+  /** No product may use two queues, not even in the middle of the import. */
+  private void findLateQueues(List<Item> rows, Map<String, Item> stored, Set<String> retired) {
+    Map<String, Item> listed = rows.stream().collect(Collectors.toMap(Item::name, row -> row));
+    for (Item product : stored.values()) {
+      List<String> queues =
+          ItemTerms.uses(ItemTerms.after(product)).stream()
+              .map(PoolUse::name)
+              .filter(pool -> mayHaveQueue(stored.get(pool), listed.get(pool)))
+              .toList();
+      if (queues.size() > 1 && !retired.contains(product.name())) {
+        queues.stream().filter(pool -> !hasQueue(stored.get(pool))).forEach(lateQueues::add);
+      }
+    }
+  }
+
+  /** What a row changes of the stored terms. Nothing else is sent, so no sale opens anew. */
+  private static TermsChange newTerms(Item item, @Nullable Item now) {
+    return ItemTerms.changed(ItemTerms.after(now), ItemTerms.after(now, item));
+  }
+
+  /**
+   * The file of an event still has the planned opening after a person has opened the sale early. A
+   * closed sale takes the new opening, because a new close alone would open it at once.
+   */
+  private TermsChange keepingOpen(Item item, TermsChange terms, StoredProduct known) {
+    Long opens = terms.opensAtMs();
+    long opened = SaleWindow.own(known).opensMs();
+    long nowMs = System.currentTimeMillis();
+    if (opens == null
+        || opens <= nowMs
+        || opened > nowMs
+        || SaleWindow.withPools(known, before).state(nowMs) == SaleState.CLOSED) {
+      return terms;
+    }
+    if (opened == TermsChange.NO_TIME) {
+      warnings.add("the file stops a sale", item.name(), "until " + TermsWords.local(opens));
+      return terms;
+    }
+    warnings.add(
+        "an import does not undo an opening that has passed; pool set and product set do, with --opens-at",
+        item.name(),
+        "does not wait until " + TermsWords.local(opens));
+    return new TermsChange(
+        terms.uses(), null, terms.closesAtMs(), terms.queue(), terms.pace(), terms.description());
+  }
+
+  /** A retired product has kept its stock, and the action add adds to that. */
+  private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
+    long wanted = quantities.wantedOnHand(item, retired);
+    long missing = retired == null ? wanted : ImportedQuantities.missing(retired, wanted);
+    long first = Math.clamp(missing, 0, ProductCsv.MAX_QUANTITY);
+    TermsChange terms = newTerms(item, retired == null ? null : retired.product());
+    after.put(
+        item.name(),
+        (retired == null ? StoredProduct.unsold(item) : retired).changed(item, terms, wanted));
+    String rules = rules(item, terms);
+    differences.add(
+        new Difference(
+            item.name(),
+            retired == null ? item.pool() ? Kind.ADD_POOL : Kind.ADD : Kind.SELL_AGAIN,
+            retired == null ? null : offer(retired.product().quantity(), retired.product()),
+            offer(wanted, item) + (rules.isEmpty() ? "" : ", " + rules)));
+    if (retired != null) {
+      warnings.add("the file puts retired products on sale again", item.name());
+    }
+    List<Map<String, Object>> needed = new ArrayList<>();
+    Map<String, Object> fields = change(item.pool() ? "add-pool" : "add", item, QUANTITY, first);
+    needed.add(
+        withRules(item, terms, with(fields, PRICE, item.pool() ? null : item.price().amount())));
+    changeStock(item, missing - first, needed);
+    return needed;
+  }
+
+  private List<Map<String, Object>> update(Item item, StoredProduct known) {
+    Item now = known.product();
+    List<Map<String, Object>> needed = new ArrayList<>();
+    if (!item.price().equals(now.price())) {
+      differ(item, Kind.PRICE, now.price(), item.price());
+      needed.add(change(PRICE, item, PRICE, item.price().amount()));
+    }
+    TermsChange terms = keepingOpen(item, newTerms(item, now), known);
+    if (!terms.equals(TermsChange.NONE)
+        || (item.restock() != null && item.restock() != now.restock())
+        || (item.limit() != null && !item.limit().equals(now.limit()))) {
+      TermsChange old = ItemTerms.changed(ItemTerms.after(now, item), ItemTerms.after(now));
+      differ(item, Kind.RULES, rules(now, old), rules(item, terms));
+      needed.add(withRules(item, terms, Map.of("action", "set", "name", item.name())));
+    }
+    long wanted = quantities.keeps(item) ? now.quantity() : quantities.wantedOnHand(item, known);
+    if (wanted != now.quantity()) {
+      differ(item, Kind.QUANTITY, now.quantity(), wanted);
+      changeStock(item, ImportedQuantities.missing(known, wanted), needed);
+    } else if (quantities.keeps(item) && quantities.ignores(item, known)) {
+      differ(item, Kind.IGNORED, now.quantity() + known.reserved(), item.quantity());
+    }
+    after.put(item.name(), known.changed(item, terms, wanted));
+    return needed;
+  }
+
+  private void warnOfEmptyRules(Item item, Item now, Set<String> columns) {
+    if (columns.contains("restock")
+        && item.restock() == null
+        && now.restock() == RestockPolicy.NEVER
+        && ItemTerms.uses(ItemTerms.after(now, item)).isEmpty()
+        && mode.storeRefills()) {
+      warnings.add("an empty restock changes nothing, but auto would", item.name(), "keeps never");
+    }
+    if (columns.contains("limit")
+        && item.limit() == null
+        && now.limit() != null
+        && now.limit() > 0) {
+      warnings.add(
+          "an empty limit changes nothing, but 0 would", item.name(), "keeps " + now.limit());
+    }
+  }
+
+  private void warnOfTerms(Item item, Item now, Set<String> columns) {
+    TermsChange kept = ItemTerms.changed(ItemTerms.after(item), ItemTerms.after(now, item));
+    for (String words : TermsWords.words(kept)) {
+      if (columns.contains(words.split(" ", 2)[0])) {
+        warnings.add(
+            "an empty cell changes nothing, but none, no or 0 would",
+            item.name(),
+            "keeps " + words);
+      }
+    }
+  }
+
+  /** A difference, unlike a count, does not bring back units that are sold during the import. */
+  private static void changeStock(Item item, long units, List<Map<String, Object>> needed) {
+    for (long left = units; left != 0; ) {
+      long step = Math.clamp(left, -ProductCsv.MAX_QUANTITY, ProductCsv.MAX_QUANTITY);
+      needed.add(
+          step > 0
+              ? change("restock", item, QUANTITY, step)
+              : with(change("adjust", item, QUANTITY, step), "reason", "import"));
+      left -= step;
+    }
+  }
+
+  private static Map<String, Object> change(String action, Item item, String field, Object value) {
+    return Map.of("action", action, "name", item.name(), field, value);
+  }
+
+  private Map<String, Object> withRules(Item item, TermsChange terms, Map<String, Object> fields) {
+    Map<String, Object> all = with(with(fields, "restock", item.restock()), "limit", item.limit());
+    all.putAll(TermsWords.fields(terms));
+    if (lateQueues.contains(item.name())) {
+      all.put("queue", false);
+    }
+    return all;
+  }
+
+  private void differ(Item item, Kind kind, Object from, Object to) {
+    differences.add(new Difference(item.name(), kind, from.toString(), to.toString()));
+  }
+
+  private static String offer(long onHand, Item item) {
+    return onHand + (item.pool() ? " units" : " at " + item.price());
+  }
+
+  private static String rules(Item item, TermsChange terms) {
+    return ((item.restock() == null ? "" : ", restock " + item.restock())
+            + (item.limit() == null ? "" : ", limit " + item.limit())
+            + TermsWords.words(terms).stream()
+                .map(words -> ", " + words)
+                .collect(Collectors.joining()))
+        .replaceFirst(", ", "");
+  }
+
+  List<Difference> differences() {
+    return differences;
+  }
+
+  /** Where the store will differ from what a person may expect of the file. */
+  List<String> warnings() {
+    return Stream.concat(warnings.lines().stream(), unbuyable.stream()).toList();
+  }
+
+  ImportEffects effects() {
+    return effects;
+  }
+
+  List<Quantities> offered() {
+    return quantities.offered();
+  }
+
+  int count(Kind kind) {
+    return (int) differences.stream().filter(difference -> difference.change() == kind).count();
+  }
+
+  int unchangedProducts() {
+    return unchangedProducts;
+  }
+
+  int unchangedPools() {
+    return unchangedPools;
+  }
+
+  /** The changes of each request. The store makes all changes of a product or none. */
+  List<List<Map<String, Object>>> requests(int maxBodyBytes) {
+    List<List<Map<String, Object>>> requests = new ArrayList<>();
+    int bytes = 0;
+    for (List<Map<String, Object>> ofProduct : changes) {
+      int size = Json.toJson(ofProduct).length;
+      if (requests.isEmpty()
+          || requests.getLast().size() + ofProduct.size() > PART
+          || bytes + size > maxBodyBytes) {
+        requests.add(new ArrayList<>());
+        bytes = ENVELOPE_BYTES;
+      }
+      requests.getLast().addAll(ofProduct);
+      bytes += size;
+    }
+    return requests;
+  }
+}

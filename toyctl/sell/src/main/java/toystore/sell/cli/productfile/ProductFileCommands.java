@@ -1,0 +1,412 @@
+package toystore.sell.cli.productfile;
+
+import static java.util.Objects.requireNonNullElse;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Sales;
+import toystore.productfile.ProductCsv;
+import toystore.productfile.ProductCsv.Item;
+import toystore.productfile.ProductWarnings;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.pool.Description;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
+import toystore.sell.cli.productfile.ImportEffects.Objection;
+import toystore.sell.cli.productfile.ImportEffects.Risk;
+import toystore.sell.cli.productfile.ImportPlan.Difference;
+import toystore.sell.cli.productfile.ImportPlan.Kind;
+import toystore.sell.cli.productfile.ImportPlan.Quantities;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.settings.BadRows;
+import toystore.settings.ConfigException;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.ColumnsOption;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** The commands that import and export a product file. */
+public final class ProductFileCommands {
+  private ProductFileCommands() {}
+
+  /** {@code toyctl product import} */
+  @Command(
+      name = "import",
+      description = {
+        "Adds the products of a file, and changes the prices and rules of products that exist.",
+        "The file has the columns name, price and quantity in any order, like config/catalog.csv,"
+            + " and may have restock (auto or never) and limit, and for an event is_pool with uses,"
+            + " opens_at, closes_at, queue and pace. With part_of too, it may have title, group, listed, starts_at and door. A retired product is sold again,"
+            + " with the quantity of the file. Exports of Shopify and WooCommerce are read as they"
+            + " are.",
+        "The import says what changes for an event, and needs a further option before it"
+            + " reopens or oversells one."
+      })
+  public static final class ImportCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "FILE", description = "File with products.")
+    private Path file = Path.of("");
+
+    @Mixin private final ColumnsOption options = new ColumnsOption();
+
+    @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
+    private boolean dryRun;
+
+    @Option(
+        names = "--set-quantities",
+        description =
+            "Also set the stock of products that are on sale, reserved units included. Units that"
+                + " were sold since the file was written are then on sale again.")
+    private boolean setQuantities;
+
+    @Option(
+        names = "--set-totals",
+        description =
+            "Like --set-quantities, but the file's quantities include the sold units too, as the"
+                + " size of a hall does. Not for an export, which lacks them.")
+    private boolean setTotals;
+
+    @Option(
+        names = "--reopen",
+        description =
+            "Let the file open an event's sale that is closed, paused, not yet open or retired.")
+    private boolean reopen;
+
+    @Option(
+        names = "--allow-oversell",
+        description =
+            "Let an event's quantities come on top of its sold units, and let products leave a"
+                + " pool, or join one that does not count their earlier sales.")
+    private boolean allowOversell;
+
+    public ImportCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /**
+     * The JSON output. Only a dry run lists the changes, and only a file with pools counts them.
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Imported(
+        int added,
+        int repriced,
+        int unchanged,
+        int rulesChanged,
+        int quantitiesChanged,
+        int quantitiesIgnored,
+        @Nullable Integer poolsAdded,
+        @Nullable Integer poolsUnchanged,
+        @Nullable List<Difference> changes) {
+      String text() {
+        return some(poolsAdded, "pool added, ", "pools added, ")
+            + Plural.of(added, "product added, ", "products added, ")
+            + Plural.of(repriced, "price changed, ", "prices changed, ")
+            + some(rulesChanged, "rule changed, ", "rules changed, ")
+            + some(quantitiesChanged, "quantity changed, ", "quantities changed, ")
+            + some(poolsUnchanged, "pool unchanged, ", "pools unchanged, ")
+            + Plural.of(unchanged, "product unchanged", "products unchanged");
+      }
+
+      private static String some(@Nullable Integer count, String one, String many) {
+        return count == null || count == 0 ? "" : Plural.of(count, one, many);
+      }
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      if (setQuantities && setTotals) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--set-totals",
+            "cannot be combined with --set-quantities",
+            "toyctl product import --help");
+      }
+      ProductCsv.Content content = new ProductFileReader(options).imported(file, context.output());
+      context.interruption().interruptThisThread();
+      StoreConfig config = context.settings(OWN_PORTS);
+      ImportPlan plan = plan(content, config);
+      requireConsent(plan.effects().objections());
+      // An import that stops in the middle needs its warnings too.
+      plan.warnings().forEach(context.output()::warn);
+      plan.offered().forEach(way -> context.output().hint(again(way) + " --dry-run"));
+      plan.effects().consequences().forEach(context.output()::progress);
+      if (!dryRun) {
+        send(context.store(config), plan.requests(config.http().maxBodyBytes()));
+      }
+      report(plan, content.items().stream().anyMatch(Item::pool));
+      return ExitCode.OK;
+    }
+
+    private Quantities quantities() {
+      return setTotals ? Quantities.TOTAL : setQuantities ? Quantities.UNSOLD : Quantities.KEPT;
+    }
+
+    /** A dry run goes on, so that the user can see what the further options would do. */
+    private void requireConsent(List<Objection> objections) {
+      List<Objection> open =
+          objections.stream()
+              .filter(o -> !(o.risk() == Risk.REOPENS ? reopen : allowOversell))
+              .toList();
+      BadRows rows = new BadRows(file.toString());
+      open.forEach(objection -> rows.add(objection.line(), objection.text()));
+      try {
+        rows.requireNone();
+      } catch (ConfigException e) {
+        if (!dryRun) {
+          boolean meansTotals = open.stream().anyMatch(o -> o.risk() == Risk.SELLS_AGAIN);
+          String remedy = again(meansTotals ? Quantities.TOTAL : quantities()) + " --dry-run";
+          throw ProductFileReader.invalid("nothing was changed", remedy, e);
+        }
+        String.valueOf(e.getMessage())
+            .lines()
+            .forEach(row -> context.output().warn("refused without --dry-run: " + row));
+      }
+    }
+
+    private ImportPlan plan(ProductCsv.Content content, StoreConfig config)
+        throws InterruptedException {
+      Map<String, StoredProduct> store =
+          StoredProduct.read(context, config, content.items(), quantities());
+      var mode = new ImportPlan.Mode(quantities(), config.catalog().restockTo() > 0);
+      try {
+        return new ImportPlan(file.toString(), content, store, mode);
+      } catch (ConfigException e) {
+        throw ProductFileReader.invalid("nothing was changed", "toyctl product list", e);
+      }
+    }
+
+    /** If a request fails, the changes of the earlier ones remain. */
+    private void send(ThrowingStoreClient store, List<List<Map<String, Object>>> requests) {
+      int all = requests.stream().mapToInt(List::size).sum();
+      int made = 0;
+      for (List<Map<String, Object>> changes : requests) {
+        try {
+          store.changeProducts(changes, context.timeout());
+        } catch (ToyctlException e) {
+          int undecided = e.exitCode() == ExitCode.TIMED_OUT ? changes.size() : 0;
+          throw new ToyctlException(
+              e.exitCode(), "import", e.why() + progress(all, made, undecided), e.remedy(), e);
+        } catch (InterruptedException e) {
+          throw new ToyctlException(
+              ExitCode.STATE_UNKNOWN,
+              "import",
+              "interrupted" + progress(all, made, changes.size()),
+              again(quantities()),
+              e);
+        }
+        made += changes.size();
+      }
+    }
+
+    private static String progress(int all, int made, int undecided) {
+      return ("; " + made + " of " + all + " changes are made")
+          + (undecided > 0 ? ", the next " + undecided + " may be made" : "")
+          + "; a repeated import makes only those that are missing";
+    }
+
+    private String again(Quantities quantities) {
+      return "toyctl product import "
+          + ShellWord.quoted(file.toString())
+          + options.typed()
+          + quantities.option
+          + (reopen ? " --reopen" : "")
+          + (allowOversell ? " --allow-oversell" : "");
+    }
+
+    /** Prices are texts here, because other changes share their columns. */
+    private Difference forCsv(Difference d) {
+      return d.change() == Kind.PRICE && d.from() != null
+          ? new Difference(
+              d.name(),
+              d.change(),
+              context.output().csvForm().decimal(d.from()),
+              context.output().csvForm().decimal(d.to()))
+          : d;
+    }
+
+    private void report(ImportPlan plan, boolean hasPools) {
+      Imported imported =
+          new Imported(
+              plan.count(Kind.ADD) + plan.count(Kind.SELL_AGAIN),
+              plan.count(Kind.PRICE),
+              plan.unchangedProducts(),
+              plan.count(Kind.RULES),
+              plan.count(Kind.QUANTITY),
+              plan.count(Kind.IGNORED),
+              hasPools ? plan.count(Kind.ADD_POOL) : null,
+              hasPools ? plan.unchangedPools() : null,
+              dryRun ? plan.differences() : null);
+      if (dryRun) {
+        TextTable table = new TextTable("NAME", "CHANGE", "FROM", "TO");
+        plan.differences().forEach(d -> table.row(d.name(), d.change(), d.from(), d.to()));
+        context
+            .output()
+            .data(
+                context.output().isCsv()
+                    ? plan.differences().stream().map(this::forCsv).toList()
+                    : imported,
+                () -> table.render() + "\nwithout --dry-run: " + imported.text());
+      } else {
+        context.output().outcome(imported, imported::text);
+      }
+    }
+  }
+
+  /** {@code toyctl product export} */
+  @Command(
+      name = "export",
+      description = "Prints all pools and products in the form that toyctl product import reads.")
+  public static final class ExportCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Option(
+        names = "--with-reserved",
+        description =
+            "Add the column plus_reserved with the reserved units, which an import adds to the"
+                + " quantity.")
+    private boolean withReserved;
+
+    public ExportCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    /** A row in JSON and YAML, with the fields of the columns that the export has. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Exported(
+        String name,
+        @Nullable Price price,
+        long quantity,
+        @Nullable RestockPolicy restock,
+        @Nullable Long limit,
+        @Nullable Boolean isPool,
+        @Nullable List<PoolUse> uses,
+        @Nullable String opensAt,
+        @Nullable String closesAt,
+        @Nullable Boolean queue,
+        @Nullable Integer pace,
+        @Nullable String title,
+        @Nullable String group,
+        @Nullable Boolean listed,
+        @Nullable String startsAt,
+        @Nullable String partOf,
+        @Nullable Boolean door,
+        @Nullable Long plusReserved) {
+      static Exported of(Item item, @Nullable Long reserved) {
+        TermsChange terms = requireNonNullElse(item.terms(), TermsChange.NONE);
+        Description described = terms.described();
+        return new Exported(
+            item.name(),
+            item.pool() ? null : item.price(),
+            item.quantity(),
+            item.restock(),
+            item.limit(),
+            item.terms() == null ? null : item.pool(),
+            terms.uses(),
+            time(terms.opensAtMs()),
+            time(terms.closesAtMs()),
+            terms.queue(),
+            terms.pace(),
+            described.title(),
+            described.group(),
+            described.listed(),
+            SaleTimes.format(described.startsAtMs()),
+            described.partOf(),
+            described.door(),
+            reserved);
+      }
+
+      private static @Nullable String time(@Nullable Long ms) {
+        return ms == null || ms == TermsChange.NO_TIME ? null : SaleTimes.format(ms);
+      }
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      ThrowingStoreClient store = context.store();
+      List<FullProduct> full =
+          store.sales("product export", null, context.timeout(), Sales::products);
+      export(pools(store, full), full);
+      return ExitCode.OK;
+    }
+
+    private List<Pool> pools(ThrowingStoreClient store, List<FullProduct> products)
+        throws InterruptedException {
+      if (products.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
+        return store.sales("product export", null, context.timeout(), Sales::pools);
+      }
+      // A catalog that does not know the store's feature level cannot list pools.
+      List<Pool> pools = store.ifKnown(context.timeout(), Sales::pools);
+      if (pools == null) {
+        context.output().warn("the store has not told its pools; no product uses one");
+      }
+      return requireNonNullElse(pools, List.of());
+    }
+
+    private void export(List<Pool> pools, List<FullProduct> full) {
+      // A store that uses no rules, or no pools and times, gets no columns for them.
+      boolean hasTerms = !pools.isEmpty() || full.stream().anyMatch(TermsWords::hasTerms);
+      boolean hasRules =
+          hasTerms
+              || full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0);
+      List<Item> items = new ArrayList<>();
+      Map<String, Long> reserved = new HashMap<>();
+      for (Pool pool : pools) {
+        items.add(StoredProduct.item(pool));
+        reserved.put(pool.name(), pool.reserved());
+      }
+      for (FullProduct p : full) {
+        Item item = StoredProduct.item(p);
+        items.add(
+            hasTerms
+                ? item
+                : hasRules
+                    ? item.withTerms(TermsChange.NONE)
+                    : new Item(item.name(), item.price(), item.quantity()));
+        reserved.put(p.name(), p.reserved());
+      }
+      List<Exported> data = new ArrayList<>();
+      ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+      for (Item item : items) {
+        long units = reserved.getOrDefault(item.name(), 0L);
+        data.add(Exported.of(item, withReserved ? units : null));
+        if (units > 0 && !withReserved) {
+          warnings.add(
+              "the quantities lack the reserved units, so an import with --set-quantities would"
+                  + " remove as many units from the stock, unless they are sold by then",
+              item.name(),
+              "has " + units + " reserved");
+        }
+      }
+      context
+          .output()
+          .dataOrCsv(
+              data,
+              ProductCsv.text(items, withReserved ? reserved : null, context.output().csvForm()));
+      for (String warning : warnings.lines()) {
+        context.output().warn(warning);
+        context.output().hint("toyctl product export --with-reserved");
+      }
+    }
+  }
+}

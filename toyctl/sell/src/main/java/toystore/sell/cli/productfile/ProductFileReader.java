@@ -1,0 +1,113 @@
+package toystore.sell.cli.productfile;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import toystore.productfile.ProductCsv;
+import toystore.productfile.ProductWarnings;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.pool.CatalogSize;
+import toystore.settings.ConfigException;
+import toystore.toyctl.cli.context.ColumnsOption;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** Reads the product file of {@code up} or {@code product import}. */
+public final class ProductFileReader {
+  /** An import can add a stock that grew by restocks in several changes of one request. */
+  private static final long MAX_IMPORTED = 100 * ProductCsv.MAX_QUANTITY;
+
+  private final ColumnsOption columns;
+
+  public ProductFileReader(ColumnsOption columns) {
+    this.columns = columns;
+  }
+
+  /**
+   * Reads the file of {@code up}.
+   *
+   * @param isNewStore if not, the store ignores the file, and may have its names already
+   */
+  public List<ProductCsv.Item> firstProducts(Path file, boolean isNewStore, CommandOutput output) {
+    try {
+      ProductCsv.Content content = read(file, ProductCsv.MAX_QUANTITY, output);
+      if (!isNewStore && !content.items().isEmpty()) {
+        // The file may use pools of the store.
+        return content.items();
+      }
+      ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+      content = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
+      warnings.lines().forEach(output::warn);
+      List<ProductCsv.Item> items = requireRoom(file, content.firstProducts(file.toString()));
+      Unbuyable.inNewStore(items).forEach(output::warn);
+      return items;
+    } catch (ConfigException e) {
+      throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
+    }
+  }
+
+  private static List<ProductCsv.Item> requireRoom(Path file, List<ProductCsv.Item> items) {
+    long bytes =
+        items.stream()
+            .mapToLong(item -> CatalogSize.of(item.name(), item.pool(), item.terms()))
+            .sum();
+    if (bytes > CatalogSize.MAX_BYTES) {
+      throw new ConfigException(file + ": " + CatalogSize.refusal(bytes));
+    }
+    return items;
+  }
+
+  ProductCsv.Content imported(Path file, CommandOutput output) {
+    try {
+      return read(file, MAX_IMPORTED, output);
+    } catch (ConfigException e) {
+      throw invalid("nothing was imported", "toyctl product import --help", e);
+    }
+  }
+
+  private ProductCsv.Content read(Path file, long maxQuantity, CommandOutput output) {
+    ProductCsv.Content content = ProductCsv.read(file, titles(), maxQuantity);
+    content.warnings().forEach(warning -> output.warn(TextTable.printable(warning)));
+    return content;
+  }
+
+  private Map<String, String> titles() {
+    Map<String, String> titles = new HashMap<>();
+    for (String entry : columns.entries()) {
+      String[] parts = entry.split("=", 2);
+      String column = parts[0].strip().toLowerCase(Locale.ROOT);
+      int index = ProductCsv.COLUMNS.indexOf(column);
+      if (parts.length < 2 || index < 0 || (parts[1].isBlank() && index < 3)) {
+        throw wrong(
+            entry, "is not like price=Cost, for one of " + String.join(", ", ProductCsv.COLUMNS));
+      }
+      String title = parts[1].strip().replaceFirst("^\"(.*)\"$", "$1");
+      boolean isTaken =
+          !title.isEmpty()
+              && titles.values().stream()
+                  .map(ProductName::ignoringCase)
+                  .anyMatch(ProductName.ignoringCase(title)::equals);
+      if (titles.put(column, title) != null || isTaken) {
+        throw wrong(entry, "names a column a second time");
+      }
+    }
+    return titles;
+  }
+
+  private static ToyctlException wrong(String entry, String why) {
+    return new ToyctlException(
+        ExitCode.USAGE, "--columns", "'" + entry + "' " + why, "toyctl product import --help");
+  }
+
+  /** The refusal of a file. Each of several bad rows gets a line of its own. */
+  static ToyctlException invalid(String what, String remedy, ConfigException e) {
+    List<String> rows = String.valueOf(e.getMessage()).lines().map(TextTable::printable).toList();
+    String why = (rows.size() > 1 ? "the file has bad rows\n  " : "") + String.join("\n  ", rows);
+    return new ToyctlException(ExitCode.USAGE, what, why, remedy, e);
+  }
+}

@@ -1,0 +1,266 @@
+package toystore.sell.cli.productfile;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.client.Sales;
+import toystore.productfile.ItemTerms;
+import toystore.productfile.NameAppearance;
+import toystore.productfile.ProductCsv.Item;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.message.Stock;
+import toystore.protocol.pool.CatalogSize;
+import toystore.protocol.pool.Description;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.TermsChange;
+import toystore.sell.cli.productfile.ImportPlan.Quantities;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.verify.OrderFence;
+import toystore.toyctl.cluster.verify.StockReader;
+
+/**
+ * What toyctl knows about a product or pool of the store.
+ *
+ * @param product with its own units on hand.
+ * @param reserved the units of reserved checkouts, which may come back
+ * @param held the units of purchases in progress, which may come back too
+ * @param sold the units of orders, less those that cancellations have returned
+ * @param shortfall the units that the catalog takes from the next ones that are added
+ */
+record StoredProduct(
+    Item product, boolean retired, long reserved, long held, long sold, long shortfall) {
+  /** An import does not wait long for the catalog if the front end's answer is nearly as good. */
+  private static final Duration SHORT_WAIT = Duration.ofSeconds(4);
+
+  /** The catalog normally learns of a sale 100 ms after the buyer. */
+  private static final Duration SETTLE_WAIT = Duration.ofSeconds(2);
+
+  /** Stands for the close of a pool that a restore has closed without a time. */
+  static final long CLOSED_BY_RESTORE = 0;
+
+  /** Whether this is a pool, or has one or a sale time. Any other quantity may count a shelf. */
+  boolean hasPlaces() {
+    return product.pool() || !terms().with(Description.NONE).equals(ItemTerms.PLAIN);
+  }
+
+  /** All units, whether they are free, reserved or sold. */
+  long total() {
+    return product.quantity() + taken();
+  }
+
+  long taken() {
+    return reserved + held + sold;
+  }
+
+  /** The terms, with a value for each field. */
+  TermsChange terms() {
+    return ItemTerms.after(product);
+  }
+
+  List<PoolUse> uses() {
+    return ItemTerms.uses(terms());
+  }
+
+  /** The {@link CatalogSize} of these rows, without the sale times of products that use no pool. */
+  static long bytes(Collection<StoredProduct> rows) {
+    long bytes = 0;
+    for (StoredProduct row : rows) {
+      int described = row.terms().described().bytes();
+      boolean shared = described > 0 || row.product.pool() || !row.uses().isEmpty();
+      bytes += CatalogSize.of(row.product.name(), shared ? row.uses() : null) + described;
+    }
+    return bytes;
+  }
+
+  long limit() {
+    return requireNonNullElse(product.limit(), 0L);
+  }
+
+  /** Whether the product never refills itself, so that its total means something. */
+  boolean isFinite(boolean storeRefills) {
+    return !storeRefills
+        || product.pool()
+        || !uses().isEmpty()
+        || product.restock() == RestockPolicy.NEVER;
+  }
+
+  /** The same product on sale, with the rules of a row, these further terms, and this stock. */
+  StoredProduct changed(Item row, TermsChange terms, long onHand) {
+    Item item =
+        new Item(
+            row.name(),
+            row.price(),
+            onHand,
+            row.restock() == null ? product.restock() : row.restock(),
+            row.limit() == null ? product.limit() : row.limit(),
+            row.pool(),
+            ItemTerms.after(product, row.withTerms(terms)));
+    return new StoredProduct(item, false, reserved, held, sold, shortfall);
+  }
+
+  /** A product or pool of which nothing is sold yet. */
+  static StoredProduct unsold(Item item) {
+    return new StoredProduct(item, false, 0, 0, 0, 0);
+  }
+
+  static StoredProduct shown(FullProduct p) {
+    return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0);
+  }
+
+  static StoredProduct shown(Pool p) {
+    return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0);
+  }
+
+  static Item item(FullProduct p) {
+    return new Item(
+        p.name(),
+        p.price(),
+        requireNonNullElse(p.ownQuantity(), p.quantity()),
+        p.restock(),
+        p.limit(),
+        false,
+        new TermsChange(
+            TermsWords.uses(p),
+            TermsWords.ms(p.opensAt()),
+            TermsWords.ms(p.closesAt()),
+            null,
+            null,
+            TermsWords.description(p)));
+  }
+
+  static Item item(Pool p) {
+    return new Item(
+        p.name(),
+        new Price(0),
+        p.quantity(),
+        null,
+        p.limit(),
+        true,
+        new TermsChange(
+            null,
+            TermsWords.ms(p.opensAt()),
+            TermsWords.ms(p.closesAt()),
+            p.queue(),
+            p.pace(),
+            TermsWords.description(p)));
+  }
+
+  /** Reads the products by their names, as exactly as the import of these items needs them. */
+  static Map<String, StoredProduct> read(
+      CommandContext context, StoreConfig config, List<Item> items, Quantities quantities)
+      throws InterruptedException {
+    boolean setsQuantities = quantities != Quantities.KEPT;
+    ThrowingStoreClient store = context.store(config);
+    Map<String, StoredProduct> all = new LinkedHashMap<>();
+    boolean hasTerms = items.stream().anyMatch(item -> item.pool() || item.terms() != null);
+    List<FullProduct> full =
+        store.sales("product import", null, context.timeout(), Sales::products);
+    full.forEach(p -> all.put(p.name(), shown(p)));
+    if (hasTerms || full.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
+      for (Pool pool : store.sales("product import", null, context.timeout(), Sales::pools)) {
+        all.put(pool.name(), shown(pool));
+      }
+    }
+    boolean hasOthers = !items.stream().allMatch(item -> all.containsKey(item.name()));
+    if (!hasOthers && !setsQuantities) {
+      return all;
+    }
+    // Front ends show neither retired products nor the reservations of the last moment.
+    NodeClient client = context.nodeClient(config);
+    StockReader catalog = new StockReader(config, client);
+    boolean setsTotals = quantities == Quantities.TOTAL;
+    Stock.Report report =
+        catalog.read(Deadline.in(hasOthers || setsTotals ? context.timeout() : SHORT_WAIT));
+    if (report != null) {
+      List<String> unsure = unsure(report, items, setsQuantities);
+      if (!unsure.isEmpty()) {
+        long records = records(config, client);
+        report = catalog.awaitSettled(report, unsure, records, Deadline.in(SETTLE_WAIT));
+      }
+      report.stock().forEach(s -> all.put(s.name(), of(s, all.get(s.name()))));
+    } else if (setsTotals) {
+      throw new ToyctlException(
+          ExitCode.STATE_UNKNOWN,
+          "nothing was changed",
+          "no catalog answers this host, and --set-totals needs its exact number of sold units",
+          "toyctl status");
+    } else if (hasOthers) {
+      context
+          .output()
+          .warn(
+              "no catalog answers this host; if the file has retired products, their old stock"
+                  + " is added to the quantity of the file");
+    }
+    return all;
+  }
+
+  /** The products whose stock the import sets, and whose held or reserved units may be sold. */
+  private static List<String> unsure(
+      Stock.Report report, List<Item> items, boolean setsQuantities) {
+    Set<String> listed =
+        items.stream().map(item -> NameAppearance.of(item.name())).collect(Collectors.toSet());
+    return report.stock().stream()
+        .filter(s -> (setsQuantities || s.retired()) && s.held() + s.reservedUnits() > 0)
+        .map(Stock::name)
+        .filter(name -> listed.contains(NameAppearance.of(name)))
+        .toList();
+  }
+
+  /** The length of the journal, or 0 if no order leader tells it. */
+  private static long records(StoreConfig config, NodeClient client) throws InterruptedException {
+    try {
+      return OrderFence.append(config, client, SHORT_WAIT, Deadline.in(SHORT_WAIT)).records();
+    } catch (ToyctlException _) {
+      // Products can be changed without the order log. The import names what it takes as reserved.
+      return 0;
+    }
+  }
+
+  /** The front end's rule comes first, because an export has it: never, if nothing is restocked. */
+  private static StoredProduct of(Stock s, @Nullable StoredProduct shown) {
+    SaleTerms terms = s.saleTerms();
+    Long closes = terms.closesAtMs();
+    if (closes == null && terms.closed()) {
+      closes = CLOSED_BY_RESTORE;
+    }
+    RestockPolicy own = requireNonNullElse(s.restock(), RestockPolicy.AUTO);
+    return new StoredProduct(
+        new Item(
+            s.name(),
+            new Price(s.priceCents()),
+            s.onHand(),
+            terms.pool() ? null : shown == null ? own : shown.product().restock(),
+            requireNonNullElse(s.limit(), 0L),
+            terms.pool(),
+            new TermsChange(
+                terms.uses(),
+                terms.opensAtMs(),
+                closes,
+                terms.queue(),
+                terms.pace(),
+                terms.description())),
+        s.retired(),
+        s.reservedUnits(),
+        s.held(),
+        s.sold(),
+        requireNonNullElse(s.shortfall(), 0L));
+  }
+}

@@ -1,0 +1,113 @@
+package toystore.sell.cli.productfile;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Sales;
+import toystore.productfile.ProductCsv.Item;
+import toystore.productfile.ProductWarnings;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.PoolUse;
+import toystore.sell.cli.terms.TermsWords;
+import toystore.toyctl.cli.context.Plural;
+
+/**
+ * Finds the products that nobody can buy, however long they wait, and {@link GuestPlaces} that
+ * others can.
+ */
+public final class Unbuyable {
+  /** The most by which the reserved and sold units of the API lag behind the free ones. */
+  private static final Duration LAG = Duration.ofSeconds(2);
+
+  private Unbuyable() {}
+
+  /** The warnings for the file of a new store. */
+  static List<String> inNewStore(List<Item> items) {
+    Map<String, StoredProduct> store = new LinkedHashMap<>();
+    items.forEach(item -> store.put(item.name(), StoredProduct.unsold(item)));
+    return warnings(store, store.keySet(), _ -> true);
+  }
+
+  /** The warnings for a product that a command has changed, or for all products of such a pool. */
+  public static List<String> afterChange(Sales sales, String name, boolean isPool, boolean isNew)
+      throws InterruptedException {
+    if (read(sales, name, isPool, isNew).isEmpty()) {
+      return List.of();
+    }
+    // In a rush, units have left the free ones before they show up as reserved or sold.
+    Thread.sleep(LAG);
+    return read(sales, name, isPool, isNew);
+  }
+
+  private static List<String> read(Sales sales, String name, boolean isPool, boolean isNew)
+      throws InterruptedException {
+    Map<String, StoredProduct> store = new LinkedHashMap<>();
+    for (FullProduct product : isPool ? sales.products() : List.of(sales.product(name))) {
+      store.put(product.name(), StoredProduct.shown(product));
+    }
+    if (isPool || store.values().stream().anyMatch(product -> !product.uses().isEmpty())) {
+      sales.pools().forEach(pool -> store.put(pool.name(), StoredProduct.shown(pool)));
+    }
+    if (!isPool
+        && store.values().stream().anyMatch(item -> item.terms().described().partOf() != null)) {
+      // The tickets for guests tell which share is the public's.
+      sales
+          .products()
+          .forEach(other -> store.putIfAbsent(other.name(), StoredProduct.shown(other)));
+    }
+    return warnings(store, Set.of(name), other -> isNew && other.equals(name));
+  }
+
+  /**
+   * The warnings for some products, and for the products of some pools.
+   *
+   * @param isNew a close that has passed is a mistake only for these
+   */
+  static List<String> warnings(
+      Map<String, StoredProduct> store, Set<String> names, Predicate<String> isNew) {
+    ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+    store.forEach(
+        (name, item) -> {
+          boolean isConcerned =
+              names.contains(name)
+                  || item.uses().stream().map(PoolUse::name).anyMatch(names::contains);
+          String why =
+              isConcerned && !item.retired() ? obstacle(item, store, isNew.test(name)) : null;
+          if (why != null) {
+            warnings.add("nobody can buy with these settings", name, why);
+          }
+        });
+    GuestPlaces.check(store, names, warnings);
+    return warnings.lines();
+  }
+
+  private static @Nullable String obstacle(
+      StoredProduct item, Map<String, StoredProduct> store, boolean isNew) {
+    for (PoolUse use : item.uses()) {
+      StoredProduct pool = store.get(use.name());
+      String needs =
+          "needs " + Plural.of(use.quantity(), "place", "places") + " of '" + use.name() + "', ";
+      if (pool != null && pool.limit() > 0 && use.quantity() > pool.limit()) {
+        return needs + "whose limit for a customer is " + pool.limit();
+      }
+      if (pool != null && use.quantity() > pool.total()) {
+        return needs + "which has " + pool.total() + " in all";
+      }
+    }
+    SaleWindow window = SaleWindow.withPools(item, store);
+    if (window.closesMs() <= window.opensMs()) {
+      return "cannot open before %s and closes at %s, by its own times and those of its pools"
+          .formatted(TermsWords.local(window.opensMs()), TermsWords.local(window.closesMs()));
+    }
+    if (isNew && window.closesMs() <= System.currentTimeMillis()) {
+      return "is new, but closed at " + TermsWords.local(window.closesMs());
+    }
+    return !item.uses().isEmpty() && item.total() == 0
+        ? "has no units of its own, which are a second cap besides its pools, so restock it"
+        : null;
+  }
+}

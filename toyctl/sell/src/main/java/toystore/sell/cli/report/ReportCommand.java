@@ -1,0 +1,179 @@
+package toystore.sell.cli.report;
+
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import toystore.client.ReportRangeException;
+import toystore.client.Sales;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.api.SalesRow;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl report} */
+@Command(
+    name = "report",
+    description = {
+      "Shows the sold and the cancelled units with their money, for each day and product.",
+      "A cancellation counts on its own day, with the amount that was refunded."
+    })
+public final class ReportCommand implements Callable<Integer> {
+  /** The rows that are formatted at once, which bounds the memory. */
+  private static final int PART = 1_000;
+
+  private final CommandContext context;
+
+  @Option(
+      names = "--by",
+      paramLabel = "day|product",
+      description = "With 'product', add up all days (default: day).")
+  private @Nullable String by;
+
+  @Option(names = "--from", paramLabel = "DATE", description = "The first day, as in 2027-01-08.")
+  private @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "DATE", description = "The last day.")
+  private @Nullable String to;
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "The IANA time zone of the days, as in Europe/Berlin (default: UTC).")
+  private @Nullable String zone;
+
+  @Option(
+      names = "--bookings",
+      description =
+          "Print each sale, refund and payout instead, as comma-separated values."
+              + " They add up to the report and to the takings.")
+  private boolean bookings;
+
+  public ReportCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    SalesQuery query = parsed(context, "report", this::query);
+    List<SalesRow> rows = context.sales("report", null, sales -> read(sales, query));
+    boolean byDay = query.by() == SalesQuery.By.DAY;
+    CommandOutput output = context.output();
+    if (bookings) {
+      // Without --output, a line of progress would become a part of the file.
+      if (zone == null) {
+        output.warn("the days are those of UTC; --zone selects another time zone");
+      }
+      return context.sales("report", null, new BookingExport(query, rows, output)::run);
+    }
+    if (output.isForPeople()) {
+      output.data(rows, () -> table(rows, byDay) + "\n" + zoneInWords(query));
+      return ExitCode.OK;
+    }
+    output.progress(zoneInWords(query));
+    if (rows.isEmpty()) {
+      String header = (byDay ? "day," : "") + "name,sold,cancelled,revenue,refunded,net";
+      output.dataOrCsv(rows, output.csvForm().text(List.of(List.of(header.split(",", -1)))));
+    }
+    for (int at = 0; at < rows.size() && output.isRead(); at += PART) {
+      int end = Math.min(at + PART, rows.size());
+      output.part(List.of(), rows.subList(at, end), at == 0, end == rows.size(), () -> "");
+    }
+    return ExitCode.OK;
+  }
+
+  private String zoneInWords(SalesQuery query) {
+    ZoneId local = ZoneId.systemDefault();
+    boolean offersLocal =
+        zone == null
+            && !local.getRules().equals(query.zone().getRules())
+            && ZoneId.getAvailableZoneIds().contains(local.getId());
+    return "Days are those of the time zone "
+        + query.parameters().get("zone")
+        + (offersLocal ? "; for local days, add --zone " + local : ".");
+  }
+
+  private List<SalesRow> read(Sales sales, SalesQuery query) throws InterruptedException {
+    try {
+      return sales.report(query);
+    } catch (ReportRangeException e) {
+      LocalDate first = e.firstDay() == null ? query.from() : e.firstDay();
+      LocalDate last = e.lastDay() == null ? query.to() : e.lastDay();
+      boolean empty = first != null && last != null && last.isBefore(first);
+      StringBuilder possible = new StringBuilder("toyctl report" + (bookings ? " --bookings" : ""));
+      new SalesQuery(query.by(), first, empty ? null : last, query.zone())
+          .parameters()
+          .forEach((name, value) -> possible.append(" --").append(name).append(' ').append(value));
+      throw new ToyctlException(
+          ExitCode.FAILED, "report", ErrorText.reason(e.failure()), possible.toString(), e);
+    }
+  }
+
+  private SalesQuery query() {
+    return SalesQuery.parse(
+        name ->
+            switch (name) {
+              case "by" -> by;
+              case "from" -> from;
+              case "to" -> to;
+              default -> zone;
+            });
+  }
+
+  /** Reads the options of a command, and makes a usage error of a wrong one. */
+  static SalesQuery parsed(CommandContext context, String command, Supplier<SalesQuery> parser) {
+    try {
+      return parser.get();
+    } catch (ApiException e) {
+      String wrong = e.problem().requested();
+      String right = e.problem().suggestion();
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          command,
+          "--" + e.problem().message(),
+          wrong == null || right == null
+              ? "toyctl " + command + " --help"
+              : context.corrected(wrong, right),
+          e);
+    }
+  }
+
+  /** Only people get a last row with the totals. A program would count it twice. */
+  private static String table(List<SalesRow> rows, boolean byDay) {
+    int first = byDay ? 0 : 1;
+    String[] header = {"DAY", "NAME", "SOLD", "CANCELLED", "REVENUE", "REFUNDED", "NET"};
+    TextTable table = new TextTable(Arrays.copyOfRange(header, first, header.length));
+    Optional<SalesRow> total = rows.stream().reduce(ReportCommand::sum);
+    for (SalesRow row :
+        rows.size() < 2 ? rows : Stream.concat(rows.stream(), total.stream()).toList()) {
+      @Nullable Object[] cells = {
+        row.day(), row.name(), row.sold(), row.cancelled(), row.revenue(), row.refunded(), row.net()
+      };
+      table.row(Arrays.copyOfRange(cells, first, cells.length));
+    }
+    return table.render();
+  }
+
+  private static SalesRow sum(SalesRow a, SalesRow b) {
+    return new SalesRow(
+        "",
+        "(total)",
+        a.sold() + b.sold(),
+        a.cancelled() + b.cancelled(),
+        a.revenue().add(b.revenue()),
+        a.refunded().add(b.refunded()),
+        a.net().add(b.net()));
+  }
+}

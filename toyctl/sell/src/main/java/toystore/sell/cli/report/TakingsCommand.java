@@ -1,0 +1,72 @@
+package toystore.sell.cli.report;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import toystore.client.Sales;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.api.Takings;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+
+/** {@code toyctl takings} */
+@Command(
+    name = "takings",
+    description = {
+      "Shows the money of one day by how it was paid: cash, card, other labels, and the shop.",
+      "The rows add up to that day of 'toyctl report' in the same zone."
+    })
+public final class TakingsCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Option(names = "--day", paramLabel = "DATE", description = "As in 2027-01-08 (default: today).")
+  private @Nullable String day;
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "The IANA time zone of the day (default: the setting zone, or else UTC).")
+  private @Nullable String zone;
+
+  public TakingsCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    String named = zone != null ? zone : context.sales("takings", null, Sales::seller).zone();
+    SalesQuery query =
+        ReportCommand.parsed(
+            context,
+            "takings",
+            () -> SalesQuery.parseDay(name -> name.equals("day") ? day : named));
+    LocalDate date = requireNonNull(query.from());
+    List<Takings> rows = context.sales("takings", null, sales -> sales.takings(date, query.zone()));
+    TextTable table = new TextTable("PAID BY", "REVENUE", "REFUNDED", "NET");
+    for (Takings row : rows) {
+      table.row(
+          requireNonNullElse(row.paidBy(), "(shop)"), row.revenue(), row.refunded(), row.net());
+    }
+    String when = "The day is " + date + " in " + query.parameters().get("zone") + ".";
+    if (context.output().isCsv()) {
+      context.output().progress(when);
+    }
+    // CSV has the column paid_by also on a day without labels.
+    context
+        .output()
+        .part(
+            List.of("paid_by", "revenue", "refunded", "net"),
+            rows,
+            true,
+            true,
+            () -> table.render() + "\n" + when);
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,63 @@
+package toystore.sell.cli.terms;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import toystore.protocol.pool.Description;
+
+/** The options that describe a product or pool. */
+public abstract sealed class DescriptionOptions {
+  @Option(
+      names = "--title",
+      paramLabel = "TEXT",
+      description = "What people read in place of the name. An empty text removes it.")
+  @Nullable String title;
+
+  @Option(
+      names = "--group",
+      paramLabel = "TEXT",
+      description = "The show or the line of goods. An empty text removes it.")
+  @Nullable String group;
+
+  public abstract Description change();
+
+  /** The options of a product. */
+  public static final class OfProduct extends DescriptionOptions {
+    @Option(
+        names = "--listed",
+        negatable = true,
+        description = "Whether shops should offer it. The store sells it in both cases.")
+    private @Nullable Boolean listed;
+
+    @Override
+    public Description change() {
+      return new Description(title, group, listed, null, null, null);
+    }
+  }
+
+  /** The options of a pool. */
+  public static final class OfPool extends DescriptionOptions {
+    @Option(
+        names = "--starts-at",
+        paramLabel = "TIME|now|none",
+        converter = TimeOptions.Converter.class,
+        description = "Makes the pool an evening that begins then. It opens and closes no sale.")
+    private @Nullable Long startsAtMs;
+
+    @Option(
+        names = "--part-of",
+        paramLabel = "EVENING",
+        description = "Makes the pool a share of this evening. An empty text undoes that.")
+    private @Nullable String partOf;
+
+    @Option(
+        names = "--door",
+        negatable = true,
+        description = "Whether people are admitted here. By default, only a share has no door.")
+    private @Nullable Boolean door;
+
+    @Override
+    public Description change() {
+      return new Description(title, group, null, startsAtMs, partOf, door);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package toystore.sell.cli.terms;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.productfile.TimeText;
+import toystore.productfile.UsesText;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.pool.Description;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
+
+/** Pools, sale times and queues in the forms of the API and of people. */
+public final class TermsWords {
+  private TermsWords() {}
+
+  /** The fields of a change in the API; only those that the terms set. */
+  public static Map<String, Object> fields(TermsChange terms) {
+    Map<String, Object> fields = terms.described().fields();
+    fields = with(fields, "uses", terms.uses());
+    fields = with(fields, "opens_at", SaleTimes.format(terms.opensAtMs()));
+    fields = with(fields, "closes_at", SaleTimes.format(terms.closesAtMs()));
+    return with(with(fields, "queue", terms.queue()), "pace", terms.pace());
+  }
+
+  /** What the terms set, such as {@code opens_at 2030-01-31T10:00:00+01:00} and {@code pace 5}. */
+  public static List<String> words(TermsChange terms) {
+    List<String> words = new ArrayList<>();
+    if (terms.uses() != null) {
+      words.add("uses " + UsesText.format(terms.uses()));
+    }
+    if (terms.opensAtMs() != null) {
+      words.add("opens_at " + local(terms.opensAtMs()));
+    }
+    if (terms.closesAtMs() != null) {
+      words.add("closes_at " + local(terms.closesAtMs()));
+    }
+    if (terms.queue() != null) {
+      words.add("queue " + (terms.queue() ? "yes" : "no"));
+    }
+    if (terms.pace() != null) {
+      words.add("pace " + terms.pace());
+    }
+    terms.described().fields().forEach((name, value) -> words.add(name + " " + word(name, value)));
+    return words;
+  }
+
+  private static String word(String field, Object value) {
+    return switch (value) {
+      case Boolean flag -> flag ? "yes" : "no";
+      case String time when field.equals("starts_at") -> local(SaleTimes.parse(field, time));
+      default -> value.equals("") ? SaleTimes.NONE : "'" + value + "'";
+    };
+  }
+
+  public static Description description(FullProduct product) {
+    return Description.NONE.after(
+        new Description(product.title(), product.group(), product.listed(), null, null, null));
+  }
+
+  /**
+   * It has a door only if that differs from the default, so that a new part_of in an export closes
+   * it.
+   */
+  public static Description description(Pool pool) {
+    Boolean usual = pool.partOf() == null;
+    return Description.NONE.after(
+        new Description(
+            pool.title(),
+            pool.group(),
+            null,
+            ms(pool.startsAt()),
+            pool.partOf(),
+            usual.equals(pool.door()) ? null : pool.door()));
+  }
+
+  /** A description in one cell of a table, or null if it is empty. */
+  public static @Nullable String cell(Description row) {
+    return row.equals(Description.NONE)
+        ? null
+        : String.join(", ", words(TermsChange.NONE.with(row)));
+  }
+
+  public static String local(long timeMs) {
+    return TimeText.format(timeMs, ZoneId.systemDefault());
+  }
+
+  /** A time of the API in the local zone, or null for null. */
+  public static @Nullable String local(@Nullable String time) {
+    return time == null ? null : local(ms(time));
+  }
+
+  /** A time of the API, or {@link TermsChange#NO_TIME} for null. */
+  public static long ms(@Nullable String time) {
+    return time == null ? TermsChange.NO_TIME : Instant.parse(time).toEpochMilli();
+  }
+
+  /** Whether a product uses a pool, or has a sale time or a description. */
+  public static boolean hasTerms(FullProduct product) {
+    return !uses(product).isEmpty()
+        || product.opensAt() != null
+        || product.closesAt() != null
+        || !description(product).equals(Description.NONE);
+  }
+
+  public static List<PoolUse> uses(FullProduct product) {
+    return requireNonNullElse(product.uses(), List.of());
+  }
+
+  /** Adds a field to those of a change, unless its value is null. */
+  public static Map<String, Object> with(
+      Map<String, Object> fields, String name, @Nullable Object value) {
+    Map<String, Object> all = new HashMap<>(fields);
+    if (value != null) {
+      all.put(name, value);
+    }
+    return all;
+  }
+}

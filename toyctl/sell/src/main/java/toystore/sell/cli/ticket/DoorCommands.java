@@ -1,0 +1,144 @@
+package toystore.sell.cli.ticket;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Sales;
+import toystore.client.StoreException;
+import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.api.Ticket;
+import toystore.sell.cli.terms.PoolReader;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cli.context.WatchOption;
+import toystore.toyctl.cli.order.KeyOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.TicketText;
+
+/** The commands that admit tickets at a place, and count them. */
+final class DoorCommands {
+  private static final String PLACE =
+      "The pool, such as Friday, or the product if its tickets use no pool.";
+
+  private DoorCommands() {}
+
+  /** {@code toyctl ticket admit CODE --at PLACE} */
+  @Command(
+      name = "admit",
+      description = {
+        "Lets the holder of a ticket in, once at each place.",
+        "If the ticket is refused, the command says why and exits with 1."
+      })
+  static final class AdmitCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "CODE", description = TicketCommand.CODE)
+    private String code = "";
+
+    @Option(names = "--at", required = true, paramLabel = "PLACE", description = PLACE)
+    private String at = "";
+
+    @Option(
+        names = "--undo",
+        description = "Undo the admission, so that the ticket can get in there again.")
+    private boolean undo;
+
+    @Mixin private final KeyOption key = new KeyOption();
+
+    AdmitCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      Ticket ticket =
+          context.sales(
+              TicketCommand.WHAT,
+              key.howToRepeat(),
+              sales ->
+                  undo
+                      ? sales.tickets().undo(code, at, key.value())
+                      : sales.tickets().admit(code, at, key.value()));
+      String place = ProductName.canonical(at);
+      context.output().outcome(ticket, () -> text(ticket, place));
+      // A repeated key gets the ticket as it is now.
+      if (ticket.admissions().stream().anyMatch(made -> made.at().equals(place)) == undo) {
+        context
+            .output()
+            .warn(
+                "this key was used before, and the "
+                    + (undo ? "ticket was admitted again" : "admission was undone")
+                    + " since");
+      }
+      return ExitCode.OK;
+    }
+
+    private String text(Ticket ticket, String place) {
+      return TextTable.printable(
+          "%s (%s): %s at %s, %s"
+              .formatted(
+                  TicketText.name(ticket),
+                  ticket.name(),
+                  undo ? "admission undone" : "admitted",
+                  place,
+                  Plural.of(requireNonNullElse(ticket.places(), 1), "place", "places")));
+    }
+  }
+
+  /** {@code toyctl ticket count --at PLACE} */
+  @Command(
+      name = "count",
+      description = "Shows how many tickets are admitted at a place now, and their places.")
+  static final class CountCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Option(names = "--at", required = true, paramLabel = "PLACE", description = PLACE)
+    private String at = "";
+
+    @Mixin private final WatchOption watch = new WatchOption();
+
+    CountCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+      return watch.repeat(context, this::show);
+    }
+
+    private int show() throws InterruptedException {
+      AdmissionCount count = context.sales(TicketCommand.WHAT, null, this::read);
+      TextTable table =
+          new TextTable("AT", "TICKETS", "PLACES").row(count.at(), count.tickets(), count.places());
+      context.output().data(count, table::render);
+      return ExitCode.OK;
+    }
+
+    /** The store counts zero for a mistyped name, which would look like an empty hall. */
+    private AdmissionCount read(Sales sales) throws InterruptedException {
+      AdmissionCount count = sales.tickets().admitted(at);
+      if (count.tickets() == 0 && !isProduct(sales)) {
+        var _ = PoolReader.readUnlessRetired(sales, at);
+      }
+      return count;
+    }
+
+    private boolean isProduct(Sales sales) throws InterruptedException {
+      try {
+        var _ = sales.product(at);
+        return true;
+      } catch (StoreException e) {
+        if (e.status() != 404 && e.status() != 410) {
+          throw e;
+        }
+        return e.status() == 410;
+      }
+    }
+  }
+}

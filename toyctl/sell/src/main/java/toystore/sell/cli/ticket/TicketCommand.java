@@ -1,0 +1,187 @@
+package toystore.sell.cli.ticket;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Sales;
+import toystore.client.Tickets;
+import toystore.protocol.api.Ticket;
+import toystore.sell.cli.checkout.ProofOption;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cli.order.KeyOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.TicketText;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl ticket …} */
+@Command(
+    name = "ticket",
+    description = {
+      "Shows, replaces and admits tickets. Each unit of an order is a ticket.",
+      "Whoever has the code of a ticket can get in with it, so keep codes secret."
+    },
+    synopsisSubcommandLabel = "(list | get | replace | admit | count)")
+public final class TicketCommand {
+  /** Errors begin with this word and not with the code, because they often end up in logs. */
+  static final String WHAT = "ticket";
+
+  static final String CODE = "Code of the ticket. Letter case and hyphens do not matter.";
+
+  private TicketCommand() {}
+
+  public static CommandLine withSubcommands(CommandContext context) {
+    return new CommandLine(new TicketCommand())
+        .addSubcommand(new ListCommand(context))
+        .addSubcommand(new GetCommand(context))
+        .addSubcommand(new ReplaceCommand(context))
+        .addSubcommand(new DoorCommands.AdmitCommand(context))
+        .addSubcommand(new DoorCommands.CountCommand(context));
+  }
+
+  private static String table(List<Ticket> tickets) {
+    TextTable table =
+        new TextTable("ORDER", "UNIT", "NAME", "CODE", "STATE", "VALUE", "ADMITTED AT");
+    for (Ticket t : tickets) {
+      table.row(
+          t.orderNumber(),
+          t.unit(),
+          t.name(),
+          TicketText.code(t),
+          t.state(),
+          t.value() == null ? null : t.value().amount(),
+          TicketText.admissions(t));
+    }
+    return table.render();
+  }
+
+  /** {@code toyctl ticket list ORDER} */
+  @Command(
+      name = "list",
+      description =
+          "Lists the tickets of an order or a checkout. With --quiet, prints only the codes.")
+  static final class ListCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(arity = "0..1", paramLabel = "ORDER", description = "Number of the order.")
+    private @Nullable Long order;
+
+    @Option(
+        names = "--checkout",
+        paramLabel = "ID",
+        description = "List the tickets of this checkout instead. Only a confirmed one has any.")
+    private @Nullable String checkout;
+
+    ListCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      if ((order == null) == (checkout == null)) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "ticket list",
+            "give either the number of an order or --checkout",
+            "toyctl ticket list --help");
+      }
+      return context.sales(WHAT, null, sales -> print(sales.tickets()));
+    }
+
+    /** Prints page by page, because an order can have a million tickets. */
+    private int print(Tickets tickets) throws InterruptedException {
+      CommandOutput output = context.output();
+      Sales.Page<Ticket> page = read(tickets, null);
+      if (page.items().isEmpty() && !(output.isQuiet() && output.isForPeople())) {
+        output.rows(Ticket.class, List.of(), () -> table(List.of()));
+      }
+      for (boolean first = true; !page.items().isEmpty() && output.isRead(); first = false) {
+        List<Ticket> rows = page.items();
+        page = page.next() == null ? new Sales.Page<>(List.of(), null) : read(tickets, page.next());
+        output.part(List.of(), rows, first, page.items().isEmpty(), () -> text(rows));
+      }
+      return ExitCode.OK;
+    }
+
+    private Sales.Page<Ticket> read(Tickets tickets, @Nullable String after)
+        throws InterruptedException {
+      return order != null
+          ? tickets.ofOrder(order, after, Ticket.MAX_PAGE)
+          : tickets.ofCheckout(String.valueOf(checkout), after, Ticket.MAX_PAGE);
+    }
+
+    private String text(List<Ticket> rows) {
+      return context.output().isQuiet()
+          ? rows.stream().map(Ticket::code).collect(Collectors.joining("\n"))
+          : table(rows);
+    }
+  }
+
+  /** {@code toyctl ticket get CODE} */
+  @Command(name = "get", description = "Shows the ticket that has a code, without using it.")
+  static final class GetCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "CODE", description = CODE)
+    private String code = "";
+
+    GetCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      Ticket ticket = context.sales(WHAT, null, sales -> sales.tickets().ticket(code));
+      context.output().data(ticket, () -> table(List.of(ticket)));
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl ticket replace ORDER UNIT} */
+  @Command(
+      name = "replace",
+      description = {
+        "Gives a lost or stolen ticket a new code. With --quiet, prints only that code.",
+        "The old code no longer gets in, and the admissions stay. Whoever has the id of the"
+            + " checkout can see the new code."
+      })
+  static final class ReplaceCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(index = "0", paramLabel = "ORDER", description = "Number of the order.")
+    private long order;
+
+    @Parameters(
+        index = "1",
+        paramLabel = "UNIT",
+        description = "Number of the ticket in its order, from 1.")
+    private int unit;
+
+    @Mixin private final KeyOption key = new KeyOption();
+    @Mixin private final ProofOption proof = new ProofOption();
+
+    ReplaceCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      ProofOption.Meant meant = proof.of(context, order, key);
+      Ticket ticket =
+          context.sales(
+              WHAT,
+              meant.howToRepeat(),
+              sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
+      CommandOutput output = context.output();
+      output.data(ticket, () -> output.isQuiet() ? ticket.code() : table(List.of(ticket)));
+      return ExitCode.OK;
+    }
+  }
+}

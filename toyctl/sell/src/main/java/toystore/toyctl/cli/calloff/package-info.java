@@ -1,5 +1,0 @@
-/** The command that calls an event off: it ends the sale of a pool, and refunds its orders. */
-@NullMarked
-package toystore.toyctl.cli.calloff;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the commands for products, pools and product files share: pools and sale times. */
-@NullMarked
-package toystore.toyctl.cli.terms;
-
-import org.jspecify.annotations.NullMarked;

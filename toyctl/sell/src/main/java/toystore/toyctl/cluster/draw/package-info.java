@@ -1,5 +1,0 @@
-/** Checks that the turns in a pool's queue followed its draw. */
-@NullMarked
-package toystore.toyctl.cluster.draw;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,169 @@
+package toystore.sell.cli.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.Payout;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.TicketEvent;
+import toystore.toyctl.cli.CliHarness;
+import toystore.toyctl.cli.FakeServer;
+import toystore.toyctl.cli.FakeServer.Reply;
+import toystore.toyctl.cluster.ExitCode;
+
+/** What the commands for cancellations and refunds send to a fake front end, and print. */
+class RefundCommandsTest {
+  private static final String TIME = "2027-01-08T18:02:11Z";
+  private static final Refund REFUND =
+      new Refund(
+          41,
+          1,
+          2,
+          true,
+          "ill",
+          1,
+          List.of(1, 3),
+          true,
+          new BigDecimal("12.50"),
+          false,
+          "case-7",
+          TIME,
+          "counter-1",
+          "Adult",
+          new Price(3000),
+          null,
+          null);
+  private static final List<FeedEvent> NEW_EVENTS =
+      List.of(
+          new FeedEvent("1", FeedEvent.ORDER_CANCELLED, REFUND, TIME),
+          new FeedEvent(
+              "2", FeedEvent.TICKET_ADMITTED, new TicketEvent(41, 2, "Hall", 1, null), TIME),
+          new FeedEvent("3", "later.kind", Map.of("field", 7), TIME));
+
+  @TempDir private Path directory = Path.of("");
+  private final List<String> sent = new CopyOnWriteArrayList<>();
+  private volatile Reply options = Reply.data(Map.of("amounts", true));
+
+  private volatile BigDecimal owed = BigDecimal.ZERO;
+
+  private Reply answer(FakeServer.Request request) {
+    if (request.method().equals("POST")) {
+      sent.add(request.text());
+      return Reply.data(
+          request.text().contains("if_unused") ? REFUND : new Cancellation(41, 2, true, "ill", 1));
+    }
+    boolean all = request.query().contains("view=all") && !request.query().contains("after=");
+    return switch (request.path()) {
+      case "/refund-options" -> options;
+      case "/orders/41/cancellations" -> Reply.data(all ? List.of(REFUND) : List.of());
+      case "/orders/41/payouts" -> Reply.data(new Payout.Account(41, owed, List.of()));
+      case "/events" -> Reply.data(all ? NEW_EVENTS : List.of());
+      default -> Reply.problem(404, "not found");
+    };
+  }
+
+  private CliHarness.Result run(String command) throws IOException {
+    CliHarness cli = CliHarness.onFreePorts(directory);
+    try (FakeServer _ = new FakeServer(cli.portBase + 3, this::answer)) {
+      return cli.runWithoutPauses(command.split(" ", -1));
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "Without the options for tickets, a cancellation sends and prints what it always has")
+  void plainCancellationIsUnchanged() throws IOException {
+    options = Reply.problem(404, "not found");
+
+    assertThat(run("order cancel 41 2 --restock --reason ill").out())
+        .isEqualTo("order 41: cancelled 2, back in stock (ill); 1 left\n");
+    assertThat(sent).containsExactly("{\"quantity\":2,\"restock\":true,\"reason\":\"ill\"}");
+  }
+
+  @Test
+  @DisplayName("Without a payer, the store chooses, and the cashier learns what staff owe")
+  void storeChoosesThePayer() throws IOException {
+    assertThat(run("order cancel 41 2 --restock --units 1,3").err()).isEmpty();
+    owed = new BigDecimal("10.00");
+
+    assertThat(run("order cancel 41 2 --restock").err())
+        .contains("staff owe this buyer 10.00", "toyctl order payout 41");
+    assertThat(sent).hasSize(2).noneMatch(body -> body.contains("pay_back"));
+  }
+
+  @ParameterizedTest
+  @DisplayName("Each of the options sends its field")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          2 --restock --units 1,3   | "units":[1,3]
+          2 --restock --if-unused   | "if_unused":true
+          2 --restock --amount 0    | "amount":0
+          0 --amount 12,50          | "amount":12.50
+          2 --restock --no-pay-back | "pay_back":false
+          2 --restock --once case-7 | "once":"case-7"
+          2 --restock --paid-by cash | "pay_back":false,"paid_by":"cash"
+          """)
+  void sendsTheField(String arguments, String field) throws IOException {
+    assertThat(run("order cancel 41 " + arguments).out())
+        .isEqualTo(
+            "order 41: cancelled 2 (units 1,3), back in stock; refunded 12.50, which the shop does"
+                + " not pay; 1 left\n");
+    assertThat(sent).singleElement().asString().contains(field);
+  }
+
+  @ParameterizedTest
+  @DisplayName("Only a refund without tickets needs no word about the stock")
+  @ValueSource(strings = {"1 --amount 5", "0 --once x", "0 --amount 5 --restock --no-restock"})
+  void needsOneRestockOption(String arguments) throws IOException {
+    assertThat(run("order cancel 41 " + arguments).exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  @DisplayName("An upgraded store gets no refund that its shop could pay wrongly")
+  void amountsNeedTheSetting() throws IOException {
+    options = Reply.data(Map.of("amounts", false));
+
+    for (String option : List.of("--amount=5", "--no-pay-back", "--paid-by=cash")) {
+      CliHarness.Result refused = run("order cancel 41 2 --restock " + option);
+      assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+      assertThat(refused.err()).contains("office.amounts");
+    }
+    assertThat(sent).isEmpty();
+    assertThat(run("order cancel 41 2 --restock --units 1,3").exitCode()).isZero();
+  }
+
+  @Test
+  @DisplayName("order get lists the cancellations with all their fields")
+  void listsCancellations() throws IOException {
+    assertThat(run("order get 41 --cancellations").out())
+        .containsPattern("2 +1,3 +yes +12.50 +no +1 +counter-1 +ill +case-7\\b");
+    assertThat(run("order get 41 --cancellations -o json").out())
+        .contains("\"amount\":12.50", "\"if_unused\":true");
+  }
+
+  @Test
+  @DisplayName("Only feed --all has the new events, and it passes on those that it does not know")
+  void feedHasAllOnRequest() throws IOException {
+    assertThat(run("feed --full").out()).isEmpty();
+    assertThat(run("feed --all").out())
+        .contains("\"amount\":12.50", "2  " + TIME + "  ticket.admitted", "{\"field\":7}");
+    assertThat(run("feed --all -o csv").out()).startsWith("id,type,data,time").hasLineCount(4);
+  }
+}

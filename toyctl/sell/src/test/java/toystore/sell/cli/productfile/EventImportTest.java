@@ -1,0 +1,127 @@
+package toystore.sell.cli.productfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.productfile.ProductCsv;
+import toystore.productfile.ProductCsv.Item;
+import toystore.protocol.api.PoolUse;
+
+/** What an import of pools and sale times sends to a store. */
+class EventImportTest {
+  private static final String HEADER =
+      "name,price,quantity,is_pool,uses,opens_at,closes_at,queue\n";
+  private static final String EVENT =
+      HEADER
+          + "Adult,40,9,,Hall + Bar,,,\nHall,,5,yes,,2020-01-31T10:00+01:00,,yes\nBar,,7,yes,,,,\n";
+
+  @TempDir private Path directory = Path.of("");
+  private final Map<String, StoredProduct> store = new LinkedHashMap<>();
+
+  private ProductCsv.Content content(String text) throws IOException {
+    return ProductCsv.read(Files.writeString(directory.resolve("f"), text), Map.of(), 1000);
+  }
+
+  private void has(String text) throws IOException {
+    for (Item item : content(text).items()) {
+      store.put(item.name(), StoredProduct.unsold(item));
+    }
+  }
+
+  private ImportPlan plan(String text) throws IOException {
+    return new ImportPlan(
+        "f", content(text), store, new ImportPlan.Mode(ImportPlan.Quantities.UNSOLD, true));
+  }
+
+  private List<String> sent(String text) throws IOException {
+    return plan(text).requests(100_000).stream()
+        .flatMap(List::stream)
+        .map(change -> new TreeMap<>(change).toString())
+        .toList();
+  }
+
+  @Test
+  @DisplayName("Pools are added before the products that use them, whatever the order of the rows")
+  void poolsComeFirst() throws IOException {
+    assertThat(sent(EVENT))
+        .containsExactly(
+            "{action=add-pool, name=Bar, quantity=7}",
+            "{action=add-pool, name=Hall, opens_at=2020-01-31T09:00:00Z, quantity=5, queue=true}",
+            "{action=add, name=Adult, price=40.00, quantity=9, uses="
+                + List.of(new PoolUse("Hall", 1), new PoolUse("Bar", 1))
+                + "}");
+  }
+
+  @Test
+  @DisplayName("The same event changes nothing, and an edit sends only the field that differs")
+  void onlyDifferencesAreSent() throws IOException {
+    has(EVENT);
+    assertThat(sent(EVENT.replace("Hall + Bar", "Bar=1+Hall").replace("10:00+01:00", "09:00Z")))
+        .isEmpty();
+    assertThat(sent(EVENT.replace(",,yes\n", ",,no\n")))
+        .containsExactly("{action=set, name=Hall, queue=false}");
+    assertThat(plan(EVENT.replace("2020", "9020")).warnings())
+        .singleElement()
+        .asString()
+        .contains("does not undo an opening", "'Hall' does not wait until 9020");
+    assertThat(sent(EVENT.replace("2020", "9020"))).isEmpty();
+    assertThat(plan(EVENT.replace("Hall + Bar", "")).warnings())
+        .singleElement()
+        .asString()
+        .contains("'Adult' keeps uses Hall=1 + Bar=1");
+  }
+
+  @Test
+  @DisplayName("A pool gets its queue only after its products have left their other queue")
+  void noProductHasTwoQueuesMeanwhile() throws IOException {
+    has(EVENT);
+    assertThat(sent(HEADER + "Bar,,7,yes,,,,yes\nAdult,40,9,,Bar,,,\n"))
+        .endsWith(
+            "{action=set, name=Adult, uses=" + List.of(new PoolUse("Bar", 1)) + "}",
+            "{action=set, name=Bar, queue=true}");
+    assertThat(sent(HEADER + "Bar,,7,yes,,,,yes\nHall,,5,yes,,,,no\n"))
+        .containsExactly(
+            "{action=set, name=Hall, queue=false}", "{action=set, name=Bar, queue=true}");
+  }
+
+  @ParameterizedTest(name = "{1}")
+  @DisplayName("A row is checked together with what the store has")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      Bar,,7,yes,,,,yes                     | only one
+      Bar,3,7,,,,,                          | the store has a pool
+      Hall,,5,yes,,,2019-01-31T10:00+01:00, | not after its opening
+      """)
+  void conflictIsRefused(String row, String why) throws IOException {
+    has(EVENT);
+    assertThatThrownBy(() -> plan(HEADER + row))
+        .hasMessageStartingWith("f:2: ")
+        .hasMessageContaining(why);
+  }
+
+  @Test
+  @DisplayName(
+      "A column that would be passed over is refused if the sale would go wrong without it")
+  void passedOverColumnsAreRefused() throws IOException {
+    String vip = "name,price,quantity,uses\nVIP,80,20,Hall\n";
+    assertThat(sent(vip)).as("a store without pools").hasSize(1);
+    has(EVENT);
+    assertThatThrownBy(() -> plan(vip)).hasMessageContaining("none called is_pool");
+    assertThatThrownBy(() -> content(EVENT.replace("opens_at", "open_at")))
+        .hasMessageContaining("open_at looks like a mistyped opens_at");
+  }
+}

@@ -1,0 +1,198 @@
+package toystore.sell.cli.ticket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.SaleState;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.codec.Json;
+import toystore.toyctl.cli.CliHarness;
+import toystore.toyctl.cli.FakeServer;
+import toystore.toyctl.cli.FakeServer.Reply;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TicketText;
+
+/** What the commands for tickets send to a fake front end, and print. */
+class TicketCommandsTest {
+  private static final String TIME = "2027-01-08T18:02:11.250Z";
+  private static final Ticket UNUSED =
+      new Ticket("ABCDEFGHJKMNP111", 41, 1, "Family", Ticket.State.VALID, List.of(), null);
+  private static final Ticket ADMITTED =
+      new Ticket(
+          "QRSTVWXYZ01231219",
+          41,
+          2,
+          "Family",
+          Ticket.State.VALID,
+          List.of(new Ticket.Admission("Friday", TIME, "door-north")),
+          4);
+  private static final Pool FRIDAY =
+      new Pool("Friday", 3, 0, 4, 0, null, null, SaleState.OPEN, false, 0, 0, 9);
+
+  @TempDir private Path directory = Path.of("");
+  private final List<FakeServer.Request> sent = new CopyOnWriteArrayList<>();
+
+  private CliHarness.Result run(String command, FakeServer.Handler store) throws IOException {
+    sent.clear();
+    CliHarness cli = CliHarness.onFreePorts(directory);
+    try (FakeServer _ =
+        new FakeServer(
+            cli.portBase + 3,
+            request -> {
+              if (request.path().equals(ApiPaths.STATUS)) {
+                return Reply.problem(404, "not found");
+              }
+              sent.add(request);
+              return store.handle(request);
+            })) {
+      return cli.runWithoutPauses(command.split(" ", -1));
+    }
+  }
+
+  private static Reply twoPages(FakeServer.Request request) {
+    return request.query().contains("after=41-1")
+        ? Reply.data(List.of(ADMITTED))
+        : Reply.page(List.of(UNUSED), "41-1");
+  }
+
+  @Test
+  @DisplayName("A list has all pages, with grouped codes for people and bare ones for programs")
+  void listsAllPages() throws IOException {
+    assertThat(run("ticket list 41", TicketCommandsTest::twoPages).out())
+        .containsPattern("41 +1 +Family +ABCD-EFGH-JKMN-P111 +valid +- +-\n")
+        .contains("QRST-VWXY-Z012-3121-9", "Friday (" + TicketText.local(TIME) + " by door-north)");
+    assertThat(sent).extracting(FakeServer.Request::path).containsOnly("/orders/41/tickets");
+    assertThat(run("ticket list 41 -o json", TicketCommandsTest::twoPages).json())
+        .isEqualTo(Json.tree(Json.toJson(List.of(UNUSED, ADMITTED))));
+    assertThat(run("ticket list 41 -o csv", TicketCommandsTest::twoPages).out()).hasLineCount(3);
+    assertThat(run("ticket list --checkout c -q", TicketCommandsTest::twoPages).out().lines())
+        .containsExactly(UNUSED.code(), ADMITTED.code());
+    assertThat(sent).extracting(FakeServer.Request::path).containsOnly("/checkouts/c/tickets");
+    assertThat(run("ticket list --checkout c -q", _ -> Reply.data(List.of())).out()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A list needs exactly one of an order and a checkout")
+  void listNeedsOneOwner() throws IOException {
+    for (String command : List.of("ticket list", "ticket list 41 --checkout c")) {
+      assertThat(run(command, TicketCommandsTest::twoPages).exitCode()).isEqualTo(ExitCode.USAGE);
+      assertThat(sent).isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName("An admission and its undo send the code, the place and the key")
+  void admitsAndUndoes() throws IOException {
+    CliHarness.Result in = run("ticket admit q-r --at Friday --key k", _ -> Reply.data(ADMITTED));
+
+    assertThat(in.out()).isEqualTo("ticket 2 of order 41 (Family): admitted at Friday, 4 places\n");
+    assertThat(in.err()).isEmpty();
+    assertThat(sent.getFirst().headers()).containsEntry(ApiPaths.IDEMPOTENCY_KEY, "k");
+    assertThat(sent.getFirst().text())
+        .contains("\"code\":\"q-r\"", "\"at\":\"Friday\"")
+        .doesNotContain("undo");
+
+    CliHarness.Result out = run("ticket admit q-r --at Friday --undo", _ -> Reply.data(UNUSED));
+
+    assertThat(out.out()).contains("admission undone at Friday");
+    assertThat(out.err()).isEmpty();
+    assertThat(sent.getFirst().text()).contains("\"undo\":true");
+  }
+
+  @Test
+  @DisplayName("A repeated key says so if its admission has been undone since")
+  void repeatedKeyWarns() throws IOException {
+    assertThat(run("ticket admit q --at Friday --key k", _ -> Reply.data(UNUSED)).err())
+        .contains("the admission was undone since");
+  }
+
+  @Test
+  @DisplayName("A refusal names the ticket and its admission, but not its code")
+  void refusalSaysWhy() throws IOException {
+    Reply copy =
+        Reply.refused("already admitted", Refusal.of(Refusal.Reason.ALREADY_ADMITTED, ADMITTED));
+
+    CliHarness.Result result = run("ticket admit " + ADMITTED.code() + " --at Friday", _ -> copy);
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.err())
+        .contains("it is ticket 2 of order 41, admitted at Friday (", "by door-north")
+        .contains("try: toyctl ticket list 41")
+        .doesNotContain("QRST");
+  }
+
+  @Test
+  @DisplayName("Without an answer, an admission is unknown, and the message has its key")
+  void unansweredAdmissionNamesItsKey() throws IOException {
+    CliHarness.Result result =
+        run("ticket admit q --at Friday", _ -> Reply.problem(503, "no leader"));
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
+    assertThat(sent.removeLast().path())
+        .as("asks what the store lacks")
+        .isEqualTo(ApiPaths.CLUSTER);
+    assertThat(sent.stream().map(request -> request.headers().get(ApiPaths.IDEMPOTENCY_KEY)))
+        .hasSizeGreaterThan(1)
+        .allSatisfy(key -> assertThat(result.err()).contains("--key " + key));
+  }
+
+  @Test
+  @DisplayName("get only reads, and replace prints the new code")
+  void getsAndReplaces() throws IOException {
+    assertThat(run("ticket get a-b", _ -> Reply.data(UNUSED)).out()).contains("ABCD-EFGH");
+    assertThat(sent).extracting(r -> r.method() + " " + r.path()).containsOnly("GET /tickets/a-b");
+
+    assertThat(run("ticket replace 41 1 -q", _ -> Reply.data(UNUSED)).out().lines())
+        .containsExactly(UNUSED.code());
+    assertThat(sent)
+        .extracting(r -> r.method() + " " + r.path())
+        .containsExactly("GET /orders/41", "POST /orders/41/tickets/1/replace");
+  }
+
+  @Test
+  @DisplayName("The way to repeat an undecided write has the proof that the order had before it")
+  void repetitionHasTheProof() throws IOException {
+    var order = new FullOrder(41, "Family", 2, new Price(1), TIME, null, null, null);
+    FakeServer.Handler store =
+        request ->
+            request.method().equals("GET")
+                ? Reply.data(order.withProof("0123456789abcdef"))
+                : Reply.problem(500, "broken");
+
+    assertThat(run("ticket replace 41 1 --key k", store).err())
+        .contains("--key k --proof 0123456789abcdef");
+    var _ = run("ticket replace 41 1 --key k --proof 0123456789abcdef", store);
+    assertThat(sent).extracting(FakeServer.Request::method).containsOnly("POST");
+  }
+
+  @Test
+  @DisplayName("The count of a mistyped place is an error, and that of an empty hall is zero")
+  void countKnowsThePlaces() throws IOException {
+    FakeServer.Handler store =
+        request ->
+            switch (request.path()) {
+              case "/admissions" -> Reply.data(new AdmissionCount("Friday", 0, 0));
+              case "/pools" -> Reply.data(List.of(FRIDAY));
+              case "/pools/Friday" -> Reply.data(FRIDAY);
+              default -> Reply.problem(404, "not found");
+            };
+
+    assertThat(run("ticket count --at Friday -o csv", store).out().lines())
+        .containsExactly("at,tickets,places", "Friday,0,0");
+    CliHarness.Result mistyped = run("ticket count --at Fridya", store);
+    assertThat(mistyped.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(mistyped.err()).contains("did you mean Friday?");
+  }
+}
