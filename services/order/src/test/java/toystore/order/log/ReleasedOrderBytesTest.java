@@ -1,7 +1,6 @@
 package toystore.order.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,87 +9,85 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.HexFormat;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.db.log.LogPosition;
 import toystore.order.log.archive.ArchivedRange;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
-import toystore.order.log.table.OrderRowChange;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RunningHash;
-import toystore.protocol.message.Hold;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.MessageCodec;
+import toystore.tests.support.releases.Recording;
 
-/** The classes of release c94a95a4 wrote {@code released.hex} from these values, one a line. */
-class ReleasedOrderBytesTest {
-  private static final UUID A = UUID.fromString("01a216e7-597e-7001-8203-040506070809");
-  private static final UUID B = UUID.fromString("f1a216e7-597e-7001-8203-0405060708ff");
-  private static final String NAME = "Bär, \"🧸\"";
-  private static final long NOW = 1_800_000_000_000L;
-
-  private static final OrderLogCommand.Entry ENTRY =
-      new OrderLogCommand.Entry(A, B, NAME, 3, 1599, 17, 4);
-  private static final List<OrderLogCommand> COMMANDS =
-      List.of(
-          new OrderLogCommand.Place(NOW, NOW + 1, List.of(ENTRY)),
-          new OrderLogCommand.Place(NOW, null, List.of(ENTRY)),
-          new OrderLogCommand.Resolve(
-              NOW, List.of(new Hold.InDoubt(A, B), new Hold.InDoubt(B, null))),
-          new OrderLogCommand.Prune(NOW, 1),
-          new OrderLogCommand.Fence(NOW),
-          new OrderLogCommand.Archive(NOW, 1, 2, "0f".repeat(16)));
-
-  private static List<OrderPage> pages() throws IOException {
-    RunningHash hasher = new RunningHash();
-    LoggedOrder first = ENTRY.order(hasher, 0, RunningHash.START, NOW, 8);
-    LoggedOrder second = ENTRY.order(hasher, 1, first.hash(), NOW, 9);
-    ArchivedRange range = ArchivedRange.of(0, "00".repeat(16), List.of(first, second));
-    LogPosition position = new LogPosition(5, 10);
-    OrderRowChange.Time time = new OrderRowChange.Time(NOW, 6);
-    return List.of(
-        new OrderPage(
-            position,
-            time,
-            true,
-            List.of(),
-            List.of(first, second),
-            List.of(new OrderRowChange.Tombstoned(A, NOW, 7)),
-            new OrderPage.Key(0, 2)),
-        new OrderPage(
-            position, time, false, List.of(range), List.of(), List.of(), new OrderPage.Key(2, 3)));
+/**
+ * The classes of release c94a95a4 wrote {@code released.hex}, and those of 1.1.0 {@code
+ * released-pools.txt}, which has the kinds and fields that it has added.
+ */
+public class ReleasedOrderBytesTest {
+  private static List<OrderLogCommand> commands(Recording released) throws IOException {
+    List<OrderLogCommand> commands = new ArrayList<>();
+    while (released.nextIs(OrderLogCommand.class)) {
+      commands.add(released.read(OrderLogCommand::decode, OrderLogCommand::encode));
+    }
+    assertThat(commands).isNotEmpty();
+    return commands;
   }
 
-  private static List<byte[]> encoded() throws IOException {
-    return Stream.concat(
-            COMMANDS.stream().map(OrderLogCommand::encode),
-            pages().stream().map(OrderPageCodec::encode))
-        .toList();
+  /**
+   * Checks a file of commands, records, and the messages that order replicas exchange with front
+   * ends and the catalog. Returns the entries of its records.
+   */
+  public static List<JournalEntry> assertKept(Recording released) throws IOException {
+    commands(released);
+    List<JournalEntry> entries = new ArrayList<>();
+    while (released.nextIs(JournalRecord.class)) {
+      JournalRecord record =
+          released.read(bytes -> CborReader.read(bytes, 0, JournalRecord::read), CborWriter::bytes);
+      String inBackup = new String(released.nextBytes(), UTF_8);
+      assertThat(record.toJson()).asString(UTF_8).isEqualTo(inBackup);
+      assertThat(JournalRecord.fromJson(inBackup)).isEqualTo(record);
+      assertThat(MessageCodec.toCbor(record.move())).isEqualTo(released.nextBytes());
+      entries.add(record.entry());
+    }
+    released.readAll(MessageCodec::fromCbor, MessageCodec::toCbor);
+    return entries;
   }
 
   @Test
-  @DisplayName("Released commands and pages keep their meaning")
-  void readsReleasedBytes() throws IOException {
-    assertThat(COMMANDS)
-        .allSatisfy(
-            command -> assertThat(OrderLogCommand.decode(command.encode())).isEqualTo(command));
-    for (OrderPage page : pages()) {
-      assertThat(OrderPageCodec.decode(OrderPageCodec.encode(page))).isEqualTo(page);
-    }
+  @DisplayName("Commands, records and messages of pools and queues have the released bytes")
+  void keepsPools() throws IOException {
+    assertKept(new Recording(getClass(), "released-pools.txt"));
   }
 
   @Test
   @DisplayName("Commands, pages, running hashes and archived ranges have the released bytes")
-  void writesReleasedBytes() throws IOException {
-    try (InputStream in = requireNonNull(getClass().getResourceAsStream("released.hex"))) {
-      assertThat(encoded().stream().map(HexFormat.of()::formatHex))
-          .containsExactlyElementsOf(new String(in.readAllBytes(), UTF_8).lines().toList());
+  void keepsOrders() throws IOException {
+    Recording released = new Recording(getClass(), "released.hex");
+    var place = (OrderLogCommand.Place) commands(released).getFirst();
+    OrderPage orders = released.read(OrderPageCodec::decode, OrderPageCodec::encode);
+    OrderPage archived = released.read(OrderPageCodec::decode, OrderPageCodec::encode);
+    assertThat(released.rest()).isEmpty();
+
+    OrderLogCommand.Entry entry = place.entries().getFirst();
+    RunningHash hasher = new RunningHash();
+    LoggedOrder first = entry.order(hasher, 0, RunningHash.START, place.timeMs(), 8);
+    LoggedOrder second = entry.order(hasher, 1, first.hash(), place.timeMs(), 9);
+    assertThat(List.of(first, second)).isEqualTo(orders.rows());
+    assertThat(List.of(ArchivedRange.of(0, "00".repeat(16), orders.rows())))
+        .isEqualTo(archived.ranges());
+    for (OrderPage page : List.of(orders, archived)) {
+      assertThat(OrderPageCodec.decode(OrderPageCodec.encodeAsRecord(page)))
+          .as("the version for pages with added fields carries all parts of a page")
+          .isEqualTo(page);
     }
   }
 
@@ -98,7 +95,8 @@ class ReleasedOrderBytesTest {
   @DisplayName("A command is refused if any record in it has a value in an unknown field")
   void refusesUnknownFields() throws IOException {
     CBORMapper cbor = new CBORMapper();
-    for (OrderLogCommand command : COMMANDS) {
+    Recording released = new Recording(getClass(), "released.hex");
+    for (OrderLogCommand command : commands(released)) {
       byte[] bytes = command.encode();
       JsonNode root = cbor.readTree(bytes, 1, bytes.length - 1);
       for (ArrayNode array : arrays(root).toList()) {
@@ -123,13 +121,5 @@ class ReleasedOrderBytesTest {
     return node instanceof ArrayNode array
         ? Stream.concat(Stream.of(array), array.valueStream().flatMap(child -> arrays(child)))
         : Stream.empty();
-  }
-
-  @Test
-  @DisplayName("The version for pages with added fields carries all parts of a page")
-  void pageAsRecord() throws IOException {
-    for (OrderPage page : pages()) {
-      assertThat(OrderPageCodec.decode(OrderPageCodec.encodeAsRecord(page))).isEqualTo(page);
-    }
   }
 }
