@@ -131,42 +131,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- Searches for races with Fray; see docs/internals/correctness.md. Other builds do not
-         download Fray. -->
-    <profile>
-      <id>interleavings</id>
-      <dependencies>
-        <dependency>
-          <groupId>org.pastalab.fray</groupId>
-          <artifactId>fray-core</artifactId>
-          <version>${fray.version}</version>
-          <scope>test</scope>
-          <exclusions>
-            <!-- The tests do not use the command line of Fray. -->
-            <exclusion><groupId>com.github.ajalt.clikt</groupId><artifactId>*</artifactId></exclusion>
-          </exclusions>
-        </dependency>
-        <!-- The plugin for jlink, the Java agent and the native agent; see the class FrayJdk. -->
-        <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-jdk</artifactId><version>${fray.version}</version><scope>test</scope></dependency>
-        <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-agent</artifactId><version>${fray.version}</version><scope>test</scope></dependency>
-        <dependency><groupId>org.pastalab.fray</groupId><artifactId>fray-jvmti-linux-x8664</artifactId><version>${fray.version}</version><scope>test</scope></dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>interleavings</id>
-                <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>src/interleavings/java</source></sources></configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Runs the JMH benchmarks. Every build compiles them. Each benchmark is in the package of the
          class that it measures, because most of these classes are not public. -->
     <profile>

@@ -1,7 +1,5 @@
 package toystore.db.raft;
 
-import static toystore.tests.system.interleavings.RaceScenario.check;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -12,26 +10,25 @@ import toystore.db.log.LogSettings;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.Raft;
-import toystore.tests.system.interleavings.Actors;
-import toystore.tests.system.interleavings.RaceScenario;
+import toystore.tests.support.simulation.RaceScenario;
 
 /**
  * Two threads commit entries on a follower and call its {@link Applier}. A third thread waits for
  * the last entry, and a fourth one may close the applier. {@link ScenarioMember} checks the order
  * in which the entries are applied.
  */
-public final class ApplierScenario implements RaceScenario {
+public final class ApplierScenario extends RaceScenario {
   private static final long TERM = 1;
   private static final int LAST = 2;
 
   @Override
-  public void run(Random random) throws IOException, InterruptedException {
+  protected void run(Random random) throws IOException, InterruptedException {
     ScenarioMember member =
         new ScenarioMember(ScenarioMember.MEMBERS.getFirst(), random.nextInt(3) == 0);
     Follower follower = new Follower(member);
     follower.append();
     boolean closes = random.nextBoolean();
-    Actors.race(
+    race(
         () -> follower.commit(LAST - 1),
         () -> follower.commit(LAST),
         () -> follower.awaitLastEntry(closes),

@@ -1,27 +1,10 @@
-package toystore.tests.system.interleavings;
+package toystore.db.raft;
 
-import java.io.IOException;
-import java.nio.file.Path;
+import toystore.db.raft.RaceSearchTest.Search;
 import toystore.tests.support.simulation.PlantedFault;
 
 /** A wrong version of a production class, and the search that must find the mistake. */
 enum PlantedRace {
-  /** A thread that has sent its own batch does not wake a lane for the items that have arrived. */
-  BYPASS_WAKES_NO_LANE(
-      Search.BATCHER, "Batcher", "try {\n      wakeLane();", "try {", "an actor still waits"),
-
-  /** A thread checks whether the batcher is closed before it takes the lock. */
-  CLOSED_IS_READ_WITHOUT_LOCK(
-      Search.BATCHER,
-      "Batcher",
-      "long now = System.nanoTime();",
-      "long now = System.nanoTime(); boolean closed = this.closed;",
-      "an actor still waits"),
-
-  /** The close wakes only one of the idle lanes. */
-  CLOSE_WAKES_ONE_LANE(
-      Search.BATCHER, "Batcher", "changed.signalAll();", "changed.signal();", "DeadlockException"),
-
   /** The applying thread does not look for new entries after it has released the lock. */
   NO_CHECK_AFTER_APPLYING(
       Search.APPLIER,
@@ -95,21 +78,12 @@ enum PlantedRace {
   /** A regular expression for the finding. */
   final String finding;
 
-  private final String className;
-  private final String right;
-  private final String wrong;
+  @SuppressWarnings("ImmutableEnumChecker") // A PlantedFault is immutable.
+  final PlantedFault fault;
 
   PlantedRace(Search search, String className, String right, String wrong, String finding) {
     this.search = search;
-    this.className = className;
-    this.right = right;
-    this.wrong = wrong;
     this.finding = finding;
-  }
-
-  /** Compiles a copy of the production class, with this race, into a directory. */
-  void plant(Path directory) throws IOException {
-    String parent = search == Search.BATCHER ? "node/rpc/" : "db/raft/";
-    PlantedFault.in(parent + className + ".java", right, wrong).plant(directory);
+    this.fault = PlantedFault.in("db/raft/" + className + ".java", right, wrong);
   }
 }

@@ -1,7 +1,5 @@
 package toystore.db.raft;
 
-import static toystore.tests.system.interleavings.RaceScenario.check;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,15 +13,14 @@ import toystore.db.log.IndeterminateException;
 import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.tests.system.interleavings.Actors;
-import toystore.tests.system.interleavings.RaceScenario;
+import toystore.tests.support.simulation.RaceScenario;
 
 /**
  * Three {@link RaftNode}s elect a leader. Then two threads submit a command each, and read on the
  * leader or on a follower. Meanwhile, the leader may transfer leadership or be closed. Each
  * submission and each barrier must end without the help of a timer, and its outcome must be true.
  */
-public final class RaftNodeScenario implements RaceScenario {
+public final class RaftNodeScenario extends RaceScenario {
   private enum Disturbance {
     NONE,
     STEP_DOWN,
@@ -42,17 +39,17 @@ public final class RaftNodeScenario implements RaceScenario {
   private Disturbance disturbance = Disturbance.NONE;
 
   @Override
-  public void run(Random random) throws IOException, InterruptedException {
+  protected void run(Random random) throws IOException, InterruptedException {
     List<Disturbance> all = List.of(Disturbance.values());
     disturbance = all.get(random.nextInt(all.size()));
     boolean disturbsReads = random.nextBoolean();
     for (Member self : ScenarioMember.MEMBERS) {
-      start(new ScenarioMember(self, random.nextInt(4) == 0));
+      startNode(new ScenarioMember(self, random.nextInt(4) == 0));
     }
-    Actors.race(() -> members.get(LEADER).leads.join());
+    race(() -> members.get(LEADER).leads.join());
     // A follower whose leader was closed may have to wait for the next election.
     int secondReader = disturbance == Disturbance.CLOSE ? LEADER : FOLLOWER;
-    Actors.race(
+    race(
         () -> submitAndRead((byte) 1, LEADER),
         () -> submitAndRead((byte) 2, secondReader),
         () -> {
@@ -69,7 +66,7 @@ public final class RaftNodeScenario implements RaceScenario {
     checkAppliedCommands();
   }
 
-  private void start(ScenarioMember member) throws IOException {
+  private void startNode(ScenarioMember member) throws IOException {
     Duration firstElection = nodes.size() == LEADER ? Duration.ZERO : ScenarioMember.NEVER;
     RaftNode node =
         new RaftNode(

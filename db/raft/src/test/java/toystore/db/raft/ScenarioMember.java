@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import static toystore.tests.system.interleavings.RaceScenario.check;
+import static toystore.tests.support.simulation.RaceScenario.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +22,6 @@ import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
 import toystore.db.raft.recovery.RaftDirectory;
 import toystore.tests.support.disk.SimulatedDisk;
-import toystore.tests.system.interleavings.Actors;
 
 /**
  * The files, the state machine and the listener of one of three members. The state machine checks
@@ -80,21 +79,14 @@ final class ScenarioMember implements ReplicatedState, LogListener {
 
   @Override
   public Object apply(LogPosition position, byte[] command) {
-    verify(applying.compareAndSet(false, true), "two threads apply entries");
-    verify(!closed, "an entry is applied after the close");
+    check(applying.compareAndSet(false, true), "two threads apply entries");
+    check(!closed, "an entry is applied after the close");
     List<Byte> next = new ArrayList<>(applied);
-    verify(position.index() == next.size(), "an entry is applied out of order");
+    check(position.index() == next.size(), "an entry is applied out of order");
     next.add(command[0]);
     applied = next;
     applying.set(false);
     return command[0];
-  }
-
-  /** Fails on another thread, because the {@link Applier} catches all errors of its own thread. */
-  private static void verify(boolean condition, String finding) {
-    if (!condition) {
-      var _ = Actors.start("state", () -> check(false, finding));
-    }
   }
 
   @Override

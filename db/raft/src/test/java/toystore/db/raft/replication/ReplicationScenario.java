@@ -1,9 +1,7 @@
 package toystore.db.raft.replication;
 
-import static toystore.tests.system.interleavings.RaceScenario.check;
-
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -11,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import toystore.db.log.LogGroup;
 import toystore.db.log.Member;
@@ -21,8 +20,7 @@ import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftConnection;
 import toystore.db.raft.transport.RaftConnection.Kind;
 import toystore.db.raft.transport.RaftMessageCodec;
-import toystore.tests.system.interleavings.Actors;
-import toystore.tests.system.interleavings.RaceScenario;
+import toystore.tests.support.simulation.RaceScenario;
 
 /**
  * Threads append entries and start a read round while a {@link FollowerReplicator} connects to its
@@ -30,7 +28,7 @@ import toystore.tests.system.interleavings.RaceScenario;
  * may close the first connection. The follower must get the entries in order, and must acknowledge
  * each entry and the round without the help of a periodic heartbeat.
  */
-public final class ReplicationScenario implements RaceScenario {
+public final class ReplicationScenario extends RaceScenario {
   private static final UUID GROUP = new UUID(0, 1);
   private static final Member LEADER = new Member("leader", 1, "127.0.0.1", 1);
   private static final Member FOLLOWER = new Member("follower", 2, "127.0.0.1", 2);
@@ -44,12 +42,11 @@ public final class ReplicationScenario implements RaceScenario {
   private long followerLastIndex = -1;
 
   @Override
-  public void run(Random random) throws IOException, InterruptedException {
+  protected void run(Random random) throws IOException, InterruptedException {
     breakAt = random.nextBoolean() ? 0 : 1 + random.nextInt(2);
     Leader leader = new Leader(random.nextInt(4));
     boolean reads = random.nextBoolean();
-    try (ServerSocket listener =
-            new ServerSocket(FOLLOWER.port(), 1, InetAddress.getLoopbackAddress());
+    try (ServerSocket listener = new ServerSocket();
         RaftClient client =
             new RaftClient(
                 new LogGroup(GROUP, LEADER, MEMBERS),
@@ -57,11 +54,12 @@ public final class ReplicationScenario implements RaceScenario {
                 Patience.none(),
                 () -> MemberHistory.of(MEMBERS),
                 null)) {
-      var _ = Actors.start("follower", () -> follow(listener));
+      listener.bind(new InetSocketAddress(FOLLOWER.port()), 1);
+      start("follower", () -> follow(listener));
       FollowerReplicator replicator =
           new FollowerReplicator(leader, FOLLOWER, client, Duration.ofMinutes(10).toNanos(), 0);
       replicator.start();
-      Actors.race(
+      race(
           () -> leader.append(replicator),
           () -> {
             leader.append(replicator);
@@ -115,6 +113,7 @@ public final class ReplicationScenario implements RaceScenario {
     private volatile long round;
     private long matchIndex = -1;
     private long confirmedRound;
+    private CountDownLatch applied = new CountDownLatch(1);
 
     private Leader(long largeIndex) {
       this.largeIndex = largeIndex;
@@ -136,9 +135,16 @@ public final class ReplicationScenario implements RaceScenario {
       await(() -> confirmedRound == 1);
     }
 
-    private synchronized void await(BooleanSupplier condition) throws InterruptedException {
-      while (!condition.getAsBoolean()) {
-        wait();
+    private void await(BooleanSupplier condition) throws InterruptedException {
+      while (true) {
+        CountDownLatch next;
+        synchronized (this) {
+          if (condition.getAsBoolean()) {
+            return;
+          }
+          next = applied;
+        }
+        next.await();
       }
     }
 
@@ -161,7 +167,8 @@ public final class ReplicationScenario implements RaceScenario {
 
     @Override
     public synchronized void applyCommitted() {
-      notifyAll();
+      applied.countDown();
+      applied = new CountDownLatch(1);
     }
 
     @Override

@@ -61,8 +61,7 @@ class InterleavingTest {
   @Test
   @DisplayName("New entries do not make the leader connect to a dead follower more often")
   void entriesCauseNoAttemptsToConnect() {
-    // A switch at an access also wakes the thread, which would then connect early.
-    SimulationLoader loader = new SimulationLoader(UNCHANGED, PACKAGES, Map.of(), false);
+    SimulationLoader loader = loader(UNCHANGED);
     for (long seed = 1; seed <= 3; seed++) {
       assertThat(loader.run(SharedHostWorld.class, seed).totals())
           .containsKey(SharedHostWorld.PAUSE_KEPT);

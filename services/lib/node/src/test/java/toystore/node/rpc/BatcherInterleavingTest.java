@@ -1,6 +1,7 @@
 package toystore.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static toystore.tests.support.simulation.ReplacingLoader.UNCHANGED;
 
 import java.io.IOException;
@@ -13,14 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.tests.support.simulation.PlantedFault;
 import toystore.tests.support.simulation.Simulation;
 import toystore.tests.support.simulation.SimulationLoader;
+import toystore.tests.support.suites.LongSuite;
 
 /**
- * Runs {@link BatcherWorld}s with simulated threads, which switch at locks, at accesses to fields
- * and at calls of concurrent classes.
+ * Runs {@link BatcherWorld}s and the {@link BatcherScenario} with simulated threads, which switch
+ * at locks, at accesses to fields and at calls of concurrent classes.
  *
  * <p>The system property {@code interleavings.worlds} sets the number of worlds.
  */
@@ -65,6 +68,47 @@ class BatcherInterleavingTest {
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("java.lang.AssertionError: ")
         .satisfies(e -> System.out.println(e.getMessage()));
+  }
+
+  @Test
+  @LongSuite.Models
+  @DisplayName("Threads that submit, send and close have no race, lost wake-up or deadlock")
+  void scenarioHasNoRace() {
+    searchScenario(UNCHANGED);
+  }
+
+  static List<Arguments> races() {
+    String now = "long now = System.nanoTime();";
+    return List.of(
+        // A thread that has sent its own batch does not wake a lane for the items that have
+        // arrived.
+        arguments("try {\n      wakeLane();", "try {", "an actor still waits"),
+        // A thread checks whether the batcher is closed before it takes the lock.
+        arguments(now, now + " boolean closed = this.closed;", "an actor still waits"),
+        // The close wakes only one of the idle lanes.
+        arguments("changed.signalAll();", "changed.signal();", "all threads wait for each other"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("races")
+  @LongSuite.Models
+  @DisplayName("The same search finds each planted race")
+  void plantedRaceIsFound(String right, String wrong, String finding, @TempDir Path directory)
+      throws IOException {
+    ClassLoader classFiles =
+        PlantedFault.in("node/rpc/Batcher.java", right, wrong).classFiles(directory);
+
+    assertThatThrownBy(() -> searchScenario(classFiles))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(finding)
+        .satisfies(e -> System.out.println(e.getMessage()));
+  }
+
+  private static void searchScenario(ClassLoader classFiles) {
+    SimulationLoader loader = loader(classFiles);
+    for (long seed = 1; seed <= Integer.getInteger("interleavings.worlds", 10_000); seed++) {
+      loader.run(BatcherScenario.class, seed);
+    }
   }
 
   private static SimulationLoader loader(ClassLoader classFiles) {

@@ -1,7 +1,5 @@
 package toystore.node.rpc;
 
-import static toystore.tests.system.interleavings.RaceScenario.check;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,15 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.node.failure.OverloadedException;
-import toystore.tests.system.interleavings.Actors;
-import toystore.tests.system.interleavings.RaceScenario;
+import toystore.tests.support.simulation.RaceScenario;
 
 /**
  * Three threads give items to a {@link Batcher} with one or two lanes. In some variants, a fourth
  * thread closes the batcher. Each item must either be sent once and get its own answer, or be
  * refused and never be sent.
  */
-public final class BatcherScenario implements RaceScenario {
+public final class BatcherScenario extends RaceScenario {
   private static final int MAX_BATCH = 2;
 
   private final List<Integer> sent = new ArrayList<>();
@@ -27,14 +24,14 @@ public final class BatcherScenario implements RaceScenario {
   private boolean closes;
 
   @Override
-  public void run(Random random) throws InterruptedException {
+  protected void run(Random random) throws InterruptedException {
     lanes = 1 + random.nextInt(2);
     closes = random.nextBoolean();
     // No item may need the maximum delay, because each batch in flight ends at once.
     Duration maxDelay = Duration.ofMinutes(1);
     Batcher<Integer, Integer> batcher =
         new Batcher<>("lane", MAX_BATCH, 100, lanes, maxDelay, item -> true, this::send);
-    Actors.race(
+    race(
         () -> await(List.of(1, 2, 3), batcher.submitAll(List.of(1, 2, 3))),
         () -> await(List.of(4, 5), batcher.sendAll(List.of(4, 5))),
         () -> await(List.of(6), List.of(batcher.submit(6))),

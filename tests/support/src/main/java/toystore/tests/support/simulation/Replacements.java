@@ -32,6 +32,7 @@ final class Replacements {
           "java.util.concurrent.locks.Condition.awaitNanos",
           "java.util.concurrent.CompletableFuture.get/2",
           "java.util.concurrent.CompletableFuture.orTimeout",
+          "java.util.concurrent.ThreadLocalRandom.nextInt/1",
           "java.util.concurrent.ThreadLocalRandom.nextLong",
           "java.util.UUID.randomUUID",
           "java.time.LocalDateTime.now",

@@ -67,7 +67,7 @@ public final class SimulatedJdk {
   }
 
   public static void parkNanos(long nanos) {
-    Simulation.current().parkNanos(nanos);
+    Simulation.current().parkNanosOrLess(nanos);
   }
 
   // Monitors and locks
@@ -199,6 +199,10 @@ public final class SimulatedJdk {
                     }));
     var _ = future.whenComplete((result, e) -> timer.cancel());
     return future;
+  }
+
+  public static int nextInt(ThreadLocalRandom unused, int until) {
+    return Simulation.current().random().nextInt(until);
   }
 
   public static long nextLong(ThreadLocalRandom unused, long from, long until) {

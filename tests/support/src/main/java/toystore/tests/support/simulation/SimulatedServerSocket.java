@@ -56,6 +56,11 @@ public final class SimulatedServerSocket extends ServerSocket {
   }
 
   @Override
+  public boolean isClosed() {
+    return closed;
+  }
+
+  @Override
   public void close() {
     closed = true;
     network.stopListening(port, this);

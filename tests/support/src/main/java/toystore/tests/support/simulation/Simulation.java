@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +59,6 @@ public final class Simulation {
     }
   }
 
-  private static final StackWalker STACK = StackWalker.getInstance();
-
   private record Ready(SimulatedProcess process, Runnable task) {}
 
   private final Random random;
@@ -74,6 +73,14 @@ public final class Simulation {
   private @Nullable SimulatedProcess running;
   private @Nullable Throwable failure;
   private int preemptionsPer1000;
+  private int earlyReturnsPer1000;
+
+  /** The threads that have begun and not ended. */
+  private int begunThreads;
+
+  /** How long the thread that yields right now must wait before it is ready again. */
+  private long pauseNanos;
+
   private long now = 1_000_000_000;
   private long eventNumber;
   private long steps;
@@ -115,6 +122,11 @@ public final class Simulation {
     preemptionsPer1000 = per1000Locks;
   }
 
+  /** Sets how often {@link LockSupport#parkNanos} returns for no reason, as its contract allows. */
+  void returnEarly(int per1000Parks) {
+    earlyReturnsPer1000 = per1000Parks;
+  }
+
   /** The virtual time in nanoseconds, which is the same for all processes. */
   public long now() {
     return now;
@@ -144,11 +156,13 @@ public final class Simulation {
 
   private Runnable reporting(Runnable body) {
     return () -> {
+      begunThreads++;
       try {
         body.run();
       } catch (Throwable e) {
         fail(e);
       }
+      begunThreads--;
     };
   }
 
@@ -201,7 +215,10 @@ public final class Simulation {
   }
 
   void ready(SimulatedProcess process, Runnable task) {
-    if (process.suspended) {
+    if (pauseNanos > 0) {
+      var _ = after(pauseNanos, process, () -> ready(process, task));
+      pauseNanos = 0;
+    } else if (process.suspended) {
       process.suspendedTasks.add(task);
     } else if (process.alive) {
       ready.add(new Ready(process, task));
@@ -230,6 +247,12 @@ public final class Simulation {
       LockSupport.park();
       timer.cancel();
     }
+  }
+
+  /** Like {@link #parkNanos}, but sometimes returns early. */
+  void parkNanosOrLess(long nanos) {
+    boolean early = earlyReturnsPer1000 > 0 && random.nextInt(1000) < earlyReturnsPer1000;
+    parkNanos(early ? Math.min(nanos, random.nextInt(MAX_PREEMPTION_NANOS)) : nanos);
   }
 
   /** Waits for this time, even if the thread is interrupted. */
@@ -264,20 +287,21 @@ public final class Simulation {
     if (simulation != null
         && simulation.running != null
         && simulation.preemptionsPer1000 > 0
-        && simulation.random.nextInt(10_000) < simulation.preemptionsPer1000
-        && !initializesClass()) {
-      simulation.sleepUninterruptibly(simulation.random.nextInt(MAX_PREEMPTION_NANOS));
-      // Another thread may have tried to wake this thread meanwhile.
-      LockSupport.unpark(Thread.currentThread());
+        && simulation.random.nextInt(10_000) < simulation.preemptionsPer1000) {
+      simulation.pause(1 + simulation.random.nextInt(MAX_PREEMPTION_NANOS));
     }
   }
 
   /**
-   * Whether the current thread runs a static initializer. The JVM does not let a virtual thread
-   * leave its platform thread then, so the platform thread of the simulation would stop forever.
+   * Stops the current thread without parking it. A park would use up the wake-up of another thread,
+   * and a wake-up to make up for that would hide a lost one. In a static initializer, the JVM does
+   * not let a virtual thread leave its platform thread, so the thread continues at once.
    */
-  private static boolean initializesClass() {
-    return STACK.walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+  @SuppressWarnings("ThreadPriorityCheck") // the yield hands this thread to ready()
+  private void pause(long nanos) {
+    pauseNanos = nanos;
+    Thread.yield();
+    pauseNanos = 0;
   }
 
   // The scheduler
@@ -288,7 +312,16 @@ public final class Simulation {
    * @throws AssertionError if a thread has failed, or if no thread can ever run again
    */
   public void run() {
-    while (!ended && failure == null) {
+    runUntil(() -> ended);
+  }
+
+  /** Like {@link #run}, until no thread is left. */
+  void runUntilThreadsEnd() {
+    runUntil(() -> begunThreads == 0 && ready.isEmpty());
+  }
+
+  private void runUntil(BooleanSupplier done) {
+    while (!done.getAsBoolean() && failure == null) {
       if (current != this) {
         throw new IllegalStateException("another simulation has started in this JVM");
       }
