@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import toystore.catalog.product.SizeCheck;
-import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.AppliedProducts;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.TermsChange;
@@ -21,9 +21,9 @@ final class AdditionChecks {
   /** Held from the checks to the commit, so that each request sees what the others have added. */
   private final ReentrantLock adding = new ReentrantLock(true);
 
-  AdditionChecks(CatalogState state) {
-    this.lookalikes = new LookalikeCheck(state);
-    this.size = new SizeCheck(state::product, state::bytes);
+  AdditionChecks(AppliedProducts applied) {
+    this.lookalikes = new LookalikeCheck(applied);
+    this.size = new SizeCheck(applied::get, applied::bytes);
   }
 
   /**

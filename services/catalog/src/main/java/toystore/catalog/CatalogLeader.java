@@ -44,12 +44,14 @@ record CatalogLeader(
             "publisher", new ChangePublisher(caller, sessions, config.batch(), node.metrics()));
     CatalogProposer proposer = new CatalogProposer(replica.state(), replica.log());
     StockMetrics stock =
-        new StockMetrics(replica.state(), config.catalog().productMetrics(), node.metrics());
+        new StockMetrics(
+            replica.state().products(), config.catalog().productMetrics(), node.metrics());
     CatalogOpening opening =
         new CatalogOpening(
             replica.state(), proposer, publisher, sessions, firstProducts, stock::addNewProducts);
     AccountedOrders accounted = new AccountedOrders();
-    SaleClock clock = new SaleClock(replica.state(), proposer, System::currentTimeMillis);
+    SaleClock clock =
+        new SaleClock(replica.state().products(), proposer, System::currentTimeMillis);
     CatalogService service =
         new CatalogService(
             replica.state(), proposer, opening, publisher, accounted, clock, node.metrics());
@@ -91,7 +93,7 @@ record CatalogLeader(
   }
 
   NodeRoutes routes(StoreConfig config, RequestLog log) {
-    ProductViews views = new ProductViews(replica.state(), publisher);
+    ProductViews views = new ProductViews(replica.state().products(), publisher);
     NodeRoutes routes =
         new CatalogRoutes(
                 replica, service, opening, comparison, views, clock, sessions, config, log)
@@ -115,7 +117,7 @@ record CatalogLeader(
         metrics,
         "toystore.holds.open",
         "Holds that are neither settled nor released.",
-        state::openHolds);
+        state.holds()::openCount);
     Meters.gauge(
         metrics,
         "toystore.cache.sessions",

@@ -111,7 +111,7 @@ final class CatalogMaintenance implements AutoCloseable {
             REST,
             () ->
                 runAsLeader("logging sale times", clock::advance)
-                    && state.isDue(clock.nowMs() + REST.toMillis()));
+                    && state.products().isDue(clock.nowMs() + REST.toMillis()));
     clockTimer.start();
     every(settings.restockInterval(), "restocking", this::restock);
     Duration tenth = Collections.max(List.of(SHORTEST_PERIOD, settings.doubtAfter().dividedBy(10)));
@@ -120,7 +120,9 @@ final class CatalogMaintenance implements AutoCloseable {
             "doubtful-holds",
             Collections.min(List.of(RESOLVE_INTERVAL, tenth)),
             Collections.min(List.of(REST, tenth)),
-            () -> runAsLeader("resolving doubtful holds", this::resolve) && state.openHolds() > 0);
+            () ->
+                runAsLeader("resolving doubtful holds", this::resolve)
+                    && state.holds().openCount() > 0);
     resolveTimer.start();
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
     every(CONNECTIONS_INTERVAL, "keeping connections", publisher::keepConnections);
@@ -164,9 +166,12 @@ final class CatalogMaintenance implements AutoCloseable {
    */
   private void resolve() throws Exception {
     List<Hold.InDoubt> doubtful =
-        state.doubtful(
-            Math.max(service.doubtBeforeMs(), proposer.timeMs() - settings.doubtAfter().toMillis()),
-            MAX_DOUBTFUL);
+        state
+            .holds()
+            .doubtful(
+                Math.max(
+                    service.doubtBeforeMs(), proposer.timeMs() - settings.doubtAfter().toMillis()),
+                MAX_DOUBTFUL);
     if (doubtful.isEmpty()) {
       return;
     }

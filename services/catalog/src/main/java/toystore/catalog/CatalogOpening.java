@@ -120,7 +120,7 @@ final class CatalogOpening implements LeadershipListener {
   private synchronized void publishAndOpen(CompletableFuture<Void> leadership) {
     // A catalog that was deposed while it waited must wait again if it leads again.
     if (isCurrent(leadership)) {
-      publisher.publishAtOnce(ProductViews.toPublish(state.products()));
+      publisher.publishAtOnce(ProductViews.toPublish(state.products().all()));
       sessions.open();
       onOpen.run();
       leadership.complete(null);
@@ -132,7 +132,7 @@ final class CatalogOpening implements LeadershipListener {
    * leads. This method does not repeat a command that had an unknown outcome but was applied.
    */
   private void prepareProducts(CompletableFuture<Void> leadership) throws InterruptedException {
-    while ((state.isEmpty() || state.hasOldNames()) && isCurrent(leadership)) {
+    while ((state.isEmpty() || state.products().hasOldNames()) && isCurrent(leadership)) {
       try {
         if (state.isEmpty()) {
           importParts(firstProducts, leadership);

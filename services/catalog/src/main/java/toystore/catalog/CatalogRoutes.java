@@ -230,7 +230,9 @@ final class CatalogRoutes {
     awaitCurrent(request);
     String after = RequestParameters.afterName(request);
     List<Object> products =
-        views.page(after, limit, RowFilter.of(request, replica.state()::poolsAfter)).stream()
+        views
+            .page(after, limit, RowFilter.of(request, replica.state().products()::poolsAfter))
+            .stream()
             .map(product -> view(request, product))
             .toList();
     ApiResponses.sendData(request, response, products);
@@ -257,7 +259,7 @@ final class CatalogRoutes {
     boolean full = RequestParameters.wantsFullView(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE);
     List<ProductChanges.Listed> recorded =
-        replica.state().history(RequestParameters.after(request), full, limit).stream()
+        replica.state().file().history(RequestParameters.after(request), full, limit).stream()
             .map(row -> ProductChanges.Listed.of(row.recorded(), full ? row.changeId() : null))
             .toList();
     ApiResponses.sendData(request, response, recorded);
@@ -297,19 +299,19 @@ final class CatalogRoutes {
 
   private void edits(ServerRequest request, ServerResponse response) throws Exception {
     if (request.query().contains(OrderHead.GLANCE)) {
-      ApiResponses.sendJson(request, response, replica.state().mark(process));
+      ApiResponses.sendJson(request, response, replica.state().products().mark(process));
       return;
     }
     boolean known = process.toString().equals(RequestParameters.text(request, "process"));
     long after = known ? RequestParameters.after(request) : -1;
     readCheck.await();
-    ApiResponses.sendJson(request, response, replica.state().editsAfter(process, after));
+    ApiResponses.sendJson(request, response, replica.state().products().editsAfter(process, after));
   }
 
   private void holdStatus(ServerRequest request, ServerResponse response) throws Exception {
     UUID holdId = holdId(request.path().pathParameters().get("id"));
     replica.readGuard().awaitAllCommitted(timeout);
-    ApiResponses.sendJson(request, response, replica.state().holdStatus(holdId));
+    ApiResponses.sendJson(request, response, replica.state().holds().status(holdId));
   }
 
   private void fence(ServerRequest request, ServerResponse response) throws Exception {

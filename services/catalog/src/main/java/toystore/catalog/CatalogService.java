@@ -108,7 +108,7 @@ final class CatalogService {
     this.publisher = publisher;
     this.accounted = accounted;
     this.clock = clock;
-    this.additions = new AdditionChecks(state);
+    this.additions = new AdditionChecks(state.products());
     this.holdCounters =
         Map.of(
             Hold.Granted.class, holds(metrics, "granted"),
@@ -153,7 +153,8 @@ final class CatalogService {
   private CatalogCommand.Result decide(Hold.Batch batch) throws Exception {
     Set<String> expected = expectedToChange(batch.holds());
     if (expected.isEmpty() && batch.report().isEmpty() && !batch.holds().isEmpty()) {
-      CatalogCommand.Result refused = proof.by(() -> refuse(() -> state.refusals(batch.holds())));
+      CatalogCommand.Result refused =
+          proof.by(() -> refuse(() -> state.holds().refusals(batch.holds())));
       if (refused != null) {
         return refused;
       }
@@ -222,13 +223,13 @@ final class CatalogService {
       proposer.confirmLeadership();
       clock.advance();
     }
-    PoolChanges.Page page = state.poolChanges(since, UUID::randomUUID);
+    PoolChanges.Page page = state.products().poolChanges(since, UUID::randomUUID);
     if (!opening.isCurrent(leadership)) {
       throw new NotLeaderException(proposer.leader());
     }
     List<ProductRow> described =
         Stream.concat(page.rows().stream(), page.asked().stream())
-            .map(row -> state.product(row.name()))
+            .map(row -> state.products().get(row.name()))
             .flatMap(Stream::ofNullable)
             .toList();
     publisher.publish(ProductViews.toPublish(described), CatalogProposer.TIMEOUT);
@@ -244,8 +245,8 @@ final class CatalogService {
       if (!holds.isEmpty()) {
         clock.advance();
         // The first look is only a forecast, which spares other batches the proof of leadership.
-        if (released.isEmpty() && state.refusals(moves, holds) != null) {
-          result = proof.by(() -> refuse(() -> state.refusals(moves, holds)));
+        if (released.isEmpty() && state.holds().refusals(moves, holds) != null) {
+          result = proof.by(() -> refuse(() -> state.holds().refusals(moves, holds)));
         }
       }
       // Without an entry, no move is published beyond those that the sender knows of.
@@ -436,7 +437,7 @@ final class CatalogService {
     boolean any = false;
     List<ProductRow> empty;
     do {
-      empty = state.outOfStock(false, MAX_RESTOCKED);
+      empty = state.products().outOfStock(false, MAX_RESTOCKED);
       if (!empty.isEmpty()) {
         any |= restock(wanted, empty);
       }
@@ -445,11 +446,11 @@ final class CatalogService {
   }
 
   private void awaitLastHolds(Deadline deadline) throws InterruptedException {
-    for (ProductRow product : state.outOfStock(true, MAX_RESTOCKED)) {
+    for (ProductRow product : state.products().outOfStock(true, MAX_RESTOCKED)) {
       ProductRow now = product;
       while (now != null && now.onHand() == 0 && now.held() > 0 && !deadline.passed()) {
         deadline.pause(Duration.ofMillis(10));
-        now = state.product(product.name());
+        now = state.products().get(product.name());
       }
     }
   }
@@ -541,7 +542,7 @@ final class CatalogService {
     try {
       if (unpublished) {
         unpublished = false;
-        publisher.publish(ProductViews.toPublish(state.products()), CatalogProposer.TIMEOUT);
+        publisher.publish(ProductViews.toPublish(state.products().all()), CatalogProposer.TIMEOUT);
       }
     } catch (Exception e) {
       unpublished = true;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.AppliedProducts;
 import toystore.productfile.NameAppearance;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
@@ -13,10 +13,10 @@ import toystore.protocol.message.ProductChanges;
 
 /** Refuses new products and pools that look like others. */
 final class LookalikeCheck {
-  private final CatalogState state;
+  private final AppliedProducts applied;
 
-  LookalikeCheck(CatalogState state) {
-    this.state = state;
+  LookalikeCheck(AppliedProducts applied) {
+    this.applied = applied;
   }
 
   /** Throws an {@link ApiException} with status 409 if the changes do not pass. */
@@ -28,11 +28,11 @@ final class LookalikeCheck {
             .toList();
     Map<String, String> inRequest = new HashMap<>();
     for (String name : added) {
-      if (state.product(name) != null) {
+      if (applied.get(name) != null) {
         continue;
       }
       String earlier = inRequest.putIfAbsent(NameAppearance.ignoringCase(name), name);
-      String other = earlier == null ? state.lookalike(name) : earlier;
+      String other = earlier == null ? applied.lookalike(name) : earlier;
       // The state itself refuses a name that differs only in upper and lower case.
       if (other != null
           && !ProductName.ignoringCase(other).equals(ProductName.ignoringCase(name))) {
@@ -48,7 +48,7 @@ final class LookalikeCheck {
   }
 
   private boolean isPool(String name, List<ProductChanges.Change> changes) {
-    ProductRow known = state.product(name);
+    ProductRow known = applied.get(name);
     return known != null
         ? known.pool()
         : changes.stream()

@@ -191,7 +191,7 @@ final class OrderComparison implements LeadershipListener {
   }
 
   private void reportShortfalls() {
-    for (ProductRow product : state.products()) {
+    for (ProductRow product : state.products().all()) {
       Long units = product.shortfall();
       if (units != null) {
         LOG.log(
@@ -217,7 +217,7 @@ final class OrderComparison implements LeadershipListener {
       if (from == 0 && page.count() > ENOUGH && skipKnown(page.count())) {
         continue;
       }
-      List<OrdersSince.Sale> missing = state.notEnded(accounted.missing(page.sales()));
+      List<OrdersSince.Sale> missing = state.holds().notEnded(accounted.missing(page.sales()));
       long reached = from + page.sales().size();
       if (!missing.isEmpty()) {
         int found = service.account(missing, reached);
@@ -253,7 +253,7 @@ final class OrderComparison implements LeadershipListener {
     while (known < ENOUGH && from > 0) {
       from = Math.max(0, from - OrdersSince.MAX_SALES);
       List<OrdersSince.Sale> sales = fetch(from).sales();
-      known = state.notEnded(sales).isEmpty() ? known + sales.size() : 0;
+      known = state.holds().notEnded(sales).isEmpty() ? known + sales.size() : 0;
     }
     accounted.accountedBelow(from);
     return from > 0;

@@ -51,7 +51,7 @@ final class PoolRoutes {
     this.timeout = config.http().requestDeadline();
     this.nextOpening =
         new NextOpening(
-            replica.state()::nextOpening,
+            replica.state().products()::nextOpening,
             () -> replica.log().status().appliedIndex(),
             config.catalog().rehearseBefore());
     this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
@@ -94,15 +94,17 @@ final class PoolRoutes {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
     awaitCurrent();
     ApiResponses.sendData(
-        request, response, lengths.views(List.of(replica.state().pool(name, false))).getFirst());
+        request,
+        response,
+        lengths.views(List.of(replica.state().products().pool(name, false))).getFirst());
   }
 
   private void pools(ServerRequest request, ServerResponse response) throws Exception {
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
     String after = RequestParameters.afterName(request);
     awaitCurrent();
-    ProductRow last = after == null ? null : replica.state().pool(after, true);
-    RowFilter.Rows all = replica.state()::poolsAfter;
+    ProductRow last = after == null ? null : replica.state().products().pool(after, true);
+    RowFilter.Rows all = replica.state().products()::poolsAfter;
     List<ProductRow> pools = RowFilter.of(request, all).pools(all, last, limit);
     ApiResponses.sendData(request, response, lengths.views(pools));
   }
@@ -110,7 +112,7 @@ final class PoolRoutes {
   private void awaitCurrent() throws Exception {
     readCheck.await();
     // A catalog that has pools shows them also while no order leader can tell it the level.
-    if (replica.state().poolCount() == 0) {
+    if (replica.state().products().poolCount() == 0) {
       service.awaitLevel(FeatureLevel.POOLS);
     }
     clock.advance();

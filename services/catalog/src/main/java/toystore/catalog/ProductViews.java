@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.product.RowFilter;
-import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.AppliedProducts;
 import toystore.node.cache.ChangePublisher;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.FullProduct;
@@ -31,11 +31,11 @@ final class ProductViews {
    */
   private static final long UNCACHED = Long.MAX_VALUE;
 
-  private final CatalogState state;
+  private final AppliedProducts applied;
   private final ChangePublisher publisher;
 
-  ProductViews(CatalogState state, ChangePublisher publisher) {
-    this.state = state;
+  ProductViews(AppliedProducts applied, ChangePublisher publisher) {
+    this.applied = applied;
     this.publisher = publisher;
   }
 
@@ -99,7 +99,7 @@ final class ProductViews {
     List<Shown> page = new ArrayList<>();
     int place = place(after);
     while (page.size() < limit) {
-      List<ProductRow> rows = filter.page(state::productsAfter, place, limit - page.size());
+      List<ProductRow> rows = filter.page(applied::after, place, limit - page.size());
       if (rows.isEmpty()) {
         break;
       }
@@ -119,7 +119,7 @@ final class ProductViews {
     if (name == null) {
       return -1;
     }
-    ProductRow last = state.product(name);
+    ProductRow last = applied.get(name);
     if (last == null || last.pool()) {
       throw ApiException.notFound("product not found", name, null);
     }
@@ -147,6 +147,6 @@ final class ProductViews {
   }
 
   private EffectiveProduct applied(String name) {
-    return requireNonNull(state.effective(name));
+    return requireNonNull(applied.effective(name));
   }
 }

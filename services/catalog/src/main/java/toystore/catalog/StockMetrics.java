@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.AppliedProducts;
 import toystore.node.metrics.Meters;
 
 /**
@@ -15,7 +15,7 @@ import toystore.node.metrics.Meters;
  * gauge as a time series of its own.
  */
 final class StockMetrics {
-  private final CatalogState state;
+  private final AppliedProducts applied;
   private final int maxProducts;
   private final MeterRegistry metrics;
 
@@ -29,18 +29,18 @@ final class StockMetrics {
   private int last = -1;
 
   /** Registers the gauge for the number of products. */
-  StockMetrics(CatalogState state, int maxProducts, MeterRegistry metrics) {
-    this.state = state;
+  StockMetrics(AppliedProducts applied, int maxProducts, MeterRegistry metrics) {
+    this.applied = applied;
     this.maxProducts = maxProducts;
     this.metrics = metrics;
-    Meters.gauge(metrics, "toystore.products", "Products in the catalog.", state::productCount);
+    Meters.gauge(metrics, "toystore.products", "Products in the catalog.", applied::count);
   }
 
   /** Registers gauges for the products and pools that were added since the last call. */
   synchronized void addNewProducts() {
     List<ProductRow> rows;
     do {
-      rows = state.productsAfter(last, maxProducts - products);
+      rows = applied.after(last, maxProducts - products);
       for (ProductRow row : rows) {
         if (!row.pool()) {
           gauge(row.name(), "on_hand", ProductRow::onHand);
@@ -53,7 +53,7 @@ final class StockMetrics {
       }
     } while (!rows.isEmpty());
     // A pool that was retired can return to its place, so the search begins at the first.
-    for (ProductRow pool : state.poolsAfter(-1, maxProducts)) {
+    for (ProductRow pool : applied.poolsAfter(-1, maxProducts)) {
       if (pools.size() < maxProducts && pools.add(pool.name())) {
         poolGauge(pool.name(), "free", ProductRow::onHand);
         poolGauge(pool.name(), "reserved", ProductRow::reservedUnits);
@@ -87,7 +87,7 @@ final class StockMetrics {
   }
 
   private double current(String name, ToLongFunction<ProductRow> value) {
-    ProductRow product = state.product(name);
+    ProductRow product = applied.get(name);
     return product == null ? 0 : value.applyAsLong(product);
   }
 }

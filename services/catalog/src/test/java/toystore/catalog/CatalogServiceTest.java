@@ -296,7 +296,7 @@ class CatalogServiceTest {
             catalogOpening,
             changePublisher,
             accounted,
-            new SaleClock(stock, proposer, wallMs::get),
+            new SaleClock(stock.products(), proposer, wallMs::get),
             metrics);
     soon().until(raft::leads);
     // The catalog has no products, so it does not wait for leases.
@@ -383,7 +383,7 @@ class CatalogServiceTest {
   }
 
   private long onHand() {
-    return Objects.requireNonNull(state).products().stream()
+    return Objects.requireNonNull(state).products().all().stream()
         .filter(p -> p.name().equals("Tux"))
         .findFirst()
         .orElseThrow()
@@ -713,7 +713,7 @@ class CatalogServiceTest {
     restartWith(items);
 
     assertThat(service().restock(7, Duration.ZERO)).isTrue();
-    assertThat(Objects.requireNonNull(state).products())
+    assertThat(Objects.requireNonNull(state).products().all())
         .hasSize(2_500)
         .allMatch(product -> product.onHand() == 7);
     assertThat(Objects.requireNonNull(publisher().product("Toy 2499")).product().quantity())
@@ -816,7 +816,7 @@ class CatalogServiceTest {
           .hasMessageContaining("look the same")
           .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(409));
     }
-    assertThat(Objects.requireNonNull(state).productCount()).isEqualTo(4);
+    assertThat(Objects.requireNonNull(state).products().count()).isEqualTo(4);
     edit(ProductChanges.Action.RETIRE, "Day pass", "Day\u00a0pass");
     edit(ProductChanges.Action.ADD, "Day pass", "Day\u00a0pass", "Daypass");
     assertGranted(hold("Day\u00a0pass", 10), 4);
@@ -1092,7 +1092,7 @@ class CatalogServiceTest {
             new ProductCsv.Item("Tux", new Price(1599), 100),
             item("Fox", false, IN_HALL),
             item("Hall", true, TermsChange.NONE)));
-    ProductViews views = new ProductViews(Objects.requireNonNull(state), publisher());
+    ProductViews views = new ProductViews(Objects.requireNonNull(state).products(), publisher());
     var _ = holdWithPools();
     startFrontEnd();
     var joins =
@@ -1103,7 +1103,10 @@ class CatalogServiceTest {
             () -> service().edit(new ProductChanges(Uuids.fresh(), "ada", List.of(joins)), false));
     Invalidation invalidation = next();
     soon()
-        .until(() -> Objects.requireNonNull(Objects.requireNonNull(state).product("Tux")).shared());
+        .until(
+            () ->
+                Objects.requireNonNull(Objects.requireNonNull(state).products().get("Tux"))
+                    .shared());
     assertThat(views.product("Tux").product().product().quantity()).isEqualTo(100);
     invalidation.acknowledge();
     assertThat(edit).succeedsWithin(SOON);

@@ -216,7 +216,7 @@ class OrderComparisonTest {
             opening,
             changes,
             accounted,
-            new SaleClock(stock, proposer, () -> 0),
+            new SaleClock(stock.products(), proposer, () -> 0),
             metrics);
     service = operations;
     StoreConfig config = StoreConfig.load(null);

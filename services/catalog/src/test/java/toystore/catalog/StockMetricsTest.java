@@ -61,7 +61,7 @@ class StockMetricsTest {
               database,
               new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000),
               new NoOtherCatalogs());
-      StockMetrics stock = new StockMetrics(state, 2, metrics);
+      StockMetrics stock = new StockMetrics(state.products(), 2, metrics);
       state.apply(new LogPosition(1, 1), pools("Hall").encode());
       state.apply(new LogPosition(1, 2), addition("Tux").encode());
       stock.addNewProducts();

@@ -34,7 +34,7 @@ public final class CatalogCatchUp implements OtherCatalogs {
 
   /** The response to a request for the rows that follow a given key. */
   public static CatalogPage page(CatalogState state, EndedHoldKey after) {
-    return state.missedAfter(after, MissedStateFetcher.PAGE_ROWS);
+    return state.file().missedAfter(after, MissedStateFetcher.PAGE_ROWS);
   }
 
   @Override
@@ -50,7 +50,7 @@ public final class CatalogCatchUp implements OtherCatalogs {
   /** The response to a request for the changes after a number, up to an index of the log. */
   public static Object changes(CatalogState state, long after, long maxLogIndex) {
     // A change with the most pools has 10 kB, so these pages have fewer rows than others.
-    return new Changes(state.changesAfter(after, maxLogIndex, ApiPaths.PRODUCT_PAGE));
+    return new Changes(state.file().changesAfter(after, maxLogIndex, ApiPaths.PRODUCT_PAGE));
   }
 
   @Override

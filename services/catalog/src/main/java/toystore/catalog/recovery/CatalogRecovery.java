@@ -46,7 +46,8 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
     check(state, true);
     RecoveryFiles.Sales sales = files.sales();
     List<String> warnings = new ArrayList<>();
-    List<ProductRow> products = recounted(state.products(), state.followed(), sales, warnings::add);
+    List<ProductRow> products =
+        recounted(state.products().all(), state.followed(), sales, warnings::add);
     warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
     files.warn(warnings);
     state.replaceStock(term, products, sales.orders(), sales.records());

@@ -181,7 +181,7 @@ class CatalogAgreementTest {
           new LogPosition(1, 1),
           new CatalogRowChange.Time(
               0, CatalogStateMachine.RESTORED_HORIZON_MS, 0, leader.state.followed()),
-          new CatalogRowChange.Replaced(leader.state.products(), List.of()),
+          new CatalogRowChange.Replaced(leader.state.products().all(), List.of()),
           List.of());
     }
 
@@ -206,18 +206,24 @@ class CatalogAgreementTest {
   /** The rows, and the answers of each index that a catalog keeps in memory. */
   private static Map<String, Object> facts(CatalogState state) {
     Map<String, Object> facts = new LinkedHashMap<>();
-    facts.put("rows", state.products());
-    facts.put("bytes", state.bytes());
-    facts.put("pools", state.poolsAfter(-1, 100));
-    facts.put("sold out", state.outOfStock(false, 100));
-    facts.put("holds", Set.copyOf(state.doubtful(Long.MAX_VALUE, 1_000)));
+    facts.put("rows", state.products().all());
+    facts.put("bytes", state.products().bytes());
+    facts.put("pools", state.products().poolsAfter(-1, 100));
+    facts.put("sold out", state.products().outOfStock(false, 100));
+    facts.put("holds", Set.copyOf(state.holds().doubtful(Long.MAX_VALUE, 1_000)));
     facts.put("cursors", List.of(state.followed(), state.ordersBelow(), state.logTimeMs()));
     facts.put("stage", List.of(state.isEmpty(), state.isJustRestored()));
-    facts.put("times", List.of(state.isDue(1_050), state.nextOpening(Long.MAX_VALUE)));
+    facts.put(
+        "times",
+        List.of(state.products().isDue(1_050), state.products().nextOpening(Long.MAX_VALUE)));
     var all = new PoolChanges.Since(null, 0, false, List.of(), false, null);
-    facts.put("shared", Set.copyOf(state.poolChanges(all, Uuids::fresh).rows()));
+    facts.put("shared", Set.copyOf(state.products().poolChanges(all, Uuids::fresh).rows()));
     for (String name : Stream.concat(PRODUCTS.stream(), POOLS.stream()).toList()) {
-      facts.put(name, state.effective(name) + ", which looks like " + state.lookalike(name));
+      facts.put(
+          name,
+          state.products().effective(name)
+              + ", which looks like "
+              + state.products().lookalike(name));
     }
     return facts;
   }

@@ -245,11 +245,11 @@ final class CatalogFixture implements AutoCloseable {
   }
 
   ProductRow row(String name) {
-    return requireNonNull(state.product(name));
+    return requireNonNull(state.products().get(name));
   }
 
   EffectiveProduct seen(String name) {
-    return requireNonNull(state.effective(name));
+    return requireNonNull(state.products().effective(name));
   }
 
   /** The units on hand, held, reserved and sold. */

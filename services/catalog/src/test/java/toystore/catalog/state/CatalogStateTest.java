@@ -224,7 +224,7 @@ class CatalogStateTest {
     catalog().apply(products(10));
     catalog().apply(products(99));
 
-    assertThat(catalog().state.products())
+    assertThat(catalog().state.products().all())
         .extracting(ProductRow::name)
         .containsExactlyElementsOf(NAMES);
     assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 10, 0, 0, 1));
@@ -239,7 +239,7 @@ class CatalogStateTest {
   }
 
   private List<String> listing() {
-    return catalog().state.products().stream().map(ProductRow::name).toList();
+    return catalog().state.products().all().stream().map(ProductRow::name).toList();
   }
 
   @Test
@@ -288,10 +288,12 @@ class CatalogStateTest {
   void productsAreListedInPages() {
     catalog().apply(part(5, 0, "A", "B", "C", "D", "E"));
 
-    assertThat(catalog().state.productsAfter(-1, 2)).extracting("name").containsExactly("A", "B");
-    assertThat(catalog().state.productsAfter(1, 2)).extracting("name").containsExactly("C", "D");
-    assertThat(catalog().state.productsAfter(3, 2)).extracting("name").containsExactly("E");
-    assertThat(catalog().state.productsAfter(4, 2)).isEmpty();
+    assertThat(catalog().state.products().after(-1, 2))
+        .extracting("name")
+        .containsExactly("A", "B");
+    assertThat(catalog().state.products().after(1, 2)).extracting("name").containsExactly("C", "D");
+    assertThat(catalog().state.products().after(3, 2)).extracting("name").containsExactly("E");
+    assertThat(catalog().state.products().after(4, 2)).isEmpty();
   }
 
   @Test
@@ -322,8 +324,8 @@ class CatalogStateTest {
 
     CatalogState after = reopen().state;
     assertThat(after.report()).isEqualTo(before);
-    assertThat(after.openHolds()).isEqualTo(2);
-    assertThat(after.doubtful(NOW + 1, 10)).containsExactly(inDoubt(id(2)), inDoubt(id(3)));
+    assertThat(after.holds().openCount()).isEqualTo(2);
+    assertThat(after.holds().doubtful(NOW + 1, 10)).containsExactly(inDoubt(id(2)), inDoubt(id(3)));
     assertThat(after.logTimeMs()).isEqualTo(NOW);
     assertThat(after.recoveredPosition()).isEqualTo(new LogPosition(1, 4));
     assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 5, 2, 3, 3));
@@ -360,7 +362,7 @@ class CatalogStateTest {
     for (boolean restarted : List.of(false, true)) {
       Open same = restarted ? reopen() : catalog();
       assertThat(List.of(id(1), id(2), id(3), id(4)))
-          .extracting(same.state::holdStatus)
+          .extracting(same.state.holds()::status)
           .containsExactly(
               new HoldStatus(id(1), HoldStatus.State.SETTLED, 4L),
               new HoldStatus(id(2), HoldStatus.State.RELEASED, 5L),
@@ -406,7 +408,7 @@ class CatalogStateTest {
       CatalogCommand.Result result = catalog().apply(change(List.of(hold), List.of(), List.of()));
       assertThat(result.visible().get("Tux"))
           .as("after a repetition, and after a refusal")
-          .isEqualTo(catalog().state.products().getFirst());
+          .isEqualTo(catalog().state.products().all().getFirst());
     }
     assertThat(
             catalog()
@@ -438,7 +440,7 @@ class CatalogStateTest {
     assertThat(catalog().apply(edit(3, Action.ADD, "Tux")).refusal()).isNotNull();
 
     catalog().state.persist().join();
-    assertThat(catalog().state.changesAfter(-1, Long.MAX_VALUE, 10))
+    assertThat(catalog().state.file().changesAfter(-1, Long.MAX_VALUE, 10))
         .extracting(row -> row.recorded().change().name() + " " + row.recorded().version())
         .containsExactly("Tux 2", "Fox 2");
   }
@@ -460,7 +462,7 @@ class CatalogStateTest {
     catalog().apply(edit(3, Action.RETIRE, "Tux"));
     assertThat(catalog().apply(edit(4, Action.ADD, "tux")).refusal()).isNotNull();
     assertThat(catalog().apply(edit(5, Action.ADD, "Tux", "Owl")).refusal()).isNull();
-    assertThat(catalog().state.products())
+    assertThat(catalog().state.products().all())
         .extracting(ProductRow::name)
         .hasSize(NAMES.size() + 1)
         .contains("Tux", "Owl");
@@ -483,7 +485,7 @@ class CatalogStateTest {
     catalog().apply(edit(3, Action.ADD, "Tux"));
     assertThat(catalog().hold(id(3), "Tux", 1)).isInstanceOf(Hold.Granted.class);
     assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1799, 10, 4, 1, 5, 5));
-    assertThat(catalog().state.products()).extracting(ProductRow::name).isEqualTo(NAMES);
+    assertThat(catalog().state.products().all()).extracting(ProductRow::name).isEqualTo(NAMES);
   }
 
   @Test
@@ -492,7 +494,7 @@ class CatalogStateTest {
     catalog().apply(products(5));
     catalog().hold(id(1), "Tux", 5);
     catalog().hold(id(2), "Fox", 4);
-    assertThat(catalog().state.outOfStock(true, 9))
+    assertThat(catalog().state.products().outOfStock(true, 9))
         .extracting(ProductRow::name)
         .containsExactly("Tux");
     assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 100, 9, true)).visible()).isEmpty();
@@ -502,8 +504,8 @@ class CatalogStateTest {
     assertThat(result.visible()).containsOnlyKeys("Tux");
     assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 105, 100, 5, 0, 3));
     assertThat(catalog().stock("Fox").onHand()).isEqualTo(1);
-    assertThat(catalog().state.outOfStock(true, 9)).isEmpty();
-    assertThat(catalog().state.outOfStock(false, 9)).isEmpty();
+    assertThat(catalog().state.products().outOfStock(true, 9)).isEmpty();
+    assertThat(catalog().state.products().outOfStock(false, 9)).isEmpty();
     assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 100, 9)).visible()).isEmpty();
   }
 
@@ -521,9 +523,9 @@ class CatalogStateTest {
                   0));
     }
 
-    assertThat(catalog().state.doubtful(NOW + 3, 2))
+    assertThat(catalog().state.holds().doubtful(NOW + 3, 2))
         .containsExactly(inDoubt(id(0)), inDoubt(id(1)));
-    assertThat(catalog().state.doubtful(NOW + 3, 9))
+    assertThat(catalog().state.holds().doubtful(NOW + 3, 9))
         .containsExactly(inDoubt(id(0)), inDoubt(id(1)), inDoubt(id(2)));
   }
 
@@ -544,7 +546,7 @@ class CatalogStateTest {
         .singleElement()
         .asString()
         .contains(id(2).toString());
-    assertThat(catalog().state.doubtful(NOW + 1, 9)).containsExactly(inDoubt(id(3)));
+    assertThat(catalog().state.holds().doubtful(NOW + 1, 9)).containsExactly(inDoubt(id(3)));
   }
 
   @Test
@@ -712,14 +714,14 @@ class CatalogStateTest {
   void productsOfAnOlderVersionGetCanonicalNames() {
     importOfAnOlderVersion("Ba\u0308r", "Tux ", "Tux", "\u00a0Fox", "Fox ");
     catalog().hold(id(1), "Ba\u0308r", 3);
-    assertThat(reopen().state.hasOldNames()).isTrue();
+    assertThat(reopen().state.products().hasOldNames()).isTrue();
     catalog().apply(new CatalogCommand.Rename(NOW));
 
     for (int restart = 0; restart < 2; restart++) {
       assertThat(listing())
           .as("no two products get the same name")
           .containsExactly("Bär", "Tux ", "Tux", "Fox", "Fox ");
-      assertThat(catalog().state.hasOldNames()).isFalse();
+      assertThat(catalog().state.products().hasOldNames()).isFalse();
       assertThat(catalog().stock("Bär").held()).isEqualTo(3);
       reopen();
     }
@@ -771,9 +773,10 @@ class CatalogStateTest {
     Stock.Report before = catalog().state.report();
 
     assertThat(reopen().state.report()).isEqualTo(before);
-    assertThat(catalog().state.doubtful(NOW + 1, 9)).containsExactly(new Hold.InDoubt(id(1), null));
+    assertThat(catalog().state.holds().doubtful(NOW + 1, 9))
+        .containsExactly(new Hold.InDoubt(id(1), null));
     catalog().hold(id(2), "Tux", 1);
-    assertThat(reopen().state.doubtful(NOW + 1, 9))
+    assertThat(reopen().state.holds().doubtful(NOW + 1, 9))
         .containsExactly(new Hold.InDoubt(id(1), null), inDoubt(id(2)));
   }
 
@@ -783,7 +786,8 @@ class CatalogStateTest {
     catalog().apply(products(10));
     catalog().apply(change(List.of(new Hold(id(1), "Tux", 2, null)), List.of(), List.of()));
 
-    assertThat(reopen().state.doubtful(NOW + 1, 9)).containsExactly(new Hold.InDoubt(id(1), null));
+    assertThat(reopen().state.holds().doubtful(NOW + 1, 9))
+        .containsExactly(new Hold.InDoubt(id(1), null));
   }
 
   @Test
@@ -807,7 +811,7 @@ class CatalogStateTest {
       }
     }
     Stock.Report expected = catalog().state.report();
-    List<Hold.InDoubt> expectedHolds = catalog().state.doubtful(Long.MAX_VALUE, 10_000);
+    List<Hold.InDoubt> expectedHolds = catalog().state.holds().doubtful(Long.MAX_VALUE, 10_000);
     assertThat(expected.stock()).allMatch(s -> s.stocked() == s.onHand() + s.held() + s.sold());
     assertThat(crashed).isNotEmpty();
 
@@ -817,7 +821,7 @@ class CatalogStateTest {
           assertThat(replay.apply(commands.get(i))).as("seed " + seed).isEqualTo(results.get(i));
         }
         assertThat(replay.state.report()).as("seed " + seed).isEqualTo(expected);
-        assertThat(replay.state.doubtful(Long.MAX_VALUE, 10_000))
+        assertThat(replay.state.holds().doubtful(Long.MAX_VALUE, 10_000))
             .containsExactlyInAnyOrderElementsOf(expectedHolds);
       }
     }
@@ -876,8 +880,8 @@ class CatalogStateTest {
     catalog().applyFrom(randomCommands(new Random(3), 100), 99);
     catalog().state.persist().join();
     EndedHoldKey start = EndedHoldKey.after(-1);
-    CatalogPage part = catalog().state.missedAfter(start, 2);
-    CatalogPage whole = catalog().state.missedAfter(start, 10_000);
+    CatalogPage part = catalog().state.file().missedAfter(start, 2);
+    CatalogPage whole = catalog().state.file().missedAfter(start, 10_000);
 
     assertThat(part.complete()).isFalse();
     assertThat(whole.complete()).isTrue();
@@ -923,7 +927,7 @@ class CatalogStateTest {
                 if (++fetched[0] == 3) {
                   throw new IOException("the leader died");
                 }
-                return catalog().state.missedAfter(after, 1);
+                return catalog().state.file().missedAfter(after, 1);
               });
       try (Open follower = new Open(file, interrupted)) {
         follower.applyFrom(log, behind);
@@ -956,7 +960,7 @@ class CatalogStateTest {
               follower
                   .getFirst()
                   .applyFrom(log, (int) follower.getFirst().state.recoveredPosition().index() + 9);
-              return catalog().state.missedAfter(after, 5);
+              return catalog().state.file().missedAfter(after, 5);
             });
     try (Open late = new Open(directory.resolve("late"), overtakenByTheLog)) {
       follower.add(late);
@@ -1003,7 +1007,7 @@ class CatalogStateTest {
           @Override
           public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
               throws IOException {
-            assertThat(follower.getFirst().state.changesAfter(-1, maxLogIndex, 99))
+            assertThat(follower.getFirst().state.file().changesAfter(-1, maxLogIndex, 99))
                 .hasSize((int) after + 1);
             if (after + 1 == 2L * pages) {
               throw new IOException("planted");
@@ -1023,7 +1027,7 @@ class CatalogStateTest {
     try (Open late = new Open(file, watched)) {
       follower.add(late);
       if (pages < Integer.MAX_VALUE) {
-        assertThat(late.state.history(-1, true, 99)).hasSize(1);
+        assertThat(late.state.file().history(-1, true, 99)).hasSize(1);
       } else {
         var _ = late.state.install("catalog-3");
       }
@@ -1032,7 +1036,7 @@ class CatalogStateTest {
       late.applyFrom(log, log.size() - 1);
       catalog().applyFrom(log, log.size() - 1);
       assertThat(late.rows()).isEqualTo(catalog().rows());
-      assertThat(late.state.history(0, false, 99))
+      assertThat(late.state.file().history(0, false, 99))
           .map(row -> row.recorded().number())
           .containsExactly(2L, 4L, 6L, 8L);
     }
@@ -1055,14 +1059,14 @@ class CatalogStateTest {
     reopen().apply(log.get(2));
     catalog().apply(edit(9, Action.PRICE, "Tux"));
     catalog().state.persist().join();
-    assertThat(catalog().state.history(2, false, 3))
+    assertThat(catalog().state.file().history(2, false, 3))
         .map(row -> row.recorded().number())
         .containsExactly(4L, 6L, 8L);
   }
 
   /** Another catalog, which sends its state in pages. */
   static OtherCatalogs from(CatalogState source, int pageSize) {
-    return from(source, (leader, after) -> source.missedAfter(after, pageSize));
+    return from(source, (leader, after) -> source.file().missedAfter(after, pageSize));
   }
 
   private static OtherCatalogs from(
@@ -1077,7 +1081,7 @@ class CatalogStateTest {
       public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
           throws IOException {
         CatalogCatchUp.Changes page =
-            new CatalogCatchUp.Changes(source.changesAfter(after, maxLogIndex, 2));
+            new CatalogCatchUp.Changes(source.file().changesAfter(after, maxLogIndex, 2));
         return MessageCodec.fromCbor(MessageCodec.toCbor(page), CatalogCatchUp.Changes.class)
             .rows();
       }
@@ -1258,7 +1262,7 @@ class CatalogStateTest {
               new Stock("Tux", 1599, 100, 76, 0, 24, 9 + CatalogBackup.VERSIONS_AFTER_BACKUP),
               new Stock("Owl", 299, 7, 6, 0, 1, 4 + CatalogBackup.VERSIONS_AFTER_BACKUP, true),
               new Stock("Fox", 99, 5, 5, 0, 0, 1 + CatalogBackup.VERSIONS_AFTER_BACKUP));
-      assertThat(restored.state.changesAfter(-1, 20, 2_000))
+      assertThat(restored.state.file().changesAfter(-1, 20, 2_000))
           .extracting(ProductChangeRow::recorded)
           .isEqualTo(changes);
 
@@ -1277,10 +1281,10 @@ class CatalogStateTest {
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("editsKeepACopyCurrent: -Dseed=" + seed);
     CatalogState state = catalog().state;
-    CatalogEdits copy = state.editsAfter(id(0), -1);
+    CatalogEdits copy = state.products().editsAfter(id(0), -1);
     for (CatalogCommand command : randomCommands(new Random(seed), 300)) {
       var _ = catalog().apply(command);
-      CatalogEdits next = state.editsAfter(id(0), copy.mark().edits());
+      CatalogEdits next = state.products().editsAfter(id(0), copy.mark().edits());
       if (command instanceof CatalogCommand.Change) {
         assertThat(next.rows()).isEmpty();
         assertThat(next.mark()).isEqualTo(copy.mark());

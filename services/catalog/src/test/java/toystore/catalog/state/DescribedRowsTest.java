@@ -95,12 +95,13 @@ class DescribedRowsTest {
   }
 
   private RowFilter filter(DateFilter dates) {
-    return new RowFilter(List.of(), null, null, new DatedRows(dates, catalog.state::poolsAfter));
+    return new RowFilter(
+        List.of(), null, null, new DatedRows(dates, catalog.state.products()::poolsAfter));
   }
 
   private List<String> twoPools(DateFilter dates, @Nullable String after) {
     return filter(dates)
-        .pools(catalog.state::poolsAfter, after == null ? null : catalog.row(after), 2)
+        .pools(catalog.state.products()::poolsAfter, after == null ? null : catalog.row(after), 2)
         .stream()
         .map(ProductRow::name)
         .toList();
@@ -120,7 +121,7 @@ class DescribedRowsTest {
     DateFilter undated = new DateFilter(false, null, null);
     assertThat(twoPools(undated, null)).containsExactly("Box");
 
-    RowFilter.Rows rows = catalog.state::productsAfter;
+    RowFilter.Rows rows = catalog.state.products()::after;
     assertThat(filter(undated).page(rows, -1, 9)).map(ProductRow::name).containsExactly("Mug");
     assertThat(filter(new DateFilter(null, 500L, 501L)).page(rows, -1, 9))
         .map(ProductRow::name)

@@ -75,7 +75,7 @@ class PoolStockTest {
       "A basket is added up for each pool, takes all or none, and a short pool blocks only its products")
   void allOrNone() {
     assertThat(catalog.hold("Tux:1 Adult:3 Family:2").denied()).isEqualTo(lacks("Hall", 11, 10));
-    assertThat(catalog.state.openHolds()).isZero();
+    assertThat(catalog.state.holds().openCount()).isZero();
 
     var held = catalog.hold("Tux:1 Adult:2 Family:2");
     assertThat(held.shares())

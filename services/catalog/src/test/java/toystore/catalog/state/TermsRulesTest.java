@@ -50,7 +50,7 @@ class TermsRulesTest {
       "A change that breaks a rule is refused with its reason, and its request changes nothing")
   void refusals() {
     catalog.edit("add-pool Tent 1, add Camper 1 uses=Tent:1, retire Camper, retire Tent");
-    List<ProductRow> before = catalog.state.products();
+    List<ProductRow> before = catalog.state.products().all();
 """
 add-pool Hall 1                        | 409 the pool 'Hall' exists
 add-pool hall 1                        | 409 the catalog contains 'Hall'
@@ -101,12 +101,12 @@ adjust Bar -6                          | 409 has only 5 units
                   .contains(line[1].substring(4));
             });
     assertThat(catalog.tryEdit("retire Bar").reason()).isEqualTo(Refusal.Reason.IN_USE);
-    assertThat(catalog.state.products()).isEqualTo(before);
+    assertThat(catalog.state.products().all()).isEqualTo(before);
 
     catalog.edit("add-pool Tent 2, add Camper 1, set Adult uses=Hall:1");
     catalog.edit("retire Bar");
     assertThat(catalog.seen("Camper").quantity()).isEqualTo(2);
-    assertThat(catalog.state.poolsAfter(-1, 9))
+    assertThat(catalog.state.products().poolsAfter(-1, 9))
         .extracting(ProductRow::name)
         .containsExactly("Hall", "Tent");
   }
@@ -128,8 +128,8 @@ adjust Bar -6                          | 409 has only 5 units
     catalog.passTo(2499);
     assertThat(catalog.hold("Tux:1 Adult:99").denied())
         .isEqualTo(new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, "Adult", 2500L));
-    assertThat(catalog.state.isDue(2499)).isFalse();
-    assertThat(catalog.state.isDue(2500)).isTrue();
+    assertThat(catalog.state.products().isDue(2499)).isFalse();
+    assertThat(catalog.state.products().isDue(2500)).isTrue();
     catalog.passTo(2500);
     assertThat(catalog.seen("Adult").version()).isEqualTo(version);
     catalog.passTo(2999);
@@ -148,7 +148,7 @@ adjust Bar -6                          | 409 has only 5 units
             FullProduct::opensAt,
             FullProduct::closesAt)
         .containsExactly(SaleState.CLOSED, 3L, 2L, "1970-01-01T00:00:02.500Z", null);
-    assertThat(catalog.state.isDue(Long.MAX_VALUE)).isFalse();
+    assertThat(catalog.state.products().isDue(Long.MAX_VALUE)).isFalse();
     assertThat(openings()).as("without a queue").isZero();
   }
 
@@ -175,24 +175,24 @@ adjust Bar -6                          | 409 has only 5 units
     catalog.edit("set Hall opens=none, add-pool Yard 1 queue=true opens=1");
     assertThat(openings()).isEqualTo(2);
     assertThat(catalog.row("Yard").saleTerms().openings()).as("it starts open").isZero();
-    assertThat(catalog.state.isDue(Long.MAX_VALUE)).isFalse();
+    assertThat(catalog.state.products().isDue(Long.MAX_VALUE)).isFalse();
   }
 
   @Test
   @DisplayName(
       "Terms and their history survive a restart, after which a sale that is over never opens")
   void restart() {
-    List<ProductRow> before = catalog.state.products();
+    List<ProductRow> before = catalog.state.products().all();
     catalog.close();
     try (CatalogFixture again = new CatalogFixture(directory.resolve("catalog"))) {
-      assertThat(again.state.products()).isEqualTo(before);
+      assertThat(again.state.products().all()).isEqualTo(before);
       assertThat(again.tryEdit("retire Bar").reason()).isEqualTo(Refusal.Reason.IN_USE);
-      assertThat(again.state.history(-1, false, 1))
+      assertThat(again.state.file().history(-1, false, 1))
           .extracting(row -> row.recorded().change())
           .containsExactly(CatalogFixture.change("add Adult 9 uses=Hall:1+Bar:1"));
       assertThat(
               ProductChanges.Listed.of(
-                  again.state.history(-1, true, 1).getFirst().recorded(), null))
+                  again.state.file().history(-1, true, 1).getFirst().recorded(), null))
           .extracting(
               ProductChanges.Listed::action,
               ProductChanges.Listed::pool,
@@ -214,7 +214,7 @@ adjust Bar -6                          | 409 has only 5 units
         CatalogPage.at(
             new LogPosition(1, 5),
             new CatalogRowChange.Time(0, CatalogStateMachine.RESTORED_HORIZON_MS, 0),
-            new CatalogRowChange.Replaced(catalog.state.products(), List.of()),
+            new CatalogRowChange.Replaced(catalog.state.products().all(), List.of()),
             List.of());
     try (CatalogFixture restored = new CatalogFixture(directory.resolve("restored"), backup)) {
       restored.state.install("backup");
@@ -225,15 +225,18 @@ adjust Bar -6                          | 409 has only 5 units
   }
 
   private PoolChanges.Page changesAfter(PoolChanges.@Nullable Page last) {
-    return catalog.state.poolChanges(
-        new PoolChanges.Since(
-            last == null ? null : last.epoch(),
-            last == null ? 0 : last.last(),
-            false,
-            List.of("Tux", "Bar", "Yak"),
-            false,
-            null),
-        UUID::randomUUID);
+    return catalog
+        .state
+        .products()
+        .poolChanges(
+            new PoolChanges.Since(
+                last == null ? null : last.epoch(),
+                last == null ? 0 : last.last(),
+                false,
+                List.of("Tux", "Bar", "Yak"),
+                false,
+                null),
+            UUID::randomUUID);
   }
 
   @Test
@@ -261,7 +264,7 @@ adjust Bar -6                          | 409 has only 5 units
     assertThat(first.asked()).isEmpty();
     assertThat(first.rows().size() + second.rows().size()).isEqualTo(500);
 
-    catalog.state.replaceStock(1, catalog.state.productsAfter(-1, 4), 0, 0);
+    catalog.state.replaceStock(1, catalog.state.products().after(-1, 4), 0, 0);
     page = changesAfter(second);
     assertThat(page.epoch()).isNotEqualTo(second.epoch());
     assertThat(page.rows()).hasSize(3);

@@ -64,14 +64,6 @@ public interface JournalBook {
     return last != null && last.entry().fromRestore();
   }
 
-  /** The records of all restores, oldest first. */
-  default List<JournalRecord> restoreRecords() {
-    return list(JournalRows.RESTORED, -1, Integer.MAX_VALUE).stream()
-        .map(number -> requireNonNull(record(number)))
-        .filter(record -> record.entry() instanceof JournalEntry.Restored)
-        .toList();
-  }
-
   /** The restores whose time is known, oldest first. */
   default List<Restore> restores() {
     return restores((restored, begunMs) -> new Restore(restored.orders(), begunMs));
