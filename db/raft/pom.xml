@@ -28,9 +28,9 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>trace-checker-for-the-tests-of-the-laboratory</id>
+            <id>fixtures-for-the-tests-of-other-modules</id>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>toystore/db/raft/spec/*</include></includes></configuration>
+            <configuration><includes><include>toystore/db/raft/spec/*</include><include>toystore/db/raft/GatedLog*</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -22,4 +22,14 @@
       <resource><directory>${project.basedir}/../../config</directory><includes><include>catalog.csv</include></includes><targetPath>toystore/catalog</targetPath></resource>
     </resources>
   </build>
+  <profiles>
+    <!-- The quick build makes no jars of tests. -->
+    <profile>
+      <id>with-tests</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies>
+        <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

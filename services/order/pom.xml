@@ -34,4 +34,14 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- The quick build makes no jars of tests. -->
+    <profile>
+      <id>with-tests</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies>
+        <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

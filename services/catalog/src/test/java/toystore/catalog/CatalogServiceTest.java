@@ -17,9 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -38,21 +36,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.catalog.state.CatalogCommand;
+import toystore.catalog.state.CatalogFixture;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.state.CatalogTables;
-import toystore.catalog.state.EmptyCatalogFile;
-import toystore.catalog.state.NoOtherCatalogs;
 import toystore.db.log.IndeterminateException;
-import toystore.db.log.LogGroup;
-import toystore.db.log.LogListener;
-import toystore.db.log.LogPosition;
-import toystore.db.log.LogSettings;
-import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.log.ReplicatedState;
-import toystore.db.raft.BuiltinLogEngine;
-import toystore.db.storage.Database;
+import toystore.db.raft.GatedLog;
 import toystore.db.storage.WriteBehind;
 import toystore.node.cache.CacheSessions;
 import toystore.node.cache.ChangePublisher;
@@ -78,7 +67,7 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.pool.TermsChange;
 import toystore.settings.BatchSettings;
-import toystore.tests.support.ports.TestPorts;
+import toystore.tests.support.polling.Background;
 
 /**
  * Uses a log of one member, whose state applies commands only when the test permits it. The test
@@ -89,64 +78,6 @@ import toystore.tests.support.ports.TestPorts;
 class CatalogServiceTest {
   private static final Duration LONG = Duration.ofMinutes(10);
   private static final Duration SOON = Duration.ofSeconds(30);
-
-  /** A state that applies no command while its gate is shut. */
-  private static final class GatedCatalogState implements ReplicatedState {
-    private final CatalogState state;
-    private volatile CountDownLatch gate = new CountDownLatch(0);
-    private volatile boolean reached;
-
-    GatedCatalogState(CatalogState state) {
-      this.state = state;
-    }
-
-    void shut() {
-      gate = new CountDownLatch(1);
-    }
-
-    void open() {
-      gate.countDown();
-    }
-
-    /** While the gate is shut, the submitting thread must not apply commands. */
-    @Override
-    public boolean applyMayBlock() {
-      return gate.getCount() > 0;
-    }
-
-    @Override
-    public Object apply(LogPosition position, byte[] command) {
-      reached = gate.getCount() > 0;
-      try {
-        if (!gate.await(60, TimeUnit.SECONDS)) {
-          throw new AssertionError("the gate was not opened");
-        }
-      } catch (InterruptedException e) {
-        throw new AssertionError(e);
-      }
-      return state.apply(position, command);
-    }
-
-    @Override
-    public LogPosition recoveredPosition() {
-      return state.recoveredPosition();
-    }
-
-    @Override
-    public void skip(LogPosition position) {
-      state.skip(position);
-    }
-
-    @Override
-    public CompletableFuture<LogPosition> persist() {
-      return state.persist();
-    }
-
-    @Override
-    public LogPosition install(String leader) throws IOException {
-      return state.install(leader);
-    }
-  }
 
   /** A new leader that waits until the leases of the previous leader have expired. */
   private record Takeover(Thread thread, CompletableFuture<Void> leasesExpired) {
@@ -179,13 +110,6 @@ class CatalogServiceTest {
     }
   }
 
-  private final class Events implements LogListener {
-    @Override
-    public void fatal(String what, @Nullable Throwable cause) {
-      fatal.add(what + ": " + cause);
-    }
-  }
-
   /** An invalidation message to a front end. The test acknowledges it. */
   private record Invalidation(List<String> names, CompletableFuture<NodeReply> reply) {
     void acknowledge() {
@@ -195,20 +119,19 @@ class CatalogServiceTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private final List<String> fatal = new CopyOnWriteArrayList<>();
   private final LinkedBlockingQueue<Invalidation> invalidations = new LinkedBlockingQueue<>();
   private final TestSessions sessions = new TestSessions();
   private PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final AtomicLong wallMs = new AtomicLong();
   private final AtomicInteger timesOpened = new AtomicInteger();
 
-  private @Nullable Database database;
-  private @Nullable CatalogState state;
-  private @Nullable GatedCatalogState gated;
-  private @Nullable ReplicatedLog log;
-  private @Nullable ChangePublisher publisher;
-  private @Nullable CatalogOpening opening;
-  private @Nullable CatalogService service;
+  private CatalogFixture catalog;
+  private CatalogState state;
+  private GatedLog gated;
+  private ReplicatedLog log;
+  private ChangePublisher publisher;
+  private CatalogOpening opening;
+  private CatalogService service;
 
   private CompletableFuture<NodeReply> receive(
       String url, byte @Nullable [] body, Duration timeout) {
@@ -242,66 +165,34 @@ class CatalogServiceTest {
 
   /** Opens a catalog that leads for the first time. */
   private void start(String name, List<ProductCsv.Item> products) throws Exception {
-    Database file =
-        Database.open(
-            EmptyCatalogFile.TEMPLATE.at(directory.resolve(name + "-catalog")),
-            CatalogTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            e -> fatal.add("the file cannot be written: " + e));
-    database = file;
-    CatalogState stock =
-        new CatalogState(
-            file,
-            new WriteBehind.FlushPolicy(Duration.ofMillis(10), 100, 1_000),
-            new NoOtherCatalogs());
-    state = stock;
-    GatedCatalogState gate = new GatedCatalogState(stock);
-    gated = gate;
-    Member self = new Member("catalog", 1, "127.0.0.1", TestPorts.next());
-    ReplicatedLog raft =
-        new BuiltinLogEngine()
-            .create(
-                new LogGroup(UUID.randomUUID(), self, List.of(self)),
-                directory.resolve(name + "-raft"),
-                LogPosition.NONE)
-            .start(
-                new LogSettings(
-                    Duration.ofMillis(300),
-                    Duration.ofMillis(600),
-                    Duration.ofMillis(20),
-                    Duration.ofSeconds(1),
-                    Duration.ofSeconds(5),
-                    1 << 20,
-                    1_000_000,
-                    0),
-                gate,
-                new Events());
-    log = raft;
+    catalog =
+        new CatalogFixture(
+            directory.resolve(name + "-catalog"),
+            new WriteBehind.FlushPolicy(Duration.ofMillis(10), 100, 1_000));
+    state = catalog.state;
+    gated = new GatedLog(directory.resolve(name + "-raft"), state);
+    log = gated.log();
     // Like a new process, a new catalog has new metrics.
     metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    ChangePublisher changePublisher =
-        new ChangePublisher(this::receive, sessions, new BatchSettings(16, 64), metrics);
-    publisher = changePublisher;
-    CatalogProposer proposer = new CatalogProposer(stock, raft);
-    CatalogOpening catalogOpening =
+    publisher = new ChangePublisher(this::receive, sessions, new BatchSettings(16, 64), metrics);
+    CatalogProposer proposer = new CatalogProposer(state, log);
+    opening =
         new CatalogOpening(
-            stock, proposer, changePublisher, sessions, products, timesOpened::incrementAndGet);
-    opening = catalogOpening;
+            state, proposer, publisher, sessions, products, timesOpened::incrementAndGet);
     AccountedOrders accounted = new AccountedOrders();
     accounted.begin(0).complete(null);
     service =
         new CatalogService(
-            stock,
+            state,
             proposer,
-            catalogOpening,
-            changePublisher,
+            opening,
+            publisher,
             accounted,
-            new SaleClock(stock.products(), proposer, wallMs::get),
+            new SaleClock(state.products(), proposer, wallMs::get),
             metrics);
-    soon().until(raft::leads);
     // The catalog has no products, so it does not wait for leases.
-    opening().leadershipStarted(1);
-    opening().awaitOpen(SOON);
+    opening.leadershipStarted(1);
+    opening.awaitOpen(SOON);
   }
 
   private static ConditionFactory soon() {
@@ -310,29 +201,12 @@ class CatalogServiceTest {
 
   @AfterEach
   void stop() {
-    gated().open();
+    gated.open();
     sessions.takeovers.forEach(t -> t.leasesExpired().complete(null));
     invalidations.forEach(Invalidation::acknowledge);
-    publisher().close();
-    Objects.requireNonNull(log).close();
-    Objects.requireNonNull(database).close();
-    assertThat(fatal).isEmpty();
-  }
-
-  private CatalogService service() {
-    return Objects.requireNonNull(service);
-  }
-
-  private CatalogOpening opening() {
-    return Objects.requireNonNull(opening);
-  }
-
-  private ChangePublisher publisher() {
-    return Objects.requireNonNull(publisher);
-  }
-
-  private GatedCatalogState gated() {
-    return Objects.requireNonNull(gated);
+    publisher.close();
+    gated.close();
+    catalog.close();
   }
 
   private Invalidation next() throws InterruptedException {
@@ -345,7 +219,7 @@ class CatalogServiceTest {
    * this front end.
    */
   private void startFrontEnd() {
-    var _ = publisher().read("Tux");
+    var _ = publisher.read("Tux");
     CacheLeaseMessages.Renewal renewal =
         new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
     assertThat(sessions.renew(renewal, Duration.ZERO).lengthMs()).isPositive();
@@ -357,25 +231,11 @@ class CatalogServiceTest {
   }
 
   private CompletableFuture<Hold.Answer> hold(String name, int quantity) {
-    return async(() -> service().hold(batch(name, quantity)).getFirst());
-  }
-
-  private static <T> CompletableFuture<T> async(Callable<T> work) {
-    CompletableFuture<T> done = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                done.complete(work.call());
-              } catch (Exception e) {
-                done.completeExceptionally(e);
-              }
-            });
-    return done;
+    return Background.call(() -> service.hold(batch(name, quantity)).getFirst());
   }
 
   private void assertPublished(long quantity, long version, boolean cacheable) {
-    ProductReadRequest.Answer answer = publisher().read("Tux");
+    ProductReadRequest.Answer answer = publisher.read("Tux");
     var published = Objects.requireNonNull(answer.product());
     assertThat(published.product().quantity()).isEqualTo(quantity);
     assertThat(published.version()).isEqualTo(version);
@@ -383,7 +243,7 @@ class CatalogServiceTest {
   }
 
   private long onHand() {
-    return Objects.requireNonNull(state).products().all().stream()
+    return state.products().all().stream()
         .filter(p -> p.name().equals("Tux"))
         .findFirst()
         .orElseThrow()
@@ -403,17 +263,16 @@ class CatalogServiceTest {
   @DisplayName("Refusals add nothing to the log, and the hold of the last units stays granted")
   void refusesWithoutAnEntry() throws Exception {
     Hold.Batch last = batch("Tux", 100);
-    List<Hold.Answer> granted = service().hold(last);
-    long before = Objects.requireNonNull(log).status().commitIndex();
+    List<Hold.Answer> granted = service.hold(last);
+    long before = log.status().commitIndex();
 
-    assertThat(service().hold(batch("Tux", 101))).containsExactly(new Hold.InsufficientStock(0));
-    assertThat(service().doubtBeforeMs()).isZero();
-    assertThat(service().hold(batch("Tux", 1)))
-        .containsExactly(new Hold.InsufficientStock(0, true));
-    assertThat(service().doubtBeforeMs()).as("old holds get resolved").isPositive();
-    assertThat(service().hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
+    assertThat(service.hold(batch("Tux", 101))).containsExactly(new Hold.InsufficientStock(0));
+    assertThat(service.doubtBeforeMs()).isZero();
+    assertThat(service.hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
+    assertThat(service.doubtBeforeMs()).as("old holds get resolved").isPositive();
+    assertThat(service.hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
     assertThat(log.status().commitIndex()).isEqualTo(before);
-    assertThat(service().hold(last)).isEqualTo(granted).containsExactly(new Hold.Granted(1599, 2));
+    assertThat(service.hold(last)).isEqualTo(granted).containsExactly(new Hold.Granted(1599, 2));
   }
 
   /** Asks for units of Tux as an order leader that knows all holds. */
@@ -422,7 +281,7 @@ class CatalogServiceTest {
     BasketHold hold =
         new BasketHold(Uuids.fresh(), Uuids.fresh(), lines, true, null, List.of(claims));
     StockMove.Page none = new StockMove.Page(0, List.of(), 0);
-    return service()
+    return service
         .baskets(new BasketHold.Batch(none, List.of(), List.of(hold), Long.MAX_VALUE))
         .answers()
         .getFirst();
@@ -435,14 +294,14 @@ class CatalogServiceTest {
     assertThat(basket(2)).isInstanceOf(BasketHold.Granted.class);
 
     assertUndecided(basket(1, new BasketHold.Claim(0, 0, 2)));
-    assertThat(service().doubtBeforeMs()).isZero();
+    assertThat(service.doubtBeforeMs()).isZero();
     assertUndecided(basket(2));
-    assertThat(service().doubtBeforeMs()).isPositive();
+    assertThat(service.doubtBeforeMs()).isPositive();
   }
 
   private List<BasketHold.Answer> baskets(
       StockMove.Page moves, List<UUID> released, BasketHold... holds) throws Exception {
-    return service()
+    return service
         .baskets(new BasketHold.Batch(moves, released, List.of(holds), Long.MAX_VALUE))
         .answers();
   }
@@ -470,7 +329,7 @@ class CatalogServiceTest {
         List.of(
             new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L),
             item("Fox", false, new TermsChange(null, opensMs, opensMs + 1, null, null))));
-    long before = Objects.requireNonNull(log).status().commitIndex();
+    long before = log.status().commitIndex();
     BasketHold greedy =
         wants("Tux", 1, null).withClaims(List.of(new BasketHold.Claim(0, 2, 0)), null);
 
@@ -537,13 +396,13 @@ class CatalogServiceTest {
   @DisplayName("A basket gets the units of a restock that is committed, but not yet applied")
   void basketWaitsForCommittedEntries() throws Exception {
     sellOut("Tux");
-    gated().shut();
-    var _ = Objects.requireNonNull(log).submit(new CatalogCommand.Restock(1, 7, 10, null).encode());
-    soon().until(() -> gated().reached);
+    gated.shut();
+    var _ = log.submit(new CatalogCommand.Restock(1, 7, 10, null).encode());
+    soon().until(gated::isReached);
 
-    CompletableFuture<BasketHold.Answer> answer = async(() -> basket(1));
+    CompletableFuture<BasketHold.Answer> answer = Background.call(() -> basket(1));
     soon().during(Duration.ofMillis(200)).until(() -> !answer.isDone());
-    gated().open();
+    gated.open();
 
     assertThat(answer).succeedsWithin(SOON).isInstanceOf(BasketHold.Granted.class);
   }
@@ -551,7 +410,7 @@ class CatalogServiceTest {
   @Test
   @DisplayName("A catalog that cannot confirm its leadership refuses no basket")
   void deposedCatalogRefusesNoBasket() {
-    Objects.requireNonNull(log).close();
+    log.close();
 
     assertThatThrownBy(() -> basket(101))
         .isInstanceOfAny(NotLeaderException.class, ApiException.class);
@@ -568,15 +427,15 @@ class CatalogServiceTest {
   @DisplayName("A hold gets the units of a release that is committed, but not yet applied")
   void refusalWaitsForCommittedEntries() throws Exception {
     Hold.Batch last = batch("Tux", 100);
-    var _ = service().hold(last);
-    gated().shut();
+    var _ = service.hold(last);
+    gated.shut();
     Hold.Report release = new Hold.Report(List.of(), List.of(last.holds().getFirst().holdId()));
-    var _ = async(() -> service().hold(new Hold.Batch(List.of(), release)));
-    soon().until(() -> gated().reached);
+    var _ = Background.call(() -> service.hold(new Hold.Batch(List.of(), release)));
+    soon().until(gated::isReached);
 
     CompletableFuture<Hold.Answer> answer = hold("Tux", 1);
     soon().during(Duration.ofMillis(300)).until(() -> !answer.isDone());
-    gated().open();
+    gated.open();
 
     assertGranted(answer, 4);
   }
@@ -586,7 +445,7 @@ class CatalogServiceTest {
       "Caches are invalidated while a command commits; readers see the change when both are done")
   void invalidatesCachesWhileACommandCommits() throws Exception {
     startFrontEnd();
-    gated().shut();
+    gated.shut();
     CompletableFuture<Hold.Answer> answer = hold("Tux", 10);
 
     // The gate keeps the command from being applied.
@@ -598,7 +457,7 @@ class CatalogServiceTest {
     // All caches have dropped Tux, but the command can still fail.
     assertPublished(100, 1, false);
     assertThat(answer).isNotDone();
-    gated().open();
+    gated.open();
     assertGranted(answer, 2);
     assertPublished(90, 2, true);
     // One invalidation is enough.
@@ -639,17 +498,15 @@ class CatalogServiceTest {
   @DisplayName("Caches are invalidated before the effect of a release is published")
   void invalidatesCachesBeforePublishingARelease() throws Exception {
     Hold.Batch held = batch("Tux", 10);
-    assertThat(service().hold(held)).containsExactly(new Hold.Granted(1599, 2));
+    assertThat(service.hold(held)).containsExactly(new Hold.Granted(1599, 2));
     startFrontEnd();
     CompletableFuture<List<Hold.Answer>> released =
-        async(
+        Background.call(
             () ->
-                service()
-                    .hold(
-                        new Hold.Batch(
-                            List.of(),
-                            new Hold.Report(
-                                List.of(), List.of(held.holds().getFirst().holdId())))));
+                service.hold(
+                    new Hold.Batch(
+                        List.of(),
+                        new Hold.Report(List.of(), List.of(held.holds().getFirst().holdId())))));
 
     Invalidation late = next();
     assertThat(late.names()).containsExactly("Tux");
@@ -665,7 +522,7 @@ class CatalogServiceTest {
       "If a command fails, nothing is published, and front ends may cache the old state again")
   void publishesNothingIfACommandFails() throws Exception {
     startFrontEnd();
-    Objects.requireNonNull(log).close();
+    log.close();
 
     // Whether a cache is invalidated depends on how soon the command fails.
     CompletableFuture<Hold.Answer> answer = hold("Tux", 10);
@@ -685,21 +542,21 @@ class CatalogServiceTest {
   @Test
   @DisplayName("If a change is applied after the client gave up, the restock timer publishes it")
   void restockPublishesAChangeOfUnknownOutcome() throws Exception {
-    gated().shut();
+    gated.shut();
     Thread client =
         Thread.ofPlatform()
             .start(
                 () ->
-                    assertThatThrownBy(() -> service().hold(batch("Tux", 10)))
+                    assertThatThrownBy(() -> service.hold(batch("Tux", 10)))
                         .isInstanceOf(InterruptedException.class));
-    soon().until(() -> gated().reached);
+    soon().until(gated::isReached);
     client.interrupt();
     client.join();
-    gated().open();
+    gated.open();
     soon().until(() -> onHand() == 90);
     assertPublished(100, 1, true);
 
-    assertThat(service().restock(100, Duration.ZERO)).isFalse();
+    assertThat(service.restock(100, Duration.ZERO)).isFalse();
     assertPublished(90, 2, true);
   }
 
@@ -712,30 +569,28 @@ class CatalogServiceTest {
     }
     restartWith(items);
 
-    assertThat(service().restock(7, Duration.ZERO)).isTrue();
-    assertThat(Objects.requireNonNull(state).products().all())
-        .hasSize(2_500)
-        .allMatch(product -> product.onHand() == 7);
-    assertThat(Objects.requireNonNull(publisher().product("Toy 2499")).product().quantity())
+    assertThat(service.restock(7, Duration.ZERO)).isTrue();
+    assertThat(state.products().all()).hasSize(2_500).allMatch(product -> product.onHand() == 7);
+    assertThat(Objects.requireNonNull(publisher.product("Toy 2499")).product().quantity())
         .isEqualTo(7);
-    assertThat(service().restock(7, Duration.ZERO)).isFalse();
+    assertThat(service.restock(7, Duration.ZERO)).isFalse();
   }
 
   private void sellOut(String name) throws Exception {
     Hold.Batch all = batch(name, 100);
-    var _ = service().hold(all);
+    var _ = service.hold(all);
     settle(all);
   }
 
   private void settle(Hold.Batch held) throws Exception {
     var sold = new Hold.Settled(held.holds().getFirst().holdId(), Hold.Settled.UNKNOWN);
-    var _ = service().hold(new Hold.Batch(List.of(), new Hold.Report(List.of(sold), List.of())));
+    var _ = service.hold(new Hold.Batch(List.of(), new Hold.Report(List.of(sold), List.of())));
   }
 
   private void reachLevel(int level) throws Exception {
     var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null);
     var page = new StockMove.Page(0, List.of(none), 1, FeatureLevel.asAdded(level));
-    var _ = service().baskets(new BasketHold.Batch(page, List.of(), List.of(), 0));
+    var _ = service.baskets(new BasketHold.Batch(page, List.of(), List.of(), 0));
   }
 
   @ParameterizedTest(name = "level {0}")
@@ -744,12 +599,11 @@ class CatalogServiceTest {
   void restockSkipsHeldProducts(int level, long onHand) throws Exception {
     reachLevel(level);
     sellOut("Fox");
-    var _ = service().hold(batch("Tux", 100));
+    var _ = service.hold(batch("Tux", 100));
 
-    assertThat(service().restock(7, Duration.ZERO)).isTrue();
+    assertThat(service.restock(7, Duration.ZERO)).isTrue();
     assertThat(onHand()).isEqualTo(onHand);
-    assertThat(Objects.requireNonNull(publisher().product("Fox")).product().quantity())
-        .isEqualTo(7);
+    assertThat(Objects.requireNonNull(publisher.product("Fox")).product().quantity()).isEqualTo(7);
   }
 
   @Test
@@ -758,8 +612,8 @@ class CatalogServiceTest {
   void restockAwaitsTheLastHold() throws Exception {
     reachLevel(FeatureLevel.NEWEST);
     Hold.Batch last = batch("Tux", 100);
-    var _ = service().hold(last);
-    FutureTask<Boolean> restock = new FutureTask<>(() -> service().restock(7, LONG));
+    var _ = service.hold(last);
+    FutureTask<Boolean> restock = new FutureTask<>(() -> service.restock(7, LONG));
     Thread timer = Thread.ofPlatform().daemon().start(restock);
     soon().until(() -> restock.isDone() || timer.getState() == Thread.State.TIMED_WAITING);
     assertThat(onHand()).isZero();
@@ -776,14 +630,14 @@ class CatalogServiceTest {
     CacheLeaseMessages.Renewal renewal =
         new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
     assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isTrue();
-    assertThat(opening().isOpen()).isTrue();
-    assertThat(opening().leads()).isTrue();
-    opening().leadershipEnded();
+    assertThat(opening.isOpen()).isTrue();
+    assertThat(opening.leads()).isTrue();
+    opening.leadershipEnded();
 
-    assertThat(opening().isOpen()).isFalse();
-    assertThat(opening().leads()).isFalse();
+    assertThat(opening.isOpen()).isFalse();
+    assertThat(opening.leads()).isFalse();
     assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isFalse();
-    assertThatThrownBy(() -> opening().awaitOpen(Duration.ofMillis(1)))
+    assertThatThrownBy(() -> opening.awaitOpen(Duration.ofMillis(1)))
         .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(503));
   }
 
@@ -800,7 +654,7 @@ class CatalogServiceTest {
   private void edit(ProductChanges.Action action, String... names) throws Exception {
     List<ProductChanges.Change> changes =
         Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1599, 0)).toList();
-    var _ = service().edit(new ProductChanges(Uuids.fresh(), "ada", changes), false);
+    var _ = service.edit(new ProductChanges(Uuids.fresh(), "ada", changes), false);
   }
 
   @Test
@@ -816,7 +670,7 @@ class CatalogServiceTest {
           .hasMessageContaining("look the same")
           .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(409));
     }
-    assertThat(Objects.requireNonNull(state).products().count()).isEqualTo(4);
+    assertThat(state.products().count()).isEqualTo(4);
     edit(ProductChanges.Action.RETIRE, "Day pass", "Day\u00a0pass");
     edit(ProductChanges.Action.ADD, "Day pass", "Day\u00a0pass", "Daypass");
     assertGranted(hold("Day\u00a0pass", 10), 4);
@@ -827,7 +681,7 @@ class CatalogServiceTest {
       "A follower frees the memory of the first products when another catalog has imported them")
   void followersReleaseTheFirstProducts() {
     WeakReference<ProductCsv.Item> item = followWithFirstProduct();
-    opening().releaseFirstProducts();
+    opening.releaseFirstProducts();
 
     soon()
         .until(
@@ -842,16 +696,10 @@ class CatalogServiceTest {
    * returned weak reference, only this new object refers to the product.
    */
   private WeakReference<ProductCsv.Item> followWithFirstProduct() {
-    CatalogState stock = Objects.requireNonNull(state);
     ProductCsv.Item item = new ProductCsv.Item("Whale", new Price(1099), 100);
     opening =
         new CatalogOpening(
-            stock,
-            new CatalogProposer(stock, Objects.requireNonNull(log)),
-            publisher(),
-            sessions,
-            List.of(item),
-            () -> {});
+            state, new CatalogProposer(state, log), publisher, sessions, List.of(item), () -> {});
     return new WeakReference<>(item);
   }
 
@@ -862,41 +710,38 @@ class CatalogServiceTest {
   @Test
   @DisplayName("A request that arrived during an earlier leadership is rejected")
   void rejectsRequestsOfAnEarlierLeadership() throws Exception {
-    opening().leadershipEnded();
+    opening.leadershipEnded();
     CountDownLatch started = new CountDownLatch(1);
     CompletableFuture<Void> waiter = awaitOpenAsync(started);
-    opening().leadershipStarted(2);
+    opening.leadershipStarted(2);
 
     // The request fails before the leases of the previous leader have expired.
     Takeover second = sessions.next();
     assertFailed(waiter, ApiException.class);
-    assertThat(opening().isOpen()).isFalse();
+    assertThat(opening.isOpen()).isFalse();
     second.expireLeases();
-    opening().awaitOpen(SOON);
+    opening.awaitOpen(SOON);
   }
 
   @Test
   @DisplayName("A request that waits for a takeover is rejected if the takeover fails")
   void rejectsRequestsIfATakeoverFails() throws Exception {
-    opening().leadershipStarted(2);
+    opening.leadershipStarted(2);
     Takeover second = sessions.next();
     CountDownLatch started = new CountDownLatch(1);
     CompletableFuture<Void> waiter = awaitOpenAsync(started);
-    opening().leadershipEnded();
+    opening.leadershipEnded();
 
     assertFailed(waiter, ApiException.class);
     second.expireLeases();
-    assertThat(opening().isOpen()).isFalse();
+    assertThat(opening.isOpen()).isFalse();
   }
 
   /** Begins to prepare the transfer of leadership, and lets all leases expire. */
   private TransferPreparation prepareTransfer(Duration givenUp) throws InterruptedException {
-    CatalogState stock = Objects.requireNonNull(state);
-    ReplicatedLog raft = Objects.requireNonNull(log);
     TransferPreparation preparation =
-        new TransferPreparation(
-            opening(), sessions, stock, new CatalogProposer(stock, raft), givenUp);
-    preparation.leadershipStarted(raft.status().term());
+        new TransferPreparation(opening, sessions, state, new CatalogProposer(state, log), givenUp);
+    preparation.leadershipStarted(log.status().term());
     assertThat(preparation.readyForTransfer()).isFalse();
     Takeover leases = sessions.next();
     // The catalog continues to sell while it waits for the leases.
@@ -922,16 +767,16 @@ class CatalogServiceTest {
     soon().until(preparation::readyForTransfer);
     assertThat(canBeginSession()).isFalse();
 
-    opening().leadershipEnded();
-    opening().leadershipStarted(2);
-    opening().awaitOpen(SOON);
+    opening.leadershipEnded();
+    opening.leadershipStarted(2);
+    opening.awaitOpen(SOON);
     assertThat(sessions.takeovers).isEmpty();
     assertThat(canBeginSession()).isTrue();
 
     // The new leader has granted a lease, so its successor must wait.
-    opening().leadershipStarted(3);
+    opening.leadershipStarted(3);
     sessions.next().expireLeases();
-    opening().awaitOpen(SOON);
+    opening.awaitOpen(SOON);
   }
 
   @Test
@@ -940,35 +785,31 @@ class CatalogServiceTest {
     var _ = prepareTransfer(Duration.ofMillis(1));
 
     soon().until(this::canBeginSession);
-    assertThat(Objects.requireNonNull(state).leasesEnded()).isFalse();
+    assertThat(state.leasesEnded()).isFalse();
   }
 
   /** The log can still apply a command after the catalog has given up waiting for it. */
   @Test
   @DisplayName("Leases begin again only after the log has applied that they ended, and may begin")
   void resumedLeasesAreInTheLog() throws Exception {
-    CompletableFuture<Void> leadership = opening().currentLeadership();
-    CatalogState stock = Objects.requireNonNull(state);
-    CatalogProposer proposer = new CatalogProposer(stock, Objects.requireNonNull(log));
-    assertThat(opening().endSessions(leadership)).isTrue();
-    gated().shut();
-    var ended =
-        proposer.submit(
-            new CatalogCommand.Leases(
-                proposer.timeMs(), Objects.requireNonNull(log).status().term()));
+    CompletableFuture<Void> leadership = opening.currentLeadership();
+    CatalogProposer proposer = new CatalogProposer(state, log);
+    assertThat(opening.endSessions(leadership)).isTrue();
+    gated.shut();
+    var ended = proposer.submit(new CatalogCommand.Leases(proposer.timeMs(), log.status().term()));
     CompletableFuture<Boolean> resumed =
-        async(
+        Background.call(
             () -> {
-              opening().resumeSessions(leadership);
+              opening.resumeSessions(leadership);
               return true;
             });
-    soon().until(() -> gated().reached);
+    soon().until(gated::isReached);
     assertThat(canBeginSession()).isFalse();
-    gated().open();
+    gated.open();
 
     assertThat(resumed).succeedsWithin(SOON);
     assertThat(ended).succeedsWithin(SOON);
-    assertThat(stock.leasesEnded()).isFalse();
+    assertThat(state.leasesEnded()).isFalse();
     assertThat(canBeginSession()).isTrue();
   }
 
@@ -983,7 +824,7 @@ class CatalogServiceTest {
                 () -> {
                   started.countDown();
                   try {
-                    opening().awaitOpen(LONG);
+                    opening.awaitOpen(LONG);
                     done.complete(null);
                   } catch (InterruptedException | RuntimeException e) {
                     done.completeExceptionally(e);
@@ -998,20 +839,20 @@ class CatalogServiceTest {
   @Test
   @DisplayName("A catalog that is elected again waits again until all leases have expired")
   void waitsForLeasesAgainAfterEachElection() throws Exception {
-    opening().leadershipStarted(2);
+    opening.leadershipStarted(2);
     Takeover second = sessions.next();
-    opening().leadershipEnded();
-    opening().leadershipStarted(4);
+    opening.leadershipEnded();
+    opening.leadershipStarted(4);
     Takeover fourth = sessions.next();
 
     second.expireLeases();
-    assertThat(opening().isOpen()).isFalse();
+    assertThat(opening.isOpen()).isFalse();
     assertThat(timesOpened).hasValue(1);
     CacheLeaseMessages.Renewal renewal =
         new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
     assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isFalse();
     fourth.expireLeases();
-    assertThat(opening().isOpen()).isTrue();
+    assertThat(opening.isOpen()).isTrue();
     assertThat(timesOpened).hasValue(2);
     renewal = new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
     assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isTrue();
@@ -1022,7 +863,7 @@ class CatalogServiceTest {
   @DisplayName(
       "After a takeover nothing is sold before the leases of the previous leader have expired")
   void sellsNothingBeforeLeasesExpire() throws Exception {
-    opening().leadershipStarted(3);
+    opening.leadershipStarted(3);
     Takeover third = sessions.next();
 
     assertFailed(hold("Tux", 10), NotLeaderException.class);
@@ -1036,21 +877,21 @@ class CatalogServiceTest {
       "If a takeover interrupts a command, its outcome is unknown, and a retry gets the original"
           + " answer")
   void failsCommandsThatSpanATakeover() throws Exception {
-    gated().shut();
+    gated.shut();
     Hold.Batch tux = batch("Tux", 10);
-    CompletableFuture<List<Hold.Answer>> answer = async(() -> service().hold(tux));
-    soon().until(() -> gated().reached);
-    opening().leadershipEnded();
-    opening().leadershipStarted(3);
+    CompletableFuture<List<Hold.Answer>> answer = Background.call(() -> service.hold(tux));
+    soon().until(gated::isReached);
+    opening.leadershipEnded();
+    opening.leadershipStarted(3);
     Takeover third = sessions.next();
-    gated().open();
+    gated.open();
 
     assertFailed(answer, IndeterminateException.class);
     assertThat(onHand()).isEqualTo(90);
     assertPublished(100, 1, true);
     third.expireLeases();
     // A repeated request for the same hold gets the original answer.
-    assertThat(service().hold(tux)).containsExactly(new Hold.Granted(1599, 2));
+    assertThat(service.hold(tux)).containsExactly(new Hold.Granted(1599, 2));
     assertPublished(90, 2, true);
   }
 
@@ -1076,7 +917,7 @@ class CatalogServiceTest {
                         true,
                         null))
             .toList();
-    return service()
+    return service
         .baskets(
             new BasketHold.Batch(
                 new StockMove.Page(0, List.of(begun), 1, FeatureLevel.POOLS), List.of(), holds, 0))
@@ -1092,21 +933,17 @@ class CatalogServiceTest {
             new ProductCsv.Item("Tux", new Price(1599), 100),
             item("Fox", false, IN_HALL),
             item("Hall", true, TermsChange.NONE)));
-    ProductViews views = new ProductViews(Objects.requireNonNull(state).products(), publisher());
+    ProductViews views = new ProductViews(state.products(), publisher);
     var _ = holdWithPools();
     startFrontEnd();
     var joins =
         new ProductChanges.Change(
             ProductChanges.Action.SET, "Tux", 0, 0, null, null, null, null, IN_HALL);
     var edit =
-        async(
-            () -> service().edit(new ProductChanges(Uuids.fresh(), "ada", List.of(joins)), false));
+        Background.call(
+            () -> service.edit(new ProductChanges(Uuids.fresh(), "ada", List.of(joins)), false));
     Invalidation invalidation = next();
-    soon()
-        .until(
-            () ->
-                Objects.requireNonNull(Objects.requireNonNull(state).products().get("Tux"))
-                    .shared());
+    soon().until(() -> Objects.requireNonNull(state.products().get("Tux")).shared());
     assertThat(views.product("Tux").product().product().quantity()).isEqualTo(100);
     invalidation.acknowledge();
     assertThat(edit).succeedsWithin(SOON);
@@ -1135,10 +972,10 @@ class CatalogServiceTest {
             item("Tux", false, IN_HALL)));
     wallMs.set(closeMs - 1);
     assertThat(holdWithPools("Tux")).hasOnlyElementsOfType(BasketHold.Granted.class);
-    long before = Objects.requireNonNull(log).status().commitIndex();
-    var _ = service().poolChanges(new PoolChanges.Since(null, 0, true, List.of(), false, null));
+    long before = log.status().commitIndex();
+    var _ = service.poolChanges(new PoolChanges.Since(null, 0, true, List.of(), false, null));
     wallMs.set(closeMs);
-    var _ = service().poolChanges(new PoolChanges.Since(null, 0, false, List.of(), false, null));
+    var _ = service.poolChanges(new PoolChanges.Since(null, 0, false, List.of(), false, null));
     assertThat(log.status().commitIndex()).isEqualTo(before);
 
     assertThat(holdWithPools("Tux"))

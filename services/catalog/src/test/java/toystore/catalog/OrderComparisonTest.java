@@ -24,16 +24,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.catalog.state.CatalogFixture;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.state.CatalogTables;
-import toystore.catalog.state.EmptyCatalogFile;
-import toystore.catalog.state.NoOtherCatalogs;
 import toystore.db.log.GroupContact;
 import toystore.db.log.GroupMembership;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogStatus;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.cache.CacheSessions;
 import toystore.node.cache.ChangePublisher;
@@ -142,13 +139,13 @@ class OrderComparisonTest {
   private final AccountedOrders accounted = new AccountedOrders();
   private volatile boolean orderLeaderResponds = true;
 
-  private @Nullable Database database;
-  private @Nullable CatalogState state;
-  private @Nullable DirectLog log;
-  private @Nullable ChangePublisher publisher;
-  private @Nullable CatalogService service;
-  private @Nullable OrderComparison comparison;
-  private @Nullable Supplier<OrderComparison> newComparison;
+  private CatalogFixture catalog;
+  private CatalogState state;
+  private DirectLog log;
+  private ChangePublisher publisher;
+  private CatalogService service;
+  private OrderComparison comparison;
+  private Supplier<OrderComparison> newComparison;
 
   private CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     if (!orderLeaderResponds) {
@@ -178,54 +175,40 @@ class OrderComparisonTest {
   /** Opens a catalog that leads and has compared its stock with an empty order log. */
   @BeforeEach
   void start() throws Exception {
-    Database file =
-        Database.open(
-            EmptyCatalogFile.TEMPLATE.at(directory.resolve("catalog")),
-            CatalogTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            e -> {
-              throw new AssertionError("the file cannot be written", e);
-            });
-    database = file;
-    CatalogState stock =
-        new CatalogState(
-            file,
-            new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000),
-            new NoOtherCatalogs());
-    state = stock;
-    DirectLog direct = new DirectLog(stock);
-    log = direct;
+    catalog =
+        new CatalogFixture(
+            directory.resolve("catalog"),
+            new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000));
+    state = catalog.state;
+    log = new DirectLog(state);
     CacheSessions sessions = new CacheSessions(Ticker.systemTicker(), Duration.ofMillis(1));
     SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-    ChangePublisher changes =
-        new ChangePublisher(this::call, sessions, new BatchSettings(16, 64), metrics);
-    publisher = changes;
-    CatalogProposer proposer = new CatalogProposer(stock, direct);
+    publisher = new ChangePublisher(this::call, sessions, new BatchSettings(16, 64), metrics);
+    CatalogProposer proposer = new CatalogProposer(state, log);
     CatalogOpening opening =
         new CatalogOpening(
-            stock,
+            state,
             proposer,
-            changes,
+            publisher,
             sessions,
             List.of(new ProductCsv.Item("Tux", new Price(1599), STOCKED)),
             () -> {});
-    CatalogService operations =
+    service =
         new CatalogService(
-            stock,
+            state,
             proposer,
             opening,
-            changes,
+            publisher,
             accounted,
-            new SaleClock(stock.products(), proposer, () -> 0),
+            new SaleClock(state.products(), proposer, () -> 0),
             metrics);
-    service = operations;
     StoreConfig config = StoreConfig.load(null);
     newComparison =
         () ->
             new OrderComparison(
-                operations,
+                service,
                 opening,
-                stock,
+                state,
                 accounted,
                 new LeaderClient(this::call, config, config.nodes(Role.ORDER), LeaderObserver.NONE),
                 losses::add);
@@ -238,31 +221,14 @@ class OrderComparisonTest {
 
   @AfterEach
   void stop() {
-    publisher().close();
-    state().persist().join();
-    Objects.requireNonNull(database).close();
-  }
-
-  private ChangePublisher publisher() {
-    return Objects.requireNonNull(publisher);
-  }
-
-  private CatalogState state() {
-    return Objects.requireNonNull(state);
-  }
-
-  private CatalogService service() {
-    return Objects.requireNonNull(service);
-  }
-
-  private long loggedBytes() {
-    return Objects.requireNonNull(log).bytes();
+    publisher.close();
+    catalog.close();
   }
 
   /** Compares the stock with the order log, as a catalog does when it begins to lead. */
   private void compare() throws InterruptedException {
     calls.set(0);
-    Objects.requireNonNull(comparison).start();
+    comparison.start();
     accounted.awaitCompared(SOON);
   }
 
@@ -282,7 +248,7 @@ class OrderComparisonTest {
    */
   private void sell(int count, int open, boolean withNumbers) throws Exception {
     List<Hold> holds = IntStream.range(0, count).mapToObj(i -> hold(1 + i % 3)).toList();
-    assertThat(service().hold(new Hold.Batch(holds, Hold.Report.NONE))).hasSize(count);
+    assertThat(service.hold(new Hold.Batch(holds, Hold.Report.NONE))).hasSize(count);
     List<Hold.Settled> settled = new ArrayList<>();
     for (Hold hold : holds) {
       settled.add(
@@ -290,15 +256,14 @@ class OrderComparisonTest {
       order(hold);
     }
     var _ =
-        service()
-            .hold(
-                new Hold.Batch(
-                    List.of(), new Hold.Report(settled.subList(0, count - open), List.of())));
+        service.hold(
+            new Hold.Batch(
+                List.of(), new Hold.Report(settled.subList(0, count - open), List.of())));
   }
 
   private void assertExact() {
     long ordered = orders.stream().mapToLong(OrdersSince.Sale::quantity).sum();
-    var tux = state().report().stock().getFirst();
+    var tux = state.report().stock().getFirst();
     assertThat(tux.onHand()).isEqualTo(STOCKED - ordered);
     assertThat(tux.held()).isZero();
   }
@@ -312,15 +277,15 @@ class OrderComparisonTest {
       sell(BATCH, 0, false);
     }
     sell(10, 5, false);
-    assertThat(state().ordersBelow()).isZero();
+    assertThat(state.ordersBelow()).isZero();
     order(hold(5));
     order(hold(7));
-    long before = loggedBytes();
+    long before = log.bytes();
     compare();
 
     assertThat(calls.get()).isLessThan(MANY / OrdersSince.MAX_SALES / 2);
-    assertThat(loggedBytes() - before).isLessThan(1_000);
-    assertThat(state().ordersBelow()).isEqualTo(MANY + 12);
+    assertThat(log.bytes() - before).isLessThan(1_000);
+    assertThat(state.ordersBelow()).isEqualTo(MANY + 12);
     assertExact();
     compare();
     assertThat(calls).hasValue(1);
@@ -329,15 +294,15 @@ class OrderComparisonTest {
   @Test
   @DisplayName("Only orders that no later comparison needs may be archived")
   void storesWhichOrdersMayBeArchived() throws Exception {
-    OrderComparison tested = Objects.requireNonNull(comparison);
+    OrderComparison tested = comparison;
     sell(10, 3, true);
     assertThat(tested.storeAccounted()).isEqualTo(7);
 
     // A batch that is late carries an outdated number.
     tested.leadershipEnded();
-    var _ = service().hold(new Hold.Batch(List.of(), Hold.Report.NONE));
+    var _ = service.hold(new Hold.Batch(List.of(), Hold.Report.NONE));
 
-    assertThat(state().ordersBelow()).isEqualTo(7);
+    assertThat(state.ordersBelow()).isEqualTo(7);
     assertThatThrownBy(tested::storeAccounted).hasMessageContaining("not yet compared");
   }
 
@@ -347,16 +312,16 @@ class OrderComparisonTest {
     sell(3, 1, true);
     order(hold(5));
     orderLeaderResponds = false;
-    Objects.requireNonNull(comparison).start();
+    comparison.start();
     long later = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
-    service().prune(later);
+    service.prune(later);
     orderLeaderResponds = true;
     accounted.awaitCompared(SOON);
 
     assertExact();
-    long before = loggedBytes();
-    service().prune(later);
-    assertThat(loggedBytes()).isGreaterThan(before);
+    long before = log.bytes();
+    service.prune(later);
+    assertThat(log.bytes()).isGreaterThan(before);
   }
 
   @Test
@@ -364,10 +329,10 @@ class OrderComparisonTest {
   void rulesOutLossOnlyAfterLooking() throws Exception {
     sell(10, 1, true);
     compare();
-    assertThat(Objects.requireNonNull(comparison).hasRuledOutLoss()).isTrue();
+    assertThat(comparison.hasRuledOutLoss()).isTrue();
     orders.subList(4, 10).clear();
 
-    comparison = Objects.requireNonNull(newComparison).get();
+    comparison = newComparison.get();
     compare();
 
     assertThat(losses).hasSize(1);
@@ -381,25 +346,25 @@ class OrderComparisonTest {
   void remembersThatTheOrderLogIsShorter() throws Exception {
     sell(10, 1, true);
     compare();
-    assertThat(state().ordersBelow()).isEqualTo(10);
+    assertThat(state.ordersBelow()).isEqualTo(10);
     assertThat(losses).isEmpty();
     orders.subList(4, 10).clear();
     compare();
     assertThat(losses).singleElement().asString().contains("10 orders", "only 4");
-    assertThat(state().ordersBelow()).isEqualTo(4);
+    assertThat(state.ordersBelow()).isEqualTo(4);
 
     sell(2, 1, true);
     order(hold(5));
-    long onHand = state().report().stock().getFirst().onHand();
+    long onHand = state.report().stock().getFirst().onHand();
     compare();
-    assertThat(state().ordersBelow()).isEqualTo(7);
-    assertThat(state().report().stock().getFirst().onHand()).isEqualTo(onHand - 5);
+    assertThat(state.ordersBelow()).isEqualTo(7);
+    assertThat(state.report().stock().getFirst().onHand()).isEqualTo(onHand - 5);
 
     orders.subList(6, 7).clear();
     // The first call only remembers the order number up to which the stock accounts for orders. The
     // second call finds that this number has not changed, and therefore reads the order log.
-    Objects.requireNonNull(comparison).closeGaps();
     comparison.closeGaps();
-    assertThat(state().ordersBelow()).isEqualTo(6);
+    comparison.closeGaps();
+    assertThat(state.ordersBelow()).isEqualTo(6);
   }
 }

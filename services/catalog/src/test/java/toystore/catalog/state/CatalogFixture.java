@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,18 +38,33 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.TermsChange;
+import toystore.replica.MissedStateFetcher;
+import toystore.tests.support.disk.FileTemplate;
 
 /**
  * A catalog with its file, to which a test applies commands as a leader and an order log would.
  * Lines and uses are texts such as {@code Adult:2 Family:1}.
  */
-final class CatalogFixture implements AutoCloseable {
+public class CatalogFixture implements AutoCloseable {
   /** The time of the log. The wall clock has small numbers, so that a mix-up shows. */
   static final long LOG_MS = 1_800_000_000_000L;
 
-  private final Database database;
+  /** Spares each test the scripts of the schema, in which every statement commits. */
+  private static final FileTemplate EMPTY =
+      new FileTemplate(Database.FILE_SUFFIX, path -> open(path).close());
+
+  private static final OtherCatalogs ALONE =
+      others(
+          (_, _) -> {
+            throw new IOException("there is no other catalog");
+          });
+
+  private static final WriteBehind.FlushPolicy RARELY =
+      new WriteBehind.FlushPolicy(Duration.ofSeconds(1), 50_000, 200_000);
+
+  final Database database;
   private boolean closed;
-  final CatalogState state;
+  public final CatalogState state;
 
   /** The commands of {@link #apply}, by the index of their entry. */
   final Map<Long, Applied> entries = new HashMap<>();
@@ -94,39 +110,56 @@ final class CatalogFixture implements AutoCloseable {
     }
   }
 
-  CatalogFixture(Path file) {
-    this(file, new NoOtherCatalogs());
+  public CatalogFixture(Path file) {
+    this(file, ALONE);
+  }
+
+  public CatalogFixture(Path file, WriteBehind.FlushPolicy flushPolicy) {
+    this(file, flushPolicy, ALONE);
   }
 
   /** A catalog that can install this page. */
   CatalogFixture(Path file, CatalogPage page) {
-    this(
-        file,
-        new OtherCatalogs() {
-          @Override
-          public CatalogPage fetch(String member, EndedHoldKey after) {
-            return page;
-          }
-
-          @Override
-          public List<ProductChangeRow> changes(String member, long after, long maxLogIndex) {
-            return List.of();
-          }
-        });
+    this(file, others((_, _) -> page));
   }
 
   CatalogFixture(Path file, OtherCatalogs others) {
-    database =
-        Database.open(
-            EmptyCatalogFile.TEMPLATE.at(file),
-            CatalogTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            e -> {
-              throw new AssertionError("the file cannot be written", e);
-            });
-    state =
-        new CatalogState(
-            database, new WriteBehind.FlushPolicy(Duration.ofSeconds(1), 50_000, 200_000), others);
+    this(file, RARELY, others);
+  }
+
+  CatalogFixture(Path file, WriteBehind.FlushPolicy flushPolicy, OtherCatalogs others) {
+    database = open(EMPTY.at(file));
+    try {
+      state = new CatalogState(database, flushPolicy, others);
+    } catch (RuntimeException e) {
+      database.close();
+      throw e;
+    }
+  }
+
+  private static Database open(Path file) {
+    return Database.open(
+        file,
+        CatalogTables.MIGRATIONS,
+        new Database.Sizes(1024, 2),
+        e -> {
+          throw new AssertionError("the file cannot be written", e);
+        });
+  }
+
+  /** Other catalogs that have recorded no changes of products. */
+  private static OtherCatalogs others(MissedStateFetcher.Source<EndedHoldKey, CatalogPage> pages) {
+    return new OtherCatalogs() {
+      @Override
+      public CatalogPage fetch(String member, EndedHoldKey after) throws IOException {
+        return pages.fetch(member, after);
+      }
+
+      @Override
+      public List<ProductChangeRow> changes(String member, long after, long maxLogIndex) {
+        return List.of();
+      }
+    };
   }
 
   CatalogCommand.Result apply(CatalogCommand command) {
@@ -198,7 +231,7 @@ final class CatalogFixture implements AutoCloseable {
             wallMs));
   }
 
-  List<ProductChanges.State> edit(String changes) {
+  public List<ProductChanges.State> edit(String changes) {
     CatalogCommand.Result result = tryEdit(changes);
     assertThat(result.refusal()).isNull();
     return result.edited();

@@ -17,7 +17,6 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -34,7 +33,6 @@ import toystore.catalog.recovery.CatalogBackup;
 import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
-import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.backup.BackupFiles;
@@ -59,60 +57,37 @@ class CatalogStateTest {
   private static final List<String> NAMES = List.of("Tux", "Fox", "Whale");
 
   @TempDir private Path directory = Path.of("");
-  private @Nullable Open open;
+  private Open catalog;
 
   /** A catalog state with its open H2 file. The test applies log entries to this state. */
-  private static final class Open implements AutoCloseable {
-    final Database database;
-    final CatalogState state;
-    private long index;
-
+  private static final class Open extends CatalogFixture {
     Open(Path file) {
-      this(file, new NoOtherCatalogs());
+      super(file, FLUSH_POLICY);
     }
 
     Open(Path file, OtherCatalogs otherCatalogs) {
-      database =
-          Database.open(
-              EmptyCatalogFile.TEMPLATE.at(file),
-              CatalogTables.MIGRATIONS,
-              new Database.Sizes(1024, 2),
-              e -> {
-                throw new AssertionError("the file cannot be written", e);
-              });
-      try {
-        state = new CatalogState(database, FLUSH_POLICY, otherCatalogs);
-      } catch (RuntimeException e) {
-        database.close();
-        throw e;
-      }
-      index = state.recoveredPosition().index() + 1;
-    }
-
-    CatalogCommand.Result apply(CatalogCommand command) {
-      return (CatalogCommand.Result) state.apply(new LogPosition(1, index++), command.encode());
+      super(file, FLUSH_POLICY, otherCatalogs);
     }
 
     Hold.Answer hold(UUID id, String name, int quantity) {
-      return apply(change(List.of(new Hold(id, name, quantity, order(id))), List.of(), List.of()))
+      return apply(batch(List.of(new Hold(id, name, quantity, order(id))), List.of(), List.of()))
           .answers()
           .getFirst();
     }
 
     void settle(UUID id) {
-      apply(change(List.of(), List.of(id), List.of()));
+      apply(batch(List.of(), List.of(id), List.of()));
     }
 
     void release(UUID id) {
-      apply(change(List.of(), List.of(), List.of(id)));
+      apply(batch(List.of(), List.of(), List.of(id)));
     }
 
     /** Applies the commands of a log up to an index, and returns their results. */
     List<CatalogCommand.Result> applyFrom(List<CatalogCommand> log, int upTo) {
       List<CatalogCommand.Result> results = new ArrayList<>();
-      index = state.recoveredPosition().index() + 1;
-      while (index <= upTo) {
-        results.add(apply(log.get((int) index)));
+      for (int i = (int) state.recoveredPosition().index() + 1; i <= upTo; i++) {
+        results.add(apply(log.get(i)));
       }
       return results;
     }
@@ -154,17 +129,11 @@ class CatalogStateTest {
           .findFirst()
           .orElseThrow();
     }
-
-    @Override
-    public void close() {
-      state.persist().join();
-      database.close();
-    }
   }
 
   private static final long NOW = 1_800_000_000_000L;
 
-  private static CatalogCommand.Change change(
+  private static CatalogCommand.Change batch(
       List<Hold> holds, List<UUID> settled, List<UUID> released) {
     return new CatalogCommand.Change(NOW, holds, new Hold.Outcomes(settled, released), 0);
   }
@@ -189,45 +158,32 @@ class CatalogStateTest {
   }
 
   private Open reopen() {
-    if (open != null) {
-      open.close();
-    }
-    return opened(directory.resolve("catalog"));
-  }
-
-  private Open opened(Path file) {
-    Open fresh = new Open(file);
-    open = fresh;
-    return fresh;
+    catalog.close();
+    catalog = new Open(directory.resolve("catalog"));
+    return catalog;
   }
 
   @BeforeEach
   void firstStart() {
-    reopen();
+    catalog = new Open(directory.resolve("catalog"));
   }
 
   @AfterEach
   void close() {
-    if (open != null) {
-      open.close();
-    }
-  }
-
-  private Open catalog() {
-    return Objects.requireNonNull(open);
+    catalog.close();
   }
 
   @Test
   @DisplayName("Products are imported only if the catalog has none")
   void importsOnlyIfThereAreNoProducts() {
-    assertThat(catalog().state.isEmpty()).isTrue();
-    catalog().apply(products(10));
-    catalog().apply(products(99));
+    assertThat(catalog.state.isEmpty()).isTrue();
+    catalog.apply(products(10));
+    catalog.apply(products(99));
 
-    assertThat(catalog().state.products().all())
+    assertThat(catalog.state.products().all())
         .extracting(ProductRow::name)
         .containsExactlyElementsOf(NAMES);
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 10, 0, 0, 1));
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 10, 0, 0, 1));
   }
 
   private static CatalogCommand.Import part(int total, int position, String... names) {
@@ -239,18 +195,18 @@ class CatalogStateTest {
   }
 
   private List<String> listing() {
-    return catalog().state.products().all().stream().map(ProductRow::name).toList();
+    return catalog.state.products().all().stream().map(ProductRow::name).toList();
   }
 
   @Test
   @DisplayName("A catalog is empty until the last part of its products was imported")
   void partsOfAnImportCompleteACatalog() {
-    catalog().apply(part(5, 3, "D", "E"));
-    catalog().apply(part(5, 1, "B", "C"));
+    catalog.apply(part(5, 3, "D", "E"));
+    catalog.apply(part(5, 1, "B", "C"));
     assertThat(reopen().state.isEmpty()).isTrue();
-    catalog().apply(part(5, 0, "A"));
+    catalog.apply(part(5, 0, "A"));
 
-    assertThat(catalog().state.isEmpty()).isFalse();
+    assertThat(catalog.state.isEmpty()).isFalse();
     assertThat(listing()).containsExactly("A", "B", "C", "D", "E");
     assertThat(reopen().state.isEmpty()).isFalse();
     assertThat(listing()).containsExactly("A", "B", "C", "D", "E");
@@ -259,24 +215,24 @@ class CatalogStateTest {
   @Test
   @DisplayName("A catalog that began without products imports none after a restart")
   void anEmptyImportLasts() {
-    catalog().apply(part(5, 3, "D", "E"));
-    catalog().apply(part(0, 0));
+    catalog.apply(part(5, 3, "D", "E"));
+    catalog.apply(part(0, 0));
     assertThat(reopen().state.isEmpty()).isFalse();
-    assertThat(catalog().state.isJustRestored()).isFalse();
-    catalog().apply(part(1, 0, "Tux"));
+    assertThat(catalog.state.isJustRestored()).isFalse();
+    catalog.apply(part(1, 0, "Tux"));
     assertThat(listing()).isEmpty();
   }
 
   @Test
   @DisplayName("An import that was interrupted is replaced by the next one")
   void anInterruptedImportIsReplaced() {
-    catalog().apply(part(5, 3, "D", "E"));
+    catalog.apply(part(5, 3, "D", "E"));
     reopen();
-    catalog().apply(part(3, 2, "Z"));
-    catalog().apply(part(5, 1, "B", "C"));
-    catalog().apply(part(5, 0, "A"));
-    assertThat(catalog().state.isEmpty()).as("parts of the first import are ignored").isTrue();
-    catalog().apply(part(3, 0, "X", "Y"));
+    catalog.apply(part(3, 2, "Z"));
+    catalog.apply(part(5, 1, "B", "C"));
+    catalog.apply(part(5, 0, "A"));
+    assertThat(catalog.state.isEmpty()).as("parts of the first import are ignored").isTrue();
+    catalog.apply(part(3, 0, "X", "Y"));
 
     assertThat(listing()).containsExactly("X", "Y", "Z");
     assertThat(reopen().state.isEmpty()).isFalse();
@@ -286,41 +242,37 @@ class CatalogStateTest {
   @Test
   @DisplayName("Products are listed in pages")
   void productsAreListedInPages() {
-    catalog().apply(part(5, 0, "A", "B", "C", "D", "E"));
+    catalog.apply(part(5, 0, "A", "B", "C", "D", "E"));
 
-    assertThat(catalog().state.products().after(-1, 2))
-        .extracting("name")
-        .containsExactly("A", "B");
-    assertThat(catalog().state.products().after(1, 2)).extracting("name").containsExactly("C", "D");
-    assertThat(catalog().state.products().after(3, 2)).extracting("name").containsExactly("E");
-    assertThat(catalog().state.products().after(4, 2)).isEmpty();
+    assertThat(catalog.state.products().after(-1, 2)).extracting("name").containsExactly("A", "B");
+    assertThat(catalog.state.products().after(1, 2)).extracting("name").containsExactly("C", "D");
+    assertThat(catalog.state.products().after(3, 2)).extracting("name").containsExactly("E");
+    assertThat(catalog.state.products().after(4, 2)).isEmpty();
   }
 
   @Test
   @DisplayName(
       "One restock changes no more products than its limit, and the next one changes the rest")
   void restocksUpToTheLimit() {
-    catalog()
-        .apply(
-            CatalogCommand.Import.whole(
-                NOW,
-                Stream.of("A", "B", "C").map(n -> new CatalogCommand.Line(n, 100, 0)).toList()));
+    catalog.apply(
+        CatalogCommand.Import.whole(
+            NOW, Stream.of("A", "B", "C").map(n -> new CatalogCommand.Line(n, 100, 0)).toList()));
 
-    assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 7, 2)).visible())
+    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 7, 2)).visible())
         .containsOnlyKeys("A", "B");
-    assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 7, 2)).visible())
+    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 7, 2)).visible())
         .containsOnlyKeys("C");
   }
 
   @Test
   @DisplayName("A reopened file has the same state")
   void aReopenedFileHasTheSameState() {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 3);
-    catalog().hold(id(2), "Tux", 2);
-    catalog().hold(id(3), "Fox", 10);
-    catalog().settle(id(1));
-    Stock.Report before = catalog().state.report();
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 3);
+    catalog.hold(id(2), "Tux", 2);
+    catalog.hold(id(3), "Fox", 10);
+    catalog.settle(id(1));
+    Stock.Report before = catalog.state.report();
 
     CatalogState after = reopen().state;
     assertThat(after.report()).isEqualTo(before);
@@ -328,39 +280,39 @@ class CatalogStateTest {
     assertThat(after.holds().doubtful(NOW + 1, 10)).containsExactly(inDoubt(id(2)), inDoubt(id(3)));
     assertThat(after.logTimeMs()).isEqualTo(NOW);
     assertThat(after.recoveredPosition()).isEqualTo(new LogPosition(1, 4));
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 5, 2, 3, 3));
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 5, 2, 3, 3));
   }
 
   @Test
   @DisplayName("A reopened file knows which holds have ended")
   void aReopenedFileKnowsEndedHolds() {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 1);
-    catalog().hold(id(2), "Tux", 1);
-    catalog().settle(id(1));
-    catalog().release(id(2));
-    assertThat(catalog().hold(id(1), "Tux", 1))
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 1);
+    catalog.hold(id(2), "Tux", 1);
+    catalog.settle(id(1));
+    catalog.release(id(2));
+    assertThat(catalog.hold(id(1), "Tux", 1))
         .as("not in the file yet")
         .isEqualTo(new Hold.AlreadyEnded());
 
     reopen();
-    assertThat(catalog().hold(id(1), "Tux", 1)).isEqualTo(new Hold.AlreadyEnded());
-    assertThat(catalog().hold(id(2), "Tux", 1)).isEqualTo(new Hold.AlreadyEnded());
-    assertThat(catalog().stock("Tux").held()).isZero();
+    assertThat(catalog.hold(id(1), "Tux", 1)).isEqualTo(new Hold.AlreadyEnded());
+    assertThat(catalog.hold(id(2), "Tux", 1)).isEqualTo(new Hold.AlreadyEnded());
+    assertThat(catalog.stock("Tux").held()).isZero();
   }
 
   @Test
   @DisplayName("The state of a hold can be read before and after its change is in the file")
   void statusOfAHold() {
-    catalog().apply(products(10));
+    catalog.apply(products(10));
     for (int n = 1; n <= 3; n++) {
-      catalog().hold(id(n), "Tux", 1);
+      catalog.hold(id(n), "Tux", 1);
     }
-    catalog().settle(id(1));
-    catalog().release(id(2));
+    catalog.settle(id(1));
+    catalog.release(id(2));
 
     for (boolean restarted : List.of(false, true)) {
-      Open same = restarted ? reopen() : catalog();
+      Open same = restarted ? reopen() : catalog;
       assertThat(List.of(id(1), id(2), id(3), id(4)))
           .extracting(same.state.holds()::status)
           .containsExactly(
@@ -374,49 +326,47 @@ class CatalogStateTest {
   @Test
   @DisplayName("A repeated request for an open hold gets the first answer, even after a restart")
   void repeatsTheAnswerOfAnOpenHoldAfterARestart() {
-    catalog().apply(products(10));
-    Hold.Answer first = catalog().hold(id(1), "Tux", 4);
-    catalog().hold(id(2), "Tux", 4);
+    catalog.apply(products(10));
+    Hold.Answer first = catalog.hold(id(1), "Tux", 4);
+    catalog.hold(id(2), "Tux", 4);
 
     reopen();
-    assertThat(catalog().hold(id(1), "Tux", 4)).isEqualTo(first);
-    assertThat(catalog().stock("Tux").held()).isEqualTo(8);
+    assertThat(catalog.hold(id(1), "Tux", 4)).isEqualTo(first);
+    assertThat(catalog.stock("Tux").held()).isEqualTo(8);
   }
 
   @Test
   @DisplayName("A command can hold stock that the same command releases")
   void holdsWhatTheSameCommandReleases() {
-    catalog().apply(products(1));
-    catalog().hold(id(1), "Tux", 1);
+    catalog.apply(products(1));
+    catalog.hold(id(1), "Tux", 1);
 
     CatalogCommand.Result result =
-        catalog()
-            .apply(
-                change(
-                    List.of(new Hold(id(2), "Tux", 1, order(id(2)))), List.of(), List.of(id(1))));
+        catalog.apply(
+            batch(List.of(new Hold(id(2), "Tux", 1, order(id(2)))), List.of(), List.of(id(1))));
     assertThat(result.answers().getFirst()).isInstanceOf(Hold.Granted.class);
   }
 
   @Test
   @DisplayName("The result of a command contains the products that its answers describe")
   void aResultContainsProductsOfItsAnswers() {
-    catalog().apply(products(5));
-    catalog().hold(id(1), "Tux", 3);
+    catalog.apply(products(5));
+    catalog.hold(id(1), "Tux", 3);
 
     for (Hold hold :
         List.of(new Hold(id(1), "Tux", 3, order(id(1))), new Hold(id(2), "Tux", 4, order(id(2))))) {
-      CatalogCommand.Result result = catalog().apply(change(List.of(hold), List.of(), List.of()));
+      CatalogCommand.Result result = catalog.apply(batch(List.of(hold), List.of(), List.of()));
       assertThat(result.visible().get("Tux"))
           .as("after a repetition, and after a refusal")
-          .isEqualTo(catalog().state.products().all().getFirst());
+          .isEqualTo(catalog.state.products().all().getFirst());
     }
     assertThat(
-            catalog()
+            catalog
                 .apply(
-                    change(List.of(new Hold(id(3), "none", 1, order(id(3)))), List.of(), List.of()))
+                    batch(List.of(new Hold(id(3), "none", 1, order(id(3)))), List.of(), List.of()))
                 .visible())
         .isEmpty();
-    assertThat(catalog().apply(change(List.of(), List.of(id(1)), List.of())).visible())
+    assertThat(catalog.apply(batch(List.of(), List.of(id(1)), List.of())).visible())
         .as("the sale of held stock is not visible to clients")
         .isEmpty();
   }
@@ -424,23 +374,23 @@ class CatalogStateTest {
   @Test
   @DisplayName("A request changes all its products or none, and a repeated request changes nothing")
   void requestedChangesAreMadeOnce() {
-    catalog().apply(products(10));
+    catalog.apply(products(10));
     CatalogCommand.Edit restock = edit(1, Action.RESTOCK, "Tux", "Fox");
-    assertThat(catalog().apply(restock).visible()).containsOnlyKeys("Tux", "Fox");
+    assertThat(catalog.apply(restock).visible()).containsOnlyKeys("Tux", "Fox");
     assertThat(reopen().apply(restock).visible()).containsOnlyKeys("Tux", "Fox");
-    assertThat(catalog().apply(edit(1, Action.RESTOCK, "Tux", "Whale")).refusal())
+    assertThat(catalog.apply(edit(1, Action.RESTOCK, "Tux", "Whale")).refusal())
         .as("other changes with the same id")
         .extracting(ApiProblem::code)
         .isEqualTo(422);
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 15, 15, 0, 0, 2));
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 15, 15, 0, 0, 2));
 
-    CatalogCommand.Result refused = catalog().apply(edit(2, Action.PRICE, "Tux", "Owl"));
+    CatalogCommand.Result refused = catalog.apply(edit(2, Action.PRICE, "Tux", "Owl"));
     assertThat(refused.refusal()).isEqualTo(new ApiProblem(404, "product not found", "Owl", null));
-    assertThat(catalog().stock("Tux").priceCents()).isEqualTo(1599);
-    assertThat(catalog().apply(edit(3, Action.ADD, "Tux")).refusal()).isNotNull();
+    assertThat(catalog.stock("Tux").priceCents()).isEqualTo(1599);
+    assertThat(catalog.apply(edit(3, Action.ADD, "Tux")).refusal()).isNotNull();
 
-    catalog().state.persist().join();
-    assertThat(catalog().state.file().changesAfter(-1, Long.MAX_VALUE, 10))
+    catalog.state.persist().join();
+    assertThat(catalog.state.file().changesAfter(-1, Long.MAX_VALUE, 10))
         .extracting(row -> row.recorded().change().name() + " " + row.recorded().version())
         .containsExactly("Tux 2", "Fox 2");
   }
@@ -448,9 +398,9 @@ class CatalogStateTest {
   @Test
   @DisplayName("No two products have names that differ only in upper and lower case")
   void namesDifferInMoreThanCase() {
-    catalog().apply(products(5));
+    catalog.apply(products(5));
 
-    assertThat(catalog().apply(edit(1, Action.ADD, "Owl", "tUX")).refusal())
+    assertThat(catalog.apply(edit(1, Action.ADD, "Owl", "tUX")).refusal())
         .isEqualTo(
             new ApiProblem(
                 409,
@@ -458,11 +408,11 @@ class CatalogStateTest {
                     + " case",
                 "tUX",
                 "Tux"));
-    assertThat(catalog().apply(edit(2, Action.ADD, "Fuß", "FUSS")).refusal()).isNotNull();
-    catalog().apply(edit(3, Action.RETIRE, "Tux"));
-    assertThat(catalog().apply(edit(4, Action.ADD, "tux")).refusal()).isNotNull();
-    assertThat(catalog().apply(edit(5, Action.ADD, "Tux", "Owl")).refusal()).isNull();
-    assertThat(catalog().state.products().all())
+    assertThat(catalog.apply(edit(2, Action.ADD, "Fuß", "FUSS")).refusal()).isNotNull();
+    catalog.apply(edit(3, Action.RETIRE, "Tux"));
+    assertThat(catalog.apply(edit(4, Action.ADD, "tux")).refusal()).isNotNull();
+    assertThat(catalog.apply(edit(5, Action.ADD, "Tux", "Owl")).refusal()).isNull();
+    assertThat(catalog.state.products().all())
         .extracting(ProductRow::name)
         .hasSize(NAMES.size() + 1)
         .contains("Tux", "Owl");
@@ -471,117 +421,113 @@ class CatalogStateTest {
   @Test
   @DisplayName("A retired product is not sold or restocked until it is added again")
   void retiredProductIsNotSold() {
-    catalog().apply(products(5));
-    assertThat(catalog().hold(id(1), "Tux", 5)).isInstanceOf(Hold.Granted.class);
-    catalog().apply(edit(1, Action.RETIRE, "Tux"));
+    catalog.apply(products(5));
+    assertThat(catalog.hold(id(1), "Tux", 5)).isInstanceOf(Hold.Granted.class);
+    catalog.apply(edit(1, Action.RETIRE, "Tux"));
     // The purchase in progress is not affected.
-    catalog().settle(id(1));
-    assertThat(catalog().hold(id(2), "Tux", 1)).isEqualTo(new Hold.NoSuchProduct());
+    catalog.settle(id(1));
+    assertThat(catalog.hold(id(2), "Tux", 1)).isEqualTo(new Hold.NoSuchProduct());
     assertThat(reopen().apply(new CatalogCommand.Restock(NOW, 20, 9)).visible()).isEmpty();
-    assertThat(catalog().apply(edit(2, Action.PRICE, "Tux")).refusal())
+    assertThat(catalog.apply(edit(2, Action.PRICE, "Tux")).refusal())
         .extracting(ApiProblem::code)
         .isEqualTo(410);
 
-    catalog().apply(edit(3, Action.ADD, "Tux"));
-    assertThat(catalog().hold(id(3), "Tux", 1)).isInstanceOf(Hold.Granted.class);
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1799, 10, 4, 1, 5, 5));
-    assertThat(catalog().state.products().all()).extracting(ProductRow::name).isEqualTo(NAMES);
+    catalog.apply(edit(3, Action.ADD, "Tux"));
+    assertThat(catalog.hold(id(3), "Tux", 1)).isInstanceOf(Hold.Granted.class);
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1799, 10, 4, 1, 5, 5));
+    assertThat(catalog.state.products().all()).extracting(ProductRow::name).isEqualTo(NAMES);
   }
 
   @Test
   @DisplayName("Only products that are out of stock are restocked")
   void restocksOnlyWhatIsOutOfStock() {
-    catalog().apply(products(5));
-    catalog().hold(id(1), "Tux", 5);
-    catalog().hold(id(2), "Fox", 4);
-    assertThat(catalog().state.products().outOfStock(true, 9))
+    catalog.apply(products(5));
+    catalog.hold(id(1), "Tux", 5);
+    catalog.hold(id(2), "Fox", 4);
+    assertThat(catalog.state.products().outOfStock(true, 9))
         .extracting(ProductRow::name)
         .containsExactly("Tux");
-    assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 100, 9, true)).visible()).isEmpty();
+    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9, true)).visible()).isEmpty();
     // The command of older versions also refills a product whose units are only held.
-    CatalogCommand.Result result = catalog().apply(new CatalogCommand.Restock(NOW, 100, 9));
+    CatalogCommand.Result result = catalog.apply(new CatalogCommand.Restock(NOW, 100, 9));
 
     assertThat(result.visible()).containsOnlyKeys("Tux");
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 105, 100, 5, 0, 3));
-    assertThat(catalog().stock("Fox").onHand()).isEqualTo(1);
-    assertThat(catalog().state.products().outOfStock(true, 9)).isEmpty();
-    assertThat(catalog().state.products().outOfStock(false, 9)).isEmpty();
-    assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 100, 9)).visible()).isEmpty();
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 105, 100, 5, 0, 3));
+    assertThat(catalog.stock("Fox").onHand()).isEqualTo(1);
+    assertThat(catalog.state.products().outOfStock(true, 9)).isEmpty();
+    assertThat(catalog.state.products().outOfStock(false, 9)).isEmpty();
+    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9)).visible()).isEmpty();
   }
 
   @Test
   @DisplayName("Doubtful holds are listed oldest first, up to the limit")
   void listsDoubtfulHoldsOldestFirst() {
-    catalog().apply(products(50));
+    catalog.apply(products(50));
     for (int i = 0; i < 5; i++) {
-      catalog()
-          .apply(
-              new CatalogCommand.Change(
-                  NOW + i,
-                  List.of(new Hold(id(i), "Tux", 1, order(id(i)))),
-                  Hold.Outcomes.NONE,
-                  0));
+      catalog.apply(
+          new CatalogCommand.Change(
+              NOW + i, List.of(new Hold(id(i), "Tux", 1, order(id(i)))), Hold.Outcomes.NONE, 0));
     }
 
-    assertThat(catalog().state.holds().doubtful(NOW + 3, 2))
+    assertThat(catalog.state.holds().doubtful(NOW + 3, 2))
         .containsExactly(inDoubt(id(0)), inDoubt(id(1)));
-    assertThat(catalog().state.holds().doubtful(NOW + 3, 9))
+    assertThat(catalog.state.holds().doubtful(NOW + 3, 9))
         .containsExactly(inDoubt(id(0)), inDoubt(id(1)), inDoubt(id(2)));
   }
 
   @Test
   @DisplayName("Pruning deletes old ended holds and no others")
   void prunesOldEndedHoldsOnly() {
-    catalog().apply(products(50));
+    catalog.apply(products(50));
     for (int i = 1; i <= 3; i++) {
-      catalog().hold(id(i), "Tux", 1);
+      catalog.hold(id(i), "Tux", 1);
     }
-    catalog().settle(id(1));
-    catalog().release(id(2));
-    catalog().apply(new CatalogCommand.Prune(NOW, NOW + 2));
+    catalog.settle(id(1));
+    catalog.release(id(2));
+    catalog.apply(new CatalogCommand.Prune(NOW, NOW + 2));
 
     reopen();
-    assertThat(catalog().rows())
+    assertThat(catalog.rows())
         .filteredOn(row -> row.startsWith("ended_holds"))
         .singleElement()
         .asString()
         .contains(id(2).toString());
-    assertThat(catalog().state.holds().doubtful(NOW + 1, 9)).containsExactly(inDoubt(id(3)));
+    assertThat(catalog.state.holds().doubtful(NOW + 1, 9)).containsExactly(inDoubt(id(3)));
   }
 
   @Test
   @DisplayName("A hold that was pruned is not granted again")
   void doesNotGrantAPrunedHoldAgain() {
-    catalog().apply(products(50));
-    Hold.Answer open = catalog().hold(id(0), "Tux", 1);
-    catalog().hold(id(1), "Tux", 2);
-    catalog().settle(id(1));
-    catalog().apply(new CatalogCommand.Prune(NOW, NOW + 2));
-    catalog().apply(new CatalogCommand.Prune(NOW, NOW + 1));
-    assertThat(catalog().hold(id(1), "Tux", 2)).isEqualTo(new Hold.AlreadyEnded());
+    catalog.apply(products(50));
+    Hold.Answer open = catalog.hold(id(0), "Tux", 1);
+    catalog.hold(id(1), "Tux", 2);
+    catalog.settle(id(1));
+    catalog.apply(new CatalogCommand.Prune(NOW, NOW + 2));
+    catalog.apply(new CatalogCommand.Prune(NOW, NOW + 1));
+    assertThat(catalog.hold(id(1), "Tux", 2)).isEqualTo(new Hold.AlreadyEnded());
 
     reopen();
-    assertThat(catalog().hold(id(1), "Tux", 2))
+    assertThat(catalog.hold(id(1), "Tux", 2))
         .as("the file contains the prune horizon, which never moves back")
         .isEqualTo(new Hold.AlreadyEnded());
-    assertThat(catalog().hold(id(0), "Tux", 1)).as("it is still open").isEqualTo(open);
-    assertThat(catalog().hold(id(2), "Tux", 1)).isInstanceOf(Hold.Granted.class);
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 50, 46, 2, 2, 4));
+    assertThat(catalog.hold(id(0), "Tux", 1)).as("it is still open").isEqualTo(open);
+    assertThat(catalog.hold(id(2), "Tux", 1)).isInstanceOf(Hold.Granted.class);
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 50, 46, 2, 2, 4));
   }
 
   @Test
   @DisplayName("All catalogs record the same state at a fence")
   void allCatalogsKeepTheSameAtAFence() {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 3);
-    catalog().hold(id(2), "Fox", 2);
-    catalog().apply(new CatalogCommand.Fence(NOW));
-    catalog().hold(id(3), "Tux", 1);
-    Stock.Fenced fenced = Objects.requireNonNull(catalog().state.fenced(3));
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 3);
+    catalog.hold(id(2), "Fox", 2);
+    catalog.apply(new CatalogCommand.Fence(NOW));
+    catalog.hold(id(3), "Tux", 1);
+    Stock.Fenced fenced = Objects.requireNonNull(catalog.state.fenced(3));
 
     assertThat(fenced.openHolds()).isEqualTo(2);
     assertThat(fenced.stock().getFirst()).isEqualTo(new Stock("Tux", 1599, 10, 7, 3, 0, 2));
-    assertThat(catalog().state.fenced(4)).isNull();
+    assertThat(catalog.state.fenced(4)).isNull();
     try (Open other = new Open(directory.resolve("other"))) {
       other.apply(products(10));
       other.hold(id(1), "Tux", 3);
@@ -594,18 +540,17 @@ class CatalogStateTest {
   @Test
   @DisplayName("The log's time never moves back")
   void theTimeOfTheLogNeverMovesBack() {
-    catalog().apply(products(1));
-    catalog().apply(new CatalogCommand.Restock(NOW - 5_000, 100, 9));
+    catalog.apply(products(1));
+    catalog.apply(new CatalogCommand.Restock(NOW - 5_000, 100, 9));
 
-    assertThat(catalog().state.logTimeMs()).isEqualTo(NOW);
+    assertThat(catalog.state.logTimeMs()).isEqualTo(NOW);
   }
 
   @Test
   @DisplayName("A command that only a newer version knows is rejected")
   void rejectsACommandOfANewerVersion() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () -> catalog().state.apply(new LogPosition(1, 0), new byte[] {99, (byte) 0xa0}))
+        .isThrownBy(() -> catalog.state.apply(new LogPosition(1, 0), new byte[] {99, (byte) 0xa0}))
         .withMessageContaining("unknown catalog command 99");
   }
 
@@ -616,10 +561,10 @@ class CatalogStateTest {
     "products, sold = 5, the stock of Tux would not add up"
   })
   void fileWithContradictionsIsDamaged(String table, String change, String message) {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 3);
-    catalog().state.persist().join();
-    catalog()
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 3);
+    catalog.state.persist().join();
+    catalog
         .database
         .write(
             c -> {
@@ -637,7 +582,6 @@ class CatalogStateTest {
     assertThatThrownBy(this::reopen)
         .isInstanceOf(DamagedFileException.class)
         .hasMessageContaining(message.replace("Tux", "'Tux'"));
-    open = null;
   }
 
   @Test
@@ -646,7 +590,7 @@ class CatalogStateTest {
     for (CatalogCommand command :
         List.of(
             products(7),
-            change(
+            batch(
                 List.of(new Hold(id(1), "Käthe 🐧", 2, order(id(1)))),
                 List.of(id(2)),
                 List.of(id(3))),
@@ -670,7 +614,7 @@ class CatalogStateTest {
     System.arraycopy(body, 0, command, 1, body.length);
 
     assertThat(CatalogCommand.decode(command))
-        .isEqualTo(change(List.of(new Hold(id(1), "Tux", 2, null)), List.of(id(2)), List.of()));
+        .isEqualTo(batch(List.of(new Hold(id(1), "Tux", 2, null)), List.of(id(2)), List.of()));
   }
 
   private static byte[] olderCommand(int kind, Object body) {
@@ -689,9 +633,7 @@ class CatalogStateTest {
 
   private void importOfAnOlderVersion(String... names) {
     Object lines = Stream.of(names).map(name -> List.of(name, 1599, 10)).toList();
-    catalog()
-        .state
-        .apply(new LogPosition(1, catalog().index++), olderCommand(1, List.of(NOW, lines)));
+    catalog.state.apply(new LogPosition(1, 0), olderCommand(1, List.of(NOW, lines)));
   }
 
   /** All catalogs must decide alike, even if one of them applies the entry after an upgrade. */
@@ -701,9 +643,9 @@ class CatalogStateTest {
     importOfAnOlderVersion("Tux", "Fox ");
 
     for (int restart = 0; restart < 2; restart++) {
-      assertThat(catalog().hold(id(1), "Tux ", 5)).isEqualTo(new Hold.NoSuchProduct());
-      assertThat(catalog().hold(id(2), "Fox", 5)).isEqualTo(new Hold.NoSuchProduct());
-      assertThat(catalog().hold(id(3 + restart), "Fox ", 5)).isInstanceOf(Hold.Granted.class);
+      assertThat(catalog.hold(id(1), "Tux ", 5)).isEqualTo(new Hold.NoSuchProduct());
+      assertThat(catalog.hold(id(2), "Fox", 5)).isEqualTo(new Hold.NoSuchProduct());
+      assertThat(catalog.hold(id(3 + restart), "Fox ", 5)).isInstanceOf(Hold.Granted.class);
       reopen();
     }
   }
@@ -713,21 +655,21 @@ class CatalogStateTest {
       "One log entry gives canonical names to products and holds that an older version stored")
   void productsOfAnOlderVersionGetCanonicalNames() {
     importOfAnOlderVersion("Ba\u0308r", "Tux ", "Tux", "\u00a0Fox", "Fox ");
-    catalog().hold(id(1), "Ba\u0308r", 3);
+    catalog.hold(id(1), "Ba\u0308r", 3);
     assertThat(reopen().state.products().hasOldNames()).isTrue();
-    catalog().apply(new CatalogCommand.Rename(NOW));
+    catalog.apply(new CatalogCommand.Rename(NOW));
 
     for (int restart = 0; restart < 2; restart++) {
       assertThat(listing())
           .as("no two products get the same name")
           .containsExactly("Bär", "Tux ", "Tux", "Fox", "Fox ");
-      assertThat(catalog().state.products().hasOldNames()).isFalse();
-      assertThat(catalog().stock("Bär").held()).isEqualTo(3);
+      assertThat(catalog.state.products().hasOldNames()).isFalse();
+      assertThat(catalog.stock("Bär").held()).isEqualTo(3);
       reopen();
     }
-    catalog().settle(id(1));
-    assertThat(catalog().hold(id(2), "Bär", 1)).isInstanceOf(Hold.Granted.class);
-    assertThat(catalog().stock("Bär")).isEqualTo(new Stock("Bär", 1599, 10, 6, 1, 3, 3));
+    catalog.settle(id(1));
+    assertThat(catalog.hold(id(2), "Bär", 1)).isInstanceOf(Hold.Granted.class);
+    assertThat(catalog.stock("Bär")).isEqualTo(new Stock("Bär", 1599, 10, 6, 1, 3, 3));
   }
 
   @Test
@@ -742,24 +684,24 @@ class CatalogStateTest {
   @Test
   @DisplayName("An import never replaces products that were sold")
   void anImportNeverReplacesSoldProducts() {
-    catalog().apply(part(3, 1, "Tux", "Fox"));
-    catalog().hold(id(1), "Tux", 3);
-    catalog().settle(id(1));
+    catalog.apply(part(3, 1, "Tux", "Fox"));
+    catalog.hold(id(1), "Tux", 3);
+    catalog.settle(id(1));
     reopen();
-    catalog().apply(part(1, 0, "Whale"));
+    catalog.apply(part(1, 0, "Whale"));
 
     assertThat(listing()).containsExactly("Tux", "Fox");
-    assertThat(catalog().stock("Tux").sold()).isEqualTo(3);
-    assertThat(catalog().state.isEmpty()).isFalse();
+    assertThat(catalog.stock("Tux").sold()).isEqualTo(3);
+    assertThat(catalog.state.isEmpty()).isFalse();
   }
 
   @Test
   @DisplayName("Open holds that an older version wrote have no order id, and can become doubtful")
   void migratesOpenHoldsWithoutOrderId() {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 3);
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 3);
     reopen();
-    catalog()
+    catalog
         .database
         .write(
             connection -> {
@@ -770,12 +712,12 @@ class CatalogStateTest {
               }
             })
         .join();
-    Stock.Report before = catalog().state.report();
+    Stock.Report before = catalog.state.report();
 
     assertThat(reopen().state.report()).isEqualTo(before);
-    assertThat(catalog().state.holds().doubtful(NOW + 1, 9))
+    assertThat(catalog.state.holds().doubtful(NOW + 1, 9))
         .containsExactly(new Hold.InDoubt(id(1), null));
-    catalog().hold(id(2), "Tux", 1);
+    catalog.hold(id(2), "Tux", 1);
     assertThat(reopen().state.holds().doubtful(NOW + 1, 9))
         .containsExactly(new Hold.InDoubt(id(1), null), inDoubt(id(2)));
   }
@@ -783,8 +725,8 @@ class CatalogStateTest {
   @Test
   @DisplayName("A hold without an order id still has none after a restart")
   void keepsAHoldWithoutOrderId() {
-    catalog().apply(products(10));
-    catalog().apply(change(List.of(new Hold(id(1), "Tux", 2, null)), List.of(), List.of()));
+    catalog.apply(products(10));
+    catalog.apply(batch(List.of(new Hold(id(1), "Tux", 2, null)), List.of(), List.of()));
 
     assertThat(reopen().state.holds().doubtful(NOW + 1, 9))
         .containsExactly(new Hold.InDoubt(id(1), null));
@@ -802,16 +744,16 @@ class CatalogStateTest {
     List<CatalogCommand.Result> results = new ArrayList<>();
     List<Path> crashed = new ArrayList<>();
     for (int i = 0; i < commands.size(); i++) {
-      results.add(catalog().apply(commands.get(i)));
+      results.add(catalog.apply(commands.get(i)));
       if (i == 150 || random.nextInt(150) == 0) {
-        catalog().state.persist().join();
+        catalog.state.persist().join();
         Path copy = directory.resolve("crash-" + i);
         Files.copy(directory.resolve("catalog.mv.db"), Path.of(copy + ".mv.db"));
         crashed.add(copy);
       }
     }
-    Stock.Report expected = catalog().state.report();
-    List<Hold.InDoubt> expectedHolds = catalog().state.holds().doubtful(Long.MAX_VALUE, 10_000);
+    Stock.Report expected = catalog.state.report();
+    List<Hold.InDoubt> expectedHolds = catalog.state.holds().doubtful(Long.MAX_VALUE, 10_000);
     assertThat(expected.stock()).allMatch(s -> s.stocked() == s.onHand() + s.held() + s.sold());
     assertThat(crashed).isNotEmpty();
 
@@ -877,11 +819,11 @@ class CatalogStateTest {
   @Test
   @DisplayName("Encoding and decoding do not change a page of missed state")
   void pagesAreEncodedAndDecoded() throws IOException {
-    catalog().applyFrom(randomCommands(new Random(3), 100), 99);
-    catalog().state.persist().join();
+    catalog.applyFrom(randomCommands(new Random(3), 100), 99);
+    catalog.state.persist().join();
     EndedHoldKey start = EndedHoldKey.after(-1);
-    CatalogPage part = catalog().state.file().missedAfter(start, 2);
-    CatalogPage whole = catalog().state.file().missedAfter(start, 10_000);
+    CatalogPage part = catalog.state.file().missedAfter(start, 2);
+    CatalogPage whole = catalog.state.file().missedAfter(start, 10_000);
 
     assertThat(part.complete()).isFalse();
     assertThat(whole.complete()).isTrue();
@@ -895,13 +837,13 @@ class CatalogStateTest {
   @DisplayName("An empty catalog is filled from another one")
   void fillsAnEmptyCatalog() throws IOException {
     List<CatalogCommand> log = randomCommands(new Random(1), 200);
-    catalog().applyFrom(log, 199);
-    catalog().state.persist().join();
-    try (Open fresh = new Open(directory.resolve("fresh"), from(catalog().state, 10))) {
+    catalog.applyFrom(log, 199);
+    catalog.state.persist().join();
+    try (Open fresh = new Open(directory.resolve("fresh"), from(catalog.state, 10))) {
       fresh.state.install("catalog-3");
 
-      assertThat(fresh.rows()).isEqualTo(catalog().rows());
-      assertThat(fresh.state.report()).isEqualTo(catalog().state.report());
+      assertThat(fresh.rows()).isEqualTo(catalog.rows());
+      assertThat(fresh.state.report()).isEqualTo(catalog.state.report());
     }
   }
 
@@ -912,8 +854,8 @@ class CatalogStateTest {
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     List<CatalogCommand> log = randomCommands(random, 300);
-    catalog().applyFrom(log, 250);
-    catalog().state.persist().join();
+    catalog.applyFrom(log, 250);
+    catalog.state.persist().join();
     int behind = 20 + random.nextInt(50);
     try (Open expected = new Open(directory.resolve("expected"))) {
       expected.applyFrom(log, behind);
@@ -921,13 +863,13 @@ class CatalogStateTest {
       int[] fetched = new int[1];
       OtherCatalogs interrupted =
           from(
-              catalog().state,
+              catalog.state,
               (leader, after) -> {
                 // Some seeds leave only a few ended holds, so the pages are small.
                 if (++fetched[0] == 3) {
                   throw new IOException("the leader died");
                 }
-                return catalog().state.file().missedAfter(after, 1);
+                return catalog.state.file().missedAfter(after, 1);
               });
       try (Open follower = new Open(file, interrupted)) {
         follower.applyFrom(log, behind);
@@ -950,17 +892,17 @@ class CatalogStateTest {
   @DisplayName("An install keeps the changes of entries that are applied while it runs")
   void keepsEntriesAppliedDuringAnInstall() throws IOException {
     List<CatalogCommand> log = randomCommands(new Random(7), 300);
-    catalog().applyFrom(log, 100);
-    catalog().state.persist().join();
+    catalog.applyFrom(log, 100);
+    catalog.state.persist().join();
     List<Open> follower = new ArrayList<>();
     OtherCatalogs overtakenByTheLog =
         from(
-            catalog().state,
+            catalog.state,
             (leader, after) -> {
               follower
                   .getFirst()
                   .applyFrom(log, (int) follower.getFirst().state.recoveredPosition().index() + 9);
-              return catalog().state.file().missedAfter(after, 5);
+              return catalog.state.file().missedAfter(after, 5);
             });
     try (Open late = new Open(directory.resolve("late"), overtakenByTheLog)) {
       follower.add(late);
@@ -968,8 +910,8 @@ class CatalogStateTest {
       LogPosition reached = late.state.install("catalog-3");
 
       assertThat(reached.index()).isEqualTo(Math.max(100, late.state.recoveredPosition().index()));
-      catalog().applyFrom(log, (int) reached.index());
-      assertThat(late.rows()).isEqualTo(catalog().rows());
+      catalog.applyFrom(log, (int) reached.index());
+      assertThat(late.rows()).isEqualTo(catalog.rows());
     }
   }
 
@@ -993,10 +935,10 @@ class CatalogStateTest {
   @DisplayName("An install writes the history page by page, which counts only once it is complete")
   void installsTheHistoryInPages(int pages) throws IOException {
     List<CatalogCommand> log = editsAndRestocks();
-    catalog().applyFrom(log, log.size() - 1);
-    catalog().state.persist().join();
+    catalog.applyFrom(log, log.size() - 1);
+    catalog.state.persist().join();
     List<Open> follower = new ArrayList<>();
-    OtherCatalogs leader = from(catalog().state, 5);
+    OtherCatalogs leader = from(catalog.state, 5);
     OtherCatalogs watched =
         new OtherCatalogs() {
           @Override
@@ -1034,8 +976,8 @@ class CatalogStateTest {
       // The repetition has no effect, and the new request gets the next number.
       log.addAll(List.of(log.get(2), edit(9, Action.PRICE, "Tux")));
       late.applyFrom(log, log.size() - 1);
-      catalog().applyFrom(log, log.size() - 1);
-      assertThat(late.rows()).isEqualTo(catalog().rows());
+      catalog.applyFrom(log, log.size() - 1);
+      assertThat(late.rows()).isEqualTo(catalog.rows());
       assertThat(late.state.file().history(0, false, 99))
           .map(row -> row.recorded().number())
           .containsExactly(2L, 4L, 6L, 8L);
@@ -1046,7 +988,7 @@ class CatalogStateTest {
   @DisplayName("A start and a list of requested changes read no automatic restock")
   void passesOverAutomaticRestocks() {
     List<CatalogCommand> log = editsAndRestocks();
-    catalog().applyFrom(log, log.size() - 1);
+    catalog.applyFrom(log, log.size() - 1);
     // The file is that of the previous schema, and nobody can decode its automatic rows.
     String sql =
         """
@@ -1057,9 +999,9 @@ class CatalogStateTest {
     reopen().database.write(c -> c.createStatement().execute(sql)).join();
 
     reopen().apply(log.get(2));
-    catalog().apply(edit(9, Action.PRICE, "Tux"));
-    catalog().state.persist().join();
-    assertThat(catalog().state.file().history(2, false, 3))
+    catalog.apply(edit(9, Action.PRICE, "Tux"));
+    catalog.state.persist().join();
+    assertThat(catalog.state.file().history(2, false, 3))
         .map(row -> row.recorded().number())
         .containsExactly(4L, 6L, 8L);
   }
@@ -1144,84 +1086,84 @@ class CatalogStateTest {
   }
 
   private CatalogCommand.Result account(OrdersSince.Sale... sales) {
-    return catalog().apply(new CatalogCommand.Account(NOW, List.of(sales), 9));
+    return catalog.apply(new CatalogCommand.Account(NOW, List.of(sales), 9));
   }
 
   @Test
   @DisplayName("An order whose hold was never made reduces the stock exactly once")
   void accountsForAnOrderWithoutHold() {
-    catalog().apply(products(10));
+    catalog.apply(products(10));
     assertThat(account(sale(8, id(1), "Tux", 3)).unknown()).containsExactly(id(1));
     // Clients have seen version 40 of the product; they must see a later one now.
     Stock sold = new Stock("Tux", 1599, 10, 7, 0, 3, 41);
-    assertThat(catalog().stock("Tux")).isEqualTo(sold);
+    assertThat(catalog.stock("Tux")).isEqualTo(sold);
     assertThat(account(sale(8, id(1), "Tux", 3)).unknown()).isEmpty();
-    catalog().settle(id(1));
-    assertThat(catalog().stock("Tux")).isEqualTo(sold);
-    assertThat(catalog().hold(id(1), "Tux", 1)).isEqualTo(new Hold.AlreadyEnded());
+    catalog.settle(id(1));
+    assertThat(catalog.stock("Tux")).isEqualTo(sold);
+    assertThat(catalog.hold(id(1), "Tux", 1)).isEqualTo(new Hold.AlreadyEnded());
 
     account(sale(8, id(1), "Tux", 3));
     assertThat(reopen().state.ordersBelow()).isEqualTo(9);
     assertThat(account(sale(8, id(1), "Tux", 3)).unknown()).isEmpty();
-    assertThat(catalog().stock("Tux")).isEqualTo(sold);
+    assertThat(catalog.stock("Tux")).isEqualTo(sold);
   }
 
   @Test
   @DisplayName("Only Account lowers ordersBelow, which keeps the lower value after a restart")
   void theNumberOfAccountedOrdersCanGoDown() {
     for (long below : new long[] {9, 4}) {
-      catalog().apply(new CatalogCommand.Change(NOW, List.of(), Hold.Outcomes.NONE, below));
+      catalog.apply(new CatalogCommand.Change(NOW, List.of(), Hold.Outcomes.NONE, below));
       assertThat(reopen().state.ordersBelow()).isEqualTo(9);
     }
-    catalog().apply(new CatalogCommand.Account(NOW, List.of(), 3));
+    catalog.apply(new CatalogCommand.Account(NOW, List.of(), 3));
     assertThat(reopen().state.ordersBelow()).isEqualTo(3);
   }
 
   @Test
   @DisplayName("Accounting for an order settles its hold, unless the hold has already ended")
   void accountsForOrdersWithHolds() {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 3);
-    catalog().hold(id(2), "Tux", 2);
-    catalog().settle(id(2));
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 3);
+    catalog.hold(id(2), "Tux", 2);
+    catalog.settle(id(2));
     assertThat(account(sale(0, id(1), "Tux", 3), sale(1, id(2), "Tux", 2)).unknown()).isEmpty();
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 5, 0, 5, 3));
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 5, 0, 5, 3));
   }
 
   @Test
   @DisplayName(
       "If an order contains more than is on hand, the missing pieces are counted as newly stocked")
   void accountsForMoreThanIsOnHand() {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 8);
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 8);
     account(sale(0, id(2), "Tux", 7), sale(1, id(3), "unknown", 4));
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 15, 0, 8, 7, 41));
-    assertThat(catalog().stock("unknown")).isEqualTo(new Stock("unknown", 1599, 4, 0, 0, 4, 41));
-    catalog().settle(id(1));
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 15, 0, 8, 7, 41));
+    assertThat(catalog.stock("unknown")).isEqualTo(new Stock("unknown", 1599, 4, 0, 0, 4, 41));
+    catalog.settle(id(1));
     assertThat(reopen().stock("Tux").sold()).isEqualTo(15);
   }
 
   @Test
   @DisplayName("The end of all leases counts only in the term of the leader that has ended them")
   void endedLeasesCountInTheirTerm() {
-    catalog().apply(new CatalogCommand.Leases(NOW, 2));
-    assertThat(catalog().state.leasesEnded()).isFalse();
-    catalog().apply(new CatalogCommand.Leases(NOW, 1));
-    assertThat(catalog().state.leasesEnded()).isTrue();
-    catalog().apply(CatalogCommand.Leases.possible(NOW));
-    assertThat(catalog().state.leasesEnded()).isFalse();
+    catalog.apply(new CatalogCommand.Leases(NOW, 2));
+    assertThat(catalog.state.leasesEnded()).isFalse();
+    catalog.apply(new CatalogCommand.Leases(NOW, 1));
+    assertThat(catalog.state.leasesEnded()).isTrue();
+    catalog.apply(CatalogCommand.Leases.possible(NOW));
+    assertThat(catalog.state.leasesEnded()).isFalse();
   }
 
   @Test
   @DisplayName(
       "Settling a hold that was never made changes nothing, and the hold is reported as unknown")
   void reportsUnknownSettledHolds() {
-    catalog().apply(products(10));
-    catalog().hold(id(1), "Tux", 3);
+    catalog.apply(products(10));
+    catalog.hold(id(1), "Tux", 3);
     CatalogCommand.Result result =
-        catalog().apply(change(List.of(), List.of(id(1), id(2)), List.of()));
+        catalog.apply(batch(List.of(), List.of(id(1), id(2)), List.of()));
     assertThat(result.unknown()).containsExactly(id(2));
-    assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 7, 0, 3, 2));
+    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 7, 0, 3, 2));
   }
 
   @Test
@@ -1280,10 +1222,10 @@ class CatalogStateTest {
   void editsKeepACopyCurrent() {
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("editsKeepACopyCurrent: -Dseed=" + seed);
-    CatalogState state = catalog().state;
+    CatalogState state = catalog.state;
     CatalogEdits copy = state.products().editsAfter(id(0), -1);
     for (CatalogCommand command : randomCommands(new Random(seed), 300)) {
-      var _ = catalog().apply(command);
+      var _ = catalog.apply(command);
       CatalogEdits next = state.products().editsAfter(id(0), copy.mark().edits());
       if (command instanceof CatalogCommand.Change) {
         assertThat(next.rows()).isEmpty();

@@ -34,6 +34,7 @@ import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.settings.BatchSettings;
 import toystore.settings.StoreConfig;
+import toystore.tests.support.polling.Background;
 
 class PurchaseSenderTest {
   private static final PurchaseRequest TUX = new PurchaseRequest(Uuids.fresh(), "Tux", 10);
@@ -272,17 +273,8 @@ class PurchaseSenderTest {
 
   private static CompletableFuture<PurchaseRequest.Answer> buy(
       PurchaseSender forwarder, int quantity) {
-    CompletableFuture<PurchaseRequest.Answer> answer = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                answer.complete(forwarder.buy(new PurchaseRequest(Uuids.fresh(), "Tux", quantity)));
-              } catch (InterruptedException | RuntimeException e) {
-                answer.completeExceptionally(e);
-              }
-            });
-    return answer;
+    return Background.call(
+        () -> forwarder.buy(new PurchaseRequest(Uuids.fresh(), "Tux", quantity)));
   }
 
   private static CompletableFuture<NodeReply> answersByQuantity(PurchaseRequest.Batch batch) {

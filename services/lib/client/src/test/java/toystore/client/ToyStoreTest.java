@@ -32,6 +32,7 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;
+import toystore.tests.support.polling.Background;
 
 @Execution(ExecutionMode.CONCURRENT)
 class ToyStoreTest {
@@ -240,16 +241,7 @@ class ToyStoreTest {
             frontEnds.start(answer(503, error(503), "Retry-After", "20")))) {
       int before = frontEnds.keys.size();
       ToyStore store = store(LONG, address);
-      CompletableFuture<Object> purchase = new CompletableFuture<>();
-      Thread.ofVirtual()
-          .start(
-              () -> {
-                try {
-                  purchase.complete(store.buy("Tux", 1, "k"));
-                } catch (InterruptedException | RuntimeException e) {
-                  purchase.completeExceptionally(e);
-                }
-              });
+      CompletableFuture<?> purchase = Background.call(() -> store.buy("Tux", 1, "k"));
       Awaitility.await().until(() -> frontEnds.keys.size() > before);
       store.close();
 

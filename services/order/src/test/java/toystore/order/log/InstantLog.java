@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,6 @@ import toystore.order.log.catchup.OrderBackup;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
 import toystore.order.log.leader.OrderProposer;
-import toystore.order.log.table.OrderTables;
 import toystore.replica.MissedStateFetcher;
 
 /** An order log in a real file, whose leader commits each entry at once. */
@@ -49,10 +47,7 @@ public final class InstantLog implements ReplicatedLog {
   private @Nullable List<Runnable> delayed;
   private Runnable atBarrier = () -> {};
   private final NavigableMap<Long, byte[]> entries = new TreeMap<>();
-  private MissedStateFetcher.Source<OrderPage.Key, OrderPage> others =
-      (_, _) -> {
-        throw new IOException("there is no other replica");
-      };
+  private MissedStateFetcher.Source<OrderPage.Key, OrderPage> others = OrderFile.NO_OTHER_REPLICA;
 
   public InstantLog(Path directory) {
     this(directory, TestFeatures::of);
@@ -60,12 +55,7 @@ public final class InstantLog implements ReplicatedLog {
 
   public InstantLog(Path directory, Function<Journal, List<OrderFeature>> features) {
     this.features = features;
-    database =
-        Database.open(
-            EmptyOrderFile.TEMPLATE.at(directory.resolve("orders")),
-            OrderTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            _ -> {});
+    database = OrderFile.open(directory.resolve("orders"), _ -> {});
     state = restarted();
   }
 
@@ -135,14 +125,7 @@ public final class InstantLog implements ReplicatedLog {
 
   /** Changes the file behind the back of the state. */
   public void execute(String sql) {
-    database
-        .write(
-            transaction -> {
-              try (Statement statement = transaction.createStatement()) {
-                return statement.execute(sql);
-              }
-            })
-        .join();
+    OrderFile.execute(database, sql);
   }
 
   public OrderLog state() {

@@ -2,9 +2,7 @@ package toystore.order.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -12,8 +10,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
-import toystore.db.storage.Database;
-import toystore.db.storage.WriteBehind;
 import toystore.order.log.table.LogTerms;
 import toystore.order.log.table.OrderRowChange.TermStarted;
 import toystore.order.log.table.OrderTables;
@@ -27,32 +23,19 @@ class LogTermsTest {
   private static final long STARTED = 1_800_000_001_000L;
 
   @TempDir private Path directory = Path.of("");
-  private @Nullable Database database;
+  private @Nullable OrderFile file;
 
-  private OrderLog open(String file) {
+  private OrderLog open(String name) {
     close();
-    Database opened =
-        Database.open(
-            EmptyOrderFile.TEMPLATE.at(directory.resolve(file)),
-            OrderTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            e -> {
-              throw new AssertionError("the file cannot be written", e);
-            });
-    database = opened;
-    return new OrderLog(
-        opened,
-        new WriteBehind.FlushPolicy(Duration.ofHours(1), 5_000, 20_000),
-        (leader, after) -> {
-          throw new IOException("there is no other replica");
-        },
-        TestFeatures::of);
+    file = new OrderFile(directory.resolve(name));
+    return file.log;
   }
 
   @AfterEach
   void close() {
-    if (database != null) {
-      database.close();
+    if (file != null) {
+      file.close();
+      assertThat(file.fatal).isEmpty();
     }
   }
 

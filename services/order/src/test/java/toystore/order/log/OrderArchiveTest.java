@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -24,7 +22,6 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
-import toystore.db.storage.WriteBehind;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.order.log.catchup.OrderPage;
@@ -58,27 +55,13 @@ class OrderArchiveTest {
   private int pagesUntilFailure = Integer.MAX_VALUE;
 
   /** One replica. It writes rows only when it archives, or when the test requests it. */
-  private final class Copy {
+  private final class Copy extends OrderFile {
     final String name;
-    final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-    final Database database;
-    final OrderLog log;
 
     Copy(String name, MissedStateFetcher.Source<OrderPage.Key, OrderPage> source) {
+      super(directory.resolve(name), NEVER, source);
       this.name = name;
-      database =
-          Database.open(
-              EmptyOrderFile.TEMPLATE.at(directory.resolve(name)),
-              OrderTables.MIGRATIONS,
-              SIZES,
-              fatal::add);
       copies.add(this);
-      log =
-          new OrderLog(
-              database,
-              new WriteBehind.FlushPolicy(Duration.ofHours(1), 5_000, 20_000),
-              source,
-              TestFeatures::of);
     }
 
     /** Adds a command to the log, and applies it. */
@@ -113,14 +96,7 @@ class OrderArchiveTest {
 
     void execute(String sql) {
       log.persist().join();
-      database
-          .write(
-              connection -> {
-                try (var statement = connection.createStatement()) {
-                  return statement.executeUpdate(sql);
-                }
-              })
-          .join();
+      execute(database, sql);
     }
 
     LogPrefix scrub() {
@@ -128,24 +104,21 @@ class OrderArchiveTest {
       return log.verification().scrub(LogPrefix.EMPTY, 1_000);
     }
 
-    void close() {
-      database.close();
+    @Override
+    public void close() {
+      super.close();
       copies.remove(this);
     }
 
     Copy restart() {
       log.persist().join();
       close();
-      return open(name);
+      return new Copy(name, NO_OTHER_REPLICA);
     }
   }
 
   private Copy open(String name) {
-    return new Copy(
-        name,
-        (member, known) -> {
-          throw new IOException("there is no other replica");
-        });
+    return new Copy(name, OrderFile.NO_OTHER_REPLICA);
   }
 
   /** Each page contains one range or five orders. */

@@ -13,11 +13,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
-import toystore.db.storage.Database;
-import toystore.db.storage.WriteBehind;
 import toystore.order.log.catchup.OrderBackup;
 import toystore.order.log.table.LogPrefix;
-import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.codec.RunningHash;
@@ -54,23 +51,11 @@ class OrderBackupTest {
 
   /** Installs the backup in a new file, and passes the log to the test. */
   private void restore(Consumer<OrderLog> test) throws IOException {
-    Database database =
-        Database.open(
-            EmptyOrderFile.TEMPLATE.at(directory.resolve("orders")),
-            OrderTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            failure -> {});
-    try {
-      OrderLog log =
-          new OrderLog(
-              database,
-              new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000),
-              new OrderBackup(directory),
-              TestFeatures::of);
-      assertThat(log.install("the backup")).isEqualTo(new LogPosition(1, LOG_INDEX));
-      test.accept(log);
-    } finally {
-      database.close();
+    try (OrderFile file =
+        new OrderFile(
+            directory.resolve("orders"), Duration.ofMillis(10), new OrderBackup(directory))) {
+      assertThat(file.log.install("the backup")).isEqualTo(new LogPosition(1, LOG_INDEX));
+      test.accept(file.log);
     }
   }
 

@@ -3,6 +3,8 @@ package toystore.order.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static toystore.order.log.OrderFile.NEVER;
+import static toystore.order.log.OrderFile.NO_OTHER_REPLICA;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -22,7 +23,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -35,7 +35,6 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
-import toystore.db.storage.WriteBehind;
 import toystore.node.requestlog.RequestLog;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
@@ -64,48 +63,19 @@ import toystore.tests.support.suites.LongSuite;
 class OrderLogTest {
   private static final long NOW = 1_800_000_000_000L;
 
-  /** A flush interval longer than any test: rows are written only when a test requests it. */
-  private static final Duration NEVER = Duration.ofHours(1);
-
-  private static final MissedStateFetcher.Source<OrderPage.Key, OrderPage> NO_OTHER_REPLICA =
-      (leader, after) -> {
-        throw new IOException("there is no other replica");
-      };
-
   @TempDir private Path directory = Path.of("");
   private final List<Open> opened = new ArrayList<>();
-  private @Nullable Open first;
+  private Open orders;
 
   /** A log on an open file. The test itself applies entries to this log. */
-  private static final class Open {
-    final Database database;
-    final OrderLog log;
-    private final List<Throwable> fatal;
+  private static final class Open extends OrderFile {
     private long index;
 
     Open(
         Path file,
         Duration interval,
         MissedStateFetcher.Source<OrderPage.Key, OrderPage> otherReplicas) {
-      List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
-      fatal = failures;
-      database =
-          Database.open(
-              EmptyOrderFile.TEMPLATE.at(file),
-              OrderTables.MIGRATIONS,
-              new Database.Sizes(1024, 4),
-              failures::add);
-      try {
-        log =
-            new OrderLog(
-                database,
-                new WriteBehind.FlushPolicy(interval, 5_000, 20_000),
-                otherReplicas,
-                TestFeatures::of);
-      } catch (RuntimeException e) {
-        database.close();
-        throw e;
-      }
+      super(file, interval, otherReplicas);
       index = log.recoveredPosition().index() + 1;
     }
 
@@ -132,18 +102,12 @@ class OrderLogTest {
     }
 
     void execute(String sql) {
-      database
-          .write(
-              connection -> {
-                try (var statement = connection.createStatement()) {
-                  return statement.executeUpdate(sql);
-                }
-              })
-          .join();
+      execute(database, sql);
     }
 
-    void close() {
-      database.close();
+    @Override
+    public void close() {
+      super.close();
       assertThat(fatal).isEmpty();
     }
   }
@@ -168,7 +132,7 @@ class OrderLogTest {
 
   @BeforeEach
   void firstStart() {
-    first = open("orders", NEVER, NO_OTHER_REPLICA);
+    orders = open("orders", NEVER, NO_OTHER_REPLICA);
   }
 
   @AfterEach
@@ -176,19 +140,13 @@ class OrderLogTest {
     opened.forEach(Open::close);
   }
 
-  private Open orders() {
-    return Objects.requireNonNull(first);
-  }
-
   /** Writes all rows, then closes the file and opens it again. */
   private Open reopen() {
-    Open before = orders();
-    before.write();
-    before.close();
-    opened.remove(before);
-    Open after = open("orders", NEVER, NO_OTHER_REPLICA);
-    first = after;
-    return after;
+    orders.write();
+    orders.close();
+    opened.remove(orders);
+    firstStart();
+    return orders;
   }
 
   private static Entry entry(UUID orderId, UUID holdId) {
@@ -202,12 +160,12 @@ class OrderLogTest {
   @Test
   @DisplayName("Order numbers start at 0 and have no gaps, across batches and restarts")
   void numbersAreDenseAcrossBatchesAndRestarts() {
-    assertThat(orders().place(fresh(), fresh())).containsExactly(new Numbered(0), new Numbered(1));
-    assertThat(orders().placeOne(fresh())).isEqualTo(new Numbered(2));
+    assertThat(orders.place(fresh(), fresh())).containsExactly(new Numbered(0), new Numbered(1));
+    assertThat(orders.placeOne(fresh())).isEqualTo(new Numbered(2));
     reopen();
 
-    assertThat(orders().placeOne(fresh())).isEqualTo(new Numbered(3));
-    assertThat(orders().log.lookup().after(-1, 100))
+    assertThat(orders.placeOne(fresh())).isEqualTo(new Numbered(3));
+    assertThat(orders.log.lookup().after(-1, 100))
         .extracting(LoggedOrder::number)
         .containsExactly(0L, 1L, 2L, 3L);
   }
@@ -215,10 +173,10 @@ class OrderLogTest {
   @Test
   @DisplayName("A search for orders after the newest one does not read the file")
   void searchAfterNewestOrderReadsNoFile() {
-    var _ = orders().place(fresh(), fresh());
-    orders().write();
-    orders().execute("DROP TABLE orders");
-    OrderLookup lookup = orders().log.lookup();
+    var _ = orders.place(fresh(), fresh());
+    orders.write();
+    orders.execute("DROP TABLE orders");
+    OrderLookup lookup = orders.log.lookup();
 
     assertThat(lookup.after(1, 100)).isEmpty();
     assertThat(lookup.after(Long.MAX_VALUE, 100)).isEmpty();
@@ -230,16 +188,16 @@ class OrderLogTest {
   @DisplayName("An order id becomes only one order, even if its entries refer to different holds")
   void ordersAnOrderIdOnce(boolean written) {
     Entry entry = fresh();
-    orders().placeOne(entry);
+    orders.placeOne(entry);
     if (written) {
       reopen();
     }
-    LoggedOrder row = Objects.requireNonNull(orders().log.lookup().byNumber(0));
+    LoggedOrder row = Objects.requireNonNull(orders.log.lookup().byNumber(0));
 
-    assertThat(orders().placeOne(entry)).isEqualTo(new Duplicate(row));
-    assertThat(orders().placeOne(entry(entry.orderId(), Uuids.fresh())))
+    assertThat(orders.placeOne(entry)).isEqualTo(new Duplicate(row));
+    assertThat(orders.placeOne(entry(entry.orderId(), Uuids.fresh())))
         .isEqualTo(new Duplicate(row));
-    assertThat(orders().log.head().orders()).isEqualTo(1);
+    assertThat(orders.log.head().orders()).isEqualTo(1);
   }
 
   @Test
@@ -255,15 +213,15 @@ class OrderLogTest {
             entry(old, Uuids.fresh()),
             entry(Uuids.fromIdempotencyKey("b"), Uuids.fresh()),
             fresh());
-    orders().place(entries.toArray(Entry[]::new));
+    orders.place(entries.toArray(Entry[]::new));
     reopen();
     for (int i = 0; i < 20_000; i += 1_000) {
-      orders().place(Stream.generate(OrderLogTest::fresh).limit(1_000).toArray(Entry[]::new));
+      orders.place(Stream.generate(OrderLogTest::fresh).limit(1_000).toArray(Entry[]::new));
     }
 
     for (Entry entry : entries) {
-      assertThat(orders().placeOne(entry)).isInstanceOf(Duplicate.class);
-      assertThat(orders().log.lookup().existing(List.of(entry.orderId()))).hasSize(1);
+      assertThat(orders.placeOne(entry)).isInstanceOf(Duplicate.class);
+      assertThat(orders.log.lookup().existing(List.of(entry.orderId()))).hasSize(1);
     }
   }
 
@@ -274,19 +232,19 @@ class OrderLogTest {
   @Test
   @DisplayName("An entry at or before the applied position changes nothing")
   void ignoresAnEntryUpToThePosition() {
-    orders().placeOne(fresh());
-    orders().placeOne(fresh());
-    LogPosition reached = orders().log.applied();
+    orders.placeOne(fresh());
+    orders.placeOne(fresh());
+    LogPosition reached = orders.log.applied();
     byte[] late = new OrderLogCommand.Place(NOW + 1, null, List.of(fresh())).encode();
 
     for (LogPosition at : List.of(reached, new LogPosition(1, reached.index() - 1))) {
-      orders().log.apply(at, late);
-      orders().log.skip(at);
+      orders.log.apply(at, late);
+      orders.log.skip(at);
     }
     reopen();
 
-    assertThat(orders().log.applied()).isEqualTo(reached);
-    assertThat(orders().log.head().orders()).isEqualTo(2);
+    assertThat(orders.log.applied()).isEqualTo(reached);
+    assertThat(orders.log.head().orders()).isEqualTo(2);
   }
 
   @Test
@@ -294,10 +252,10 @@ class OrderLogTest {
   void findsADuplicateWithinABatch() {
     Entry entry = fresh();
 
-    List<Outcome> outcomes = orders().place(entry, fresh(), entry);
+    List<Outcome> outcomes = orders.place(entry, fresh(), entry);
     assertThat(outcomes.get(1)).isEqualTo(new Numbered(1));
     assertThat(outcomes.get(2))
-        .isEqualTo(new Duplicate(Objects.requireNonNull(orders().log.lookup().byNumber(0))));
+        .isEqualTo(new Duplicate(Objects.requireNonNull(orders.log.lookup().byNumber(0))));
   }
 
   @ParameterizedTest(name = "written first: {0}")
@@ -305,14 +263,14 @@ class OrderLogTest {
   @DisplayName("A doubtful hold is settled if an order refers to it")
   void settlesADoubtfulHoldThatAnOrderNames(boolean written) {
     Entry entry = fresh();
-    orders().placeOne(entry);
+    orders.placeOne(entry);
     if (written) {
       reopen();
     }
 
-    assertThat(orders().resolve(doubt(entry)))
+    assertThat(orders.resolve(doubt(entry)))
         .isEqualTo(new Hold.Outcomes(List.of(entry.holdId()), List.of()));
-    assertThat(orders().log.tombstones()).isZero();
+    assertThat(orders.log.tombstones()).isZero();
   }
 
   @ParameterizedTest(name = "written first: {0}")
@@ -320,14 +278,14 @@ class OrderLogTest {
   @DisplayName("The log resolves a doubtful hold that an older version made without an order id")
   void resolvesADoubtfulHoldWithoutOrderId(boolean written) {
     Entry entry = fresh();
-    orders().placeOne(entry);
+    orders.placeOne(entry);
     if (written) {
       reopen();
     }
 
     UUID other = Uuids.fresh();
     assertThat(
-            orders().resolve(new Hold.InDoubt(entry.holdId(), null), new Hold.InDoubt(other, null)))
+            orders.resolve(new Hold.InDoubt(entry.holdId(), null), new Hold.InDoubt(other, null)))
         .isEqualTo(new Hold.Outcomes(List.of(entry.holdId()), List.of(other)));
   }
 
@@ -335,18 +293,17 @@ class OrderLogTest {
   @DisplayName("For holds without an order id, all orders are searched")
   void searchesAllOrdersForHoldsWithoutOrderId() {
     Entry[] entries = Stream.generate(OrderLogTest::fresh).limit(2_001).toArray(Entry[]::new);
-    orders().place(entries);
+    orders.place(entries);
     reopen();
     List<UUID> named =
         IntStream.of(0, 999, 1_000, 2_000).mapToObj(i -> entries[i].holdId()).toList();
     UUID other = Uuids.fresh();
 
     Hold.Outcomes outcomes =
-        orders()
-            .resolve(
-                Stream.concat(named.stream(), Stream.of(other))
-                    .map(hold -> new Hold.InDoubt(hold, null))
-                    .toArray(Hold.InDoubt[]::new));
+        orders.resolve(
+            Stream.concat(named.stream(), Stream.of(other))
+                .map(hold -> new Hold.InDoubt(hold, null))
+                .toArray(Hold.InDoubt[]::new));
     assertThat(outcomes).isEqualTo(new Hold.Outcomes(named, List.of(other)));
   }
 
@@ -357,8 +314,8 @@ class OrderLogTest {
     Database old =
         Database.open(directory.resolve("old"), before, new Database.Sizes(1024, 1), failure -> {});
     Entry entry = fresh();
-    orders().placeOne(entry);
-    LoggedOrder row = Objects.requireNonNull(orders().log.lookup().byNumber(0));
+    orders.placeOne(entry);
+    LoggedOrder row = Objects.requireNonNull(orders.log.lookup().byNumber(0));
     old.write(
             transaction -> {
               OrderTables.write(transaction, List.of(new OrderRowChange.Placed(row)));
@@ -398,15 +355,15 @@ class OrderLogTest {
   @DisplayName("A doubtful hold is released if the order of its purchase refers to another hold")
   void releasesADoubtfulHoldIfItsOrderNamesAnother(boolean written) {
     Entry entry = fresh();
-    orders().placeOne(entry);
+    orders.placeOne(entry);
     if (written) {
       reopen();
     }
 
     UUID second = Uuids.fresh();
-    assertThat(orders().resolve(new Hold.InDoubt(second, entry.orderId())).released())
+    assertThat(orders.resolve(new Hold.InDoubt(second, entry.orderId())).released())
         .containsExactly(second);
-    assertThat(orders().placeOne(entry(Uuids.fresh(), second))).isEqualTo(new Voided());
+    assertThat(orders.placeOne(entry(Uuids.fresh(), second))).isEqualTo(new Voided());
   }
 
   @ParameterizedTest(name = "written first: {0}")
@@ -414,17 +371,17 @@ class OrderLogTest {
   @DisplayName("If no order refers to a doubtful hold, no later order can refer to it either")
   void tombstonesADoubtfulHoldThatNoOrderNames(boolean written) {
     Entry late = fresh();
-    assertThat(orders().resolve(doubt(late)))
+    assertThat(orders.resolve(doubt(late)))
         .isEqualTo(new Hold.Outcomes(List.of(), List.of(late.holdId())));
     if (written) {
       reopen();
     }
 
-    assertThat(orders().placeOne(late)).isEqualTo(new Voided());
-    assertThat(orders().log.head().orders()).isZero();
-    assertThat(orders().resolve(doubt(late)).released()).containsExactly(late.holdId());
-    assertThat(orders().log.tombstones()).isEqualTo(1);
-    assertThat(orders().placeOne(entry(late.orderId(), Uuids.fresh())))
+    assertThat(orders.placeOne(late)).isEqualTo(new Voided());
+    assertThat(orders.log.head().orders()).isZero();
+    assertThat(orders.resolve(doubt(late)).released()).containsExactly(late.holdId());
+    assertThat(orders.log.tombstones()).isEqualTo(1);
+    assertThat(orders.placeOne(entry(late.orderId(), Uuids.fresh())))
         .as("a fresh hold is accepted")
         .isEqualTo(new Numbered(0));
   }
@@ -435,61 +392,61 @@ class OrderLogTest {
           + " deleted")
   void voidsEntriesFromBeforeThePruneHorizon() {
     Entry early = fresh();
-    orders().resolve(doubt(early));
-    orders().apply(new OrderLogCommand.Prune(NOW, NOW + 1));
+    orders.resolve(doubt(early));
+    orders.apply(new OrderLogCommand.Prune(NOW, NOW + 1));
     reopen();
 
-    assertThat(orders().log.tombstones()).isZero();
-    assertThat(orders().placeOne(early)).isEqualTo(new Voided());
+    assertThat(orders.log.tombstones()).isZero();
+    assertThat(orders.placeOne(early)).isEqualTo(new Voided());
     Entry later = new Entry(early.orderId(), Uuids.fresh(), "Tux", 10, 1599, 2, NOW + 1);
-    assertThat(orders().placeOne(later)).isEqualTo(new Numbered(0));
+    assertThat(orders.placeOne(later)).isEqualTo(new Numbered(0));
   }
 
   @Test
   @DisplayName("The prune horizon never moves back")
   void thePruneHorizonNeverMovesBack() {
-    orders().apply(new OrderLogCommand.Prune(NOW, NOW + 1));
-    orders().apply(new OrderLogCommand.Prune(NOW, NOW - 1));
+    orders.apply(new OrderLogCommand.Prune(NOW, NOW + 1));
+    orders.apply(new OrderLogCommand.Prune(NOW, NOW - 1));
 
-    assertThat(orders().placeOne(fresh())).isEqualTo(new Voided());
+    assertThat(orders.placeOne(fresh())).isEqualTo(new Voided());
   }
 
   @Test
   @DisplayName("A hold that is resolved again after its tombstone was pruned gets a new tombstone")
   void writesATombstoneAgainAfterAPrune() {
     UUID hold = Uuids.fresh();
-    orders().resolve(doubt(hold));
-    orders().write();
+    orders.resolve(doubt(hold));
+    orders.write();
     // One transaction deletes the old tombstone of the hold and inserts the new one.
-    orders().apply(new OrderLogCommand.Prune(NOW + 5, NOW + 1));
-    orders().apply(new OrderLogCommand.Resolve(NOW + 6, List.of(doubt(hold))));
-    orders().write();
+    orders.apply(new OrderLogCommand.Prune(NOW + 5, NOW + 1));
+    orders.apply(new OrderLogCommand.Resolve(NOW + 6, List.of(doubt(hold))));
+    orders.write();
     reopen();
 
-    assertThat(orders().log.tombstones()).isEqualTo(1);
+    assertThat(orders.log.tombstones()).isEqualTo(1);
   }
 
   @Test
   @DisplayName("A fence returns the number of orders and changes nothing")
   void aFenceReturnsTheNumberOfOrders() {
-    orders().place(fresh(), fresh());
-    LogPrefix before = orders().log.head();
+    orders.place(fresh(), fresh());
+    LogPrefix before = orders.log.head();
 
-    assertThat(orders().apply(new OrderLogCommand.Fence(NOW))).isEqualTo(2L);
-    assertThat(orders().log.head()).isEqualTo(before);
-    assertThat(orders().log.applied()).isEqualTo(new LogPosition(1, 1));
+    assertThat(orders.apply(new OrderLogCommand.Fence(NOW))).isEqualTo(2L);
+    assertThat(orders.log.head()).isEqualTo(before);
+    assertThat(orders.log.applied()).isEqualTo(new LogPosition(1, 1));
   }
 
   @Test
   @DisplayName("A reopened file continues with the same hash")
   void aReopenedFileHasTheSameHash() {
-    orders().place(fresh(), fresh());
-    LogPrefix before = orders().log.head();
+    orders.place(fresh(), fresh());
+    LogPrefix before = orders.log.head();
     reopen();
 
-    assertThat(orders().log.head()).isEqualTo(before);
-    assertThat(orders().log.recoveredPosition()).isEqualTo(new LogPosition(1, 0));
-    assertThat(orders().log.logTimeMs()).isEqualTo(NOW);
+    assertThat(orders.log.head()).isEqualTo(before);
+    assertThat(orders.log.recoveredPosition()).isEqualTo(new LogPosition(1, 0));
+    assertThat(orders.log.logTimeMs()).isEqualTo(NOW);
   }
 
   @Test
@@ -500,15 +457,15 @@ class OrderLogTest {
     for (int i = 0; i < 20; i++) {
       Entry entry = fresh();
       UUID hold = Uuids.fresh();
-      for (Open replica : List.of(orders(), other)) {
+      for (Open replica : List.of(orders, other)) {
         replica.place(entry, entry);
         replica.resolve(doubt(hold), doubt(entry));
       }
     }
     other.write();
 
-    assertThat(other.log.head()).isEqualTo(orders().log.head());
-    assertThat(other.log.lookup().after(-1, 100)).isEqualTo(orders().log.lookup().after(-1, 100));
+    assertThat(other.log.head()).isEqualTo(orders.log.head());
+    assertThat(other.log.lookup().after(-1, 100)).isEqualTo(orders.log.lookup().after(-1, 100));
   }
 
   /**
@@ -527,16 +484,16 @@ class OrderLogTest {
             new OrderLogCommand.Place(NOW, null, List.of(first)),
             new OrderLogCommand.Place(NOW + 9, null, List.of(first)),
             new OrderLogCommand.Fence(NOW + 10))) {
-      orders().apply(command);
+      orders.apply(command);
       steady.apply(command);
       reopen();
     }
     OrderLogCommand late = new OrderLogCommand.Place(NOW + 1, null, List.of(next));
-    orders().apply(late);
+    orders.apply(late);
     steady.apply(late);
 
-    assertThat(orders().log.lookup().after(-1, 10)).isEqualTo(steady.log.lookup().after(-1, 10));
-    assertThat(orders().log.head()).isEqualTo(steady.log.head());
+    assertThat(orders.log.lookup().after(-1, 10)).isEqualTo(steady.log.lookup().after(-1, 10));
+    assertThat(orders.log.head()).isEqualTo(steady.log.head());
   }
 
   @Test
@@ -577,10 +534,10 @@ class OrderLogTest {
   @DisplayName("A start detects that a row was changed or deleted")
   void aStartFindsAChangedRow(String damage) {
     for (int i = 0; i < 5; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
-    orders().write();
-    orders().execute(damage);
+    orders.write();
+    orders.execute(damage);
 
     assertThatThrownBy(this::reopen)
         .isInstanceOf(StorageException.class)
@@ -590,35 +547,35 @@ class OrderLogTest {
   @Test
   @DisplayName("A start does not check rows that an earlier start has checked")
   void aStartDoesNotCheckRowsAgain() {
-    orders().place(fresh(), fresh());
+    orders.place(fresh(), fresh());
     reopen();
-    orders().placeOne(fresh());
+    orders.placeOne(fresh());
     reopen();
-    var verified = orders().database.read(OrderVerification::verifiedAtStart);
+    var verified = orders.database.read(OrderVerification::verifiedAtStart);
 
-    assertThat(verified).isEqualTo(new LogPrefix(3, orders().log.head().hash()));
+    assertThat(verified).isEqualTo(new LogPrefix(3, orders.log.head().hash()));
   }
 
   @Test
   @DisplayName("A replica installs the orders that it missed and continues the log")
   void installsMissedOrders() throws IOException {
-    Open behind = open("behind", NEVER, (leader, after) -> orders().log.missedAfter(after, 1_000));
+    Open behind = open("behind", NEVER, (leader, after) -> orders.log.missedAfter(after, 1_000));
     Entry early = fresh();
-    orders().placeOne(early);
+    orders.placeOne(early);
     behind.placeOne(early);
     UUID tombstoned = Uuids.fresh();
     for (int i = 0; i < 7; i++) {
-      orders().placeOne(fresh());
-      orders().resolve(doubt(tombstoned));
+      orders.placeOne(fresh());
+      orders.resolve(doubt(tombstoned));
     }
-    orders().write();
+    orders.write();
     Entry last = fresh();
-    orders().placeOne(last);
+    orders.placeOne(last);
 
-    assertThat(behind.log.install("order-3")).isEqualTo(orders().log.applied());
-    behind.index = orders().log.applied().index() + 1;
-    assertThat(behind.log.head()).isEqualTo(orders().log.head());
-    assertThat(behind.log.lookup().after(-1, 100)).isEqualTo(orders().log.lookup().after(-1, 100));
+    assertThat(behind.log.install("order-3")).isEqualTo(orders.log.applied());
+    behind.index = orders.log.applied().index() + 1;
+    assertThat(behind.log.head()).isEqualTo(orders.log.head());
+    assertThat(behind.log.lookup().after(-1, 100)).isEqualTo(orders.log.lookup().after(-1, 100));
     assertThat(behind.placeOne(entry(Uuids.fresh(), tombstoned))).isEqualTo(new Voided());
     assertThat(behind.placeOne(last)).isInstanceOf(Duplicate.class);
     assertThat(behind.placeOne(fresh())).isEqualTo(new Numbered(9));
@@ -628,12 +585,12 @@ class OrderLogTest {
   @DisplayName("A replica logs each new order once, and says whether it led, followed or fetched")
   void ordersAreLogged() throws IOException {
     List<String> lines = new ArrayList<>();
-    orders().log.logTo(RequestLog.to(lines::add));
+    orders.log.logTo(RequestLog.to(lines::add));
     Entry repeated = fresh();
-    orders().placeOne(repeated);
-    orders().log.leadershipStarted(1);
-    orders().place(repeated, fresh());
-    Open behind = open("behind", NEVER, (leader, after) -> orders().log.missedAfter(after, 1_000));
+    orders.placeOne(repeated);
+    orders.log.leadershipStarted(1);
+    orders.place(repeated, fresh());
+    Open behind = open("behind", NEVER, (leader, after) -> orders.log.missedAfter(after, 1_000));
     behind.log.logTo(RequestLog.to(lines::add)).install("order-3");
 
     assertThat(lines)
@@ -647,31 +604,31 @@ class OrderLogTest {
   @Test
   @DisplayName("The dump of a file that was never closed has the written orders, and no later one")
   void crashedFileIsDumped(@TempDir Path scratch) throws IOException {
-    orders().place(fresh(), fresh(), fresh());
-    orders().write();
-    orders().placeOne(fresh());
+    orders.place(fresh(), fresh(), fresh());
+    orders.write();
+    orders.placeOne(fresh());
 
     HeldOrders dumped = OrderFileDump.read(directory, scratch, 0, 1);
 
-    assertThat(dumped).isEqualTo(new HeldOrders(3, 0, orders().log.lookup().after(0, 1)));
+    assertThat(dumped).isEqualTo(new HeldOrders(3, 0, orders.log.lookup().after(0, 1)));
   }
 
   @Test
   @DisplayName("Installed orders survive a restart")
   void installedOrdersSurviveARestart() throws IOException {
     for (int i = 0; i < 3; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
     MissedStateFetcher.Source<OrderPage.Key, OrderPage> missed =
-        (leader, after) -> orders().log.missedAfter(after, 1_000);
+        (leader, after) -> orders.log.missedAfter(after, 1_000);
     Open behind = open("behind", NEVER, missed);
     behind.log.install("order-3");
     behind.close();
     opened.remove(behind);
 
     Open again = open("behind", NEVER, missed);
-    assertThat(again.log.head()).isEqualTo(orders().log.head());
-    assertThat(again.log.recoveredPosition()).isEqualTo(orders().log.applied());
+    assertThat(again.log.head()).isEqualTo(orders.log.head());
+    assertThat(again.log.recoveredPosition()).isEqualTo(orders.log.applied());
   }
 
   /**
@@ -688,7 +645,7 @@ class OrderLogTest {
       if (known.orders() >= failFrom) {
         throw new IOException("planted");
       }
-      return OrderPageCodec.decode(OrderPageCodec.encode(orders().log.missedAfter(known, 10)));
+      return OrderPageCodec.decode(OrderPageCodec.encode(orders.log.missedAfter(known, 10)));
     }
   }
 
@@ -696,8 +653,8 @@ class OrderLogTest {
   @DisplayName("An interrupted install continues after its last page")
   void resumesAnInterruptedInstall() throws IOException {
     for (int i = 0; i < 15; i++) {
-      orders().place(fresh(), fresh(), fresh());
-      orders().resolve(doubt(Uuids.fresh()));
+      orders.place(fresh(), fresh(), fresh());
+      orders.resolve(doubt(Uuids.fresh()));
     }
     FailingPages pages = new FailingPages();
     pages.failFrom = 20;
@@ -713,9 +670,9 @@ class OrderLogTest {
     Open again = open("behind", NEVER, pages);
 
     assertThat(again.log.head().orders()).isEqualTo(20);
-    assertThat(again.log.install("order-3")).isEqualTo(orders().log.applied());
+    assertThat(again.log.install("order-3")).isEqualTo(orders.log.applied());
     assertThat(pages.requested).containsExactly(20L, 30L, 40L);
-    assertThat(again.log.head()).isEqualTo(orders().log.head());
+    assertThat(again.log.head()).isEqualTo(orders.log.head());
     assertThat(again.log.tombstones()).isEqualTo(15);
     assertThat(again.log.fetched()).containsExactly(new FetchedOrders.Range("order-3", 20, 44));
   }
@@ -738,7 +695,7 @@ class OrderLogTest {
               NOW + i - 5, null, List.of(entry(Uuids.fresh(), tombstoned), fresh())));
       commands.add(new OrderLogCommand.Prune(NOW + i, NOW + i - 9));
     }
-    commands.forEach(orders()::apply);
+    commands.forEach(orders::apply);
     FailingPages pages = new FailingPages();
     pages.failFrom = 20;
     Open behind = open("behind", NEVER, pages);
@@ -747,11 +704,11 @@ class OrderLogTest {
     commands.forEach(behind::apply);
     behind.write();
 
-    assertThat(behind.log.head()).isEqualTo(orders().log.head());
-    assertThat(behind.log.lookup().after(-1, 100)).isEqualTo(orders().log.lookup().after(-1, 100));
-    assertThat(behind.log.tombstones()).isEqualTo(orders().log.tombstones());
-    assertThat(behind.log.applied()).isEqualTo(orders().log.applied());
-    assertThat(behind.log.logTimeMs()).isEqualTo(orders().log.logTimeMs());
+    assertThat(behind.log.head()).isEqualTo(orders.log.head());
+    assertThat(behind.log.lookup().after(-1, 100)).isEqualTo(orders.log.lookup().after(-1, 100));
+    assertThat(behind.log.tombstones()).isEqualTo(orders.log.tombstones());
+    assertThat(behind.log.applied()).isEqualTo(orders.log.applied());
+    assertThat(behind.log.logTimeMs()).isEqualTo(orders.log.logTimeMs());
   }
 
   @Test
@@ -767,30 +724,30 @@ class OrderLogTest {
             (member, after) ->
                 OrderPageCodec.decode(
                     OrderPageCodec.encode(
-                        orders().log.missedAfter(after, MissedStateFetcher.PAGE_ROWS))));
-    orders().placeOne(early);
+                        orders.log.missedAfter(after, MissedStateFetcher.PAGE_ROWS))));
+    orders.placeOne(early);
     behind.placeOne(early);
     for (int i = 0; i < missed / 500; i++) {
       Entry[] batch = new Entry[500];
       Arrays.setAll(batch, n -> fresh());
-      orders().place(batch);
+      orders.place(batch);
     }
-    orders().write();
+    orders.write();
     long begin = System.nanoTime();
 
     behind.log.install("order-3");
 
     long tookMs = (System.nanoTime() - begin) / 1_000_000;
     System.out.println(missed + " missed orders in " + tookMs + " ms");
-    assertThat(behind.log.head()).isEqualTo(orders().log.head());
+    assertThat(behind.log.head()).isEqualTo(orders.log.head());
     assertThat(behind.log.fetched()).containsExactly(new FetchedOrders.Range("order-3", 1, missed));
   }
 
   @Test
   @DisplayName("A damaged page of missed orders is rejected")
   void rejectsADamagedPage() {
-    orders().place(fresh(), fresh());
-    byte[] page = OrderCatchUp.page(orders().log, new OrderPage.Key(0, 0));
+    orders.place(fresh(), fresh());
+    byte[] page = OrderCatchUp.page(orders.log, new OrderPage.Key(0, 0));
 
     assertThatThrownBy(() -> OrderPageCodec.decode(Arrays.copyOf(page, page.length - 3)))
         .isInstanceOf(IOException.class);
@@ -802,15 +759,15 @@ class OrderLogTest {
   @DisplayName("The scrub finds a changed row that a start no longer checks")
   void theScrubFindsAChangedOldRow() {
     for (int i = 0; i < 8; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
     reopen();
-    orders().execute("UPDATE orders SET quantity = 11 WHERE number = 5");
+    orders.execute("UPDATE orders SET quantity = 11 WHERE number = 5");
     reopen();
     List<StorageException> found = new ArrayList<>();
     try (OrderLogScrub scrub =
         new OrderLogScrub(
-            orders().log.verification(), () -> 0, 3, Duration.ofSeconds(1), found::add)) {
+            orders.log.verification(), () -> 0, 3, Duration.ofSeconds(1), found::add)) {
       scrub.checkNextRows();
       assertThat(scrub.reached()).isEqualTo(3);
 
@@ -826,17 +783,17 @@ class OrderLogTest {
   @DisplayName("The scrub finds a row that the index of order ids has lost")
   void theScrubFindsALostIndexEntry() {
     for (int i = 0; i < 3; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
-    orders().write();
-    String hash = orders().log.head().hash();
+    orders.write();
+    String hash = orders.log.head().hash();
     List<OrderRowChange> unindexed =
         List.of(new OrderRowChange.Placed(fresh().order(new RunningHash(), 3, hash, NOW, 9)));
-    orders().database.write(transaction -> OrderTables.write(transaction, unindexed)).join();
+    orders.database.write(transaction -> OrderTables.write(transaction, unindexed)).join();
 
     try (OrderLogScrub scrub =
         new OrderLogScrub(
-            orders().log.verification(), () -> 0, 5, Duration.ofSeconds(1), found -> {})) {
+            orders.log.verification(), () -> 0, 5, Duration.ofSeconds(1), found -> {})) {
       assertThatThrownBy(scrub::checkNextRows)
           .isInstanceOf(DamagedFileException.class)
           .hasMessageContaining("lacks order 3");
@@ -847,12 +804,12 @@ class OrderLogTest {
   @DisplayName("After the last row, the scrub continues with the first row")
   void theScrubRestartsAfterTheLastRow() {
     for (int i = 0; i < 5; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
-    orders().write();
+    orders.write();
     try (OrderLogScrub scrub =
         new OrderLogScrub(
-            orders().log.verification(), () -> 0, 3, Duration.ofSeconds(1), found -> {})) {
+            orders.log.verification(), () -> 0, 3, Duration.ofSeconds(1), found -> {})) {
       scrub.checkNextRows();
       scrub.checkNextRows();
       assertThat(scrub.reached()).isZero();
@@ -863,15 +820,14 @@ class OrderLogTest {
   @DisplayName("After the last row, the scrub pauses, and then finds new damage")
   void theScrubPausesAfterTheLastRow() {
     for (int i = 0; i < 5; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
-    orders().write();
+    orders.write();
     List<StorageException> found = new ArrayList<>();
     try (OrderLogScrub scrub =
-        new OrderLogScrub(
-            orders().log.verification(), () -> 0, 6, Duration.ofHours(1), found::add)) {
+        new OrderLogScrub(orders.log.verification(), () -> 0, 6, Duration.ofHours(1), found::add)) {
       scrub.step();
-      orders().execute("UPDATE orders SET quantity = 11 WHERE number = 3");
+      orders.execute("UPDATE orders SET quantity = 11 WHERE number = 3");
 
       for (int i = 0; i < OrderLogScrub.PAUSED_STEPS; i++) {
         scrub.step();
@@ -886,13 +842,13 @@ class OrderLogTest {
   @DisplayName("While the log grows faster than the scrub reads, it takes only every tenth step")
   void theScrubYieldsToABusyLog() {
     for (int i = 0; i < 5; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
-    orders().write();
+    orders.write();
     AtomicLong written = new AtomicLong();
     try (OrderLogScrub scrub =
         new OrderLogScrub(
-            orders().log.verification(), written::get, 1, Duration.ofHours(1), found -> {})) {
+            orders.log.verification(), written::get, 1, Duration.ofHours(1), found -> {})) {
       for (int i = 1; i <= 25; i++) {
         written.addAndGet(2);
         scrub.step();
@@ -908,20 +864,20 @@ class OrderLogTest {
   @DisplayName("A start checks only the newest rows")
   void aStartChecksOnlyTheNewestRows() {
     for (int i = 0; i < 8; i++) {
-      orders().placeOne(fresh());
+      orders.placeOne(fresh());
     }
-    orders().write();
+    orders.write();
 
-    assertThat(orders().database.read(c -> OrderVerification.start(c, 3)).orders()).isEqualTo(5);
-    assertThat(orders().database.read(c -> OrderVerification.start(c, 8)).orders()).isZero();
+    assertThat(orders.database.read(c -> OrderVerification.start(c, 3)).orders()).isEqualTo(5);
+    assertThat(orders.database.read(c -> OrderVerification.start(c, 8)).orders()).isZero();
   }
 
   @Test
   @DisplayName("A start finds that rows are missing at the end")
   void aStartFindsMissingLastRows() {
-    orders().place(fresh(), fresh(), fresh());
+    orders.place(fresh(), fresh(), fresh());
     reopen();
-    orders().execute("DELETE FROM orders WHERE number = 2");
+    orders.execute("DELETE FROM orders WHERE number = 2");
 
     assertThatThrownBy(this::reopen)
         .isInstanceOf(StorageException.class)
@@ -931,22 +887,22 @@ class OrderLogTest {
   @Test
   @DisplayName("An install changes nothing if the replica missed nothing")
   void anInstallWithoutMissedOrdersChangesNothing() throws IOException {
-    orders().place(fresh(), fresh());
-    Open same = open("same", NEVER, (leader, after) -> orders().log.missedAfter(after, 1_000));
+    orders.place(fresh(), fresh());
+    Open same = open("same", NEVER, (leader, after) -> orders.log.missedAfter(after, 1_000));
     same.log.install("order-3");
     LogPrefix before = same.log.head();
 
-    assertThat(same.log.install("order-3")).isEqualTo(orders().log.applied());
+    assertThat(same.log.install("order-3")).isEqualTo(orders.log.applied());
     assertThat(same.log.head()).isEqualTo(before);
   }
 
   @Test
   @DisplayName("Rows that do not continue the log are rejected")
   void rejectsRowsThatDoNotContinueTheLog() {
-    orders().placeOne(fresh());
-    orders().placeOne(fresh());
+    orders.placeOne(fresh());
+    orders.placeOne(fresh());
     Open diverged =
-        open("diverged", NEVER, (leader, after) -> orders().log.missedAfter(after, 1_000));
+        open("diverged", NEVER, (leader, after) -> orders.log.missedAfter(after, 1_000));
     diverged.placeOne(fresh());
     LogPrefix before = diverged.log.head();
 
@@ -967,9 +923,9 @@ class OrderLogTest {
           new OrderLogCommand.Resolve(NOW + i, List.of(doubt(Uuids.fresh()), doubt(entry))));
     }
     for (int i = 0; i < commands.size(); i++) {
-      orders().apply(commands.get(i));
+      orders.apply(commands.get(i));
       if (i == 25) {
-        orders().write();
+        orders.write();
         Files.copy(directory.resolve("orders.mv.db"), directory.resolve("crashed.mv.db"));
       }
     }
@@ -979,8 +935,8 @@ class OrderLogTest {
     for (int i = 26; i < commands.size(); i++) {
       crashed.apply(commands.get(i));
     }
-    assertThat(crashed.log.head()).isEqualTo(orders().log.head());
-    assertThat(crashed.log.tombstones()).isEqualTo(orders().log.tombstones());
+    assertThat(crashed.log.head()).isEqualTo(orders.log.head());
+    assertThat(crashed.log.tombstones()).isEqualTo(orders.log.tombstones());
   }
 
   @Test
@@ -1046,7 +1002,7 @@ class OrderLogTest {
   @Test
   @DisplayName("During a read between entries, no thread of a connection applies an entry")
   void readMayBlockApplying() {
-    OrderLog log = orders().log;
+    OrderLog log = orders.log;
 
     assertThat(log.betweenEntries(log::applyMayBlock)).isTrue();
     assertThat(log.applyMayBlock()).isFalse();

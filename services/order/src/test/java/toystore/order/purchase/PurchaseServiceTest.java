@@ -11,9 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -23,27 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Deadline;
-import toystore.db.log.LogGroup;
-import toystore.db.log.LogListener;
-import toystore.db.log.LogPosition;
-import toystore.db.log.LogSettings;
-import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.log.ReplicatedState;
-import toystore.db.raft.BuiltinLogEngine;
-import toystore.db.storage.Database;
-import toystore.db.storage.WriteBehind;
-import toystore.order.log.EmptyOrderFile;
-import toystore.order.log.OrderLog;
+import toystore.db.raft.GatedLog;
+import toystore.order.log.OrderFile;
 import toystore.order.log.OrderLogCommand;
-import toystore.order.log.TestFeatures;
 import toystore.order.log.leader.OrderProposer;
-import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.settings.BatchSettings;
-import toystore.tests.support.ports.TestPorts;
 
 /** Uses a log of one member, whose state applies commands only when the test permits it. */
 @Timeout(90)
@@ -52,75 +37,7 @@ class PurchaseServiceTest {
   private static final PurchaseRequest TUX = new PurchaseRequest(Uuids.fresh(), "Tux", 10);
   private static final String SOLD_OUT = "Fox";
 
-  /** An order log that applies no command while its gate is shut. */
-  private static final class GatedOrderLog implements ReplicatedState {
-    private final OrderLog log;
-    private volatile CountDownLatch gate = new CountDownLatch(0);
-
-    GatedOrderLog(OrderLog log) {
-      this.log = log;
-    }
-
-    void shut() {
-      gate = new CountDownLatch(1);
-    }
-
-    void open() {
-      gate.countDown();
-    }
-
-    /** While the gate is shut, {@link #apply} blocks, so the submitting thread must not call it. */
-    @Override
-    public boolean applyMayBlock() {
-      return gate.getCount() > 0;
-    }
-
-    @Override
-    public Object apply(LogPosition position, byte[] command) {
-      try {
-        if (!gate.await(60, TimeUnit.SECONDS)) {
-          throw new AssertionError("the gate was not opened");
-        }
-      } catch (InterruptedException e) {
-        throw new AssertionError(e);
-      }
-
-      return log.apply(position, command);
-    }
-
-    @Override
-    public LogPosition recoveredPosition() {
-      return log.recoveredPosition();
-    }
-
-    @Override
-    public void skip(LogPosition position) {
-      log.skip(position);
-    }
-
-    @Override
-    public CompletableFuture<LogPosition> persist() {
-      return log.persist();
-    }
-
-    @Override
-    public LogPosition install(String leader) throws IOException {
-      return log.install(leader);
-    }
-  }
-
-  private static final class Events implements LogListener {
-    final List<String> fatal = new CopyOnWriteArrayList<>();
-
-    @Override
-    public void fatal(String what, @Nullable Throwable cause) {
-      fatal.add(what + ": " + cause);
-    }
-  }
-
   @TempDir private Path directory = Path.of("");
-
-  private final Events events = new Events();
 
   /**
    * The answer of the catalog to each hold, except for the product that is always sold out. Null if
@@ -142,63 +59,29 @@ class PurchaseServiceTest {
                   : CompletableFuture.completedFuture(
                       FakeCatalog.answers(batch.holds().stream().map(this::answer).toList())));
 
-  private @Nullable Database database;
-  private @Nullable GatedOrderLog gated;
-  private @Nullable ReplicatedLog replicated;
-  private @Nullable HoldClient holdClient;
-  private @Nullable PurchaseService service;
+  private OrderFile file;
+  private GatedLog gated;
+  private ReplicatedLog replicated;
+  private HoldClient holdClient;
+  private PurchaseService service;
 
   @BeforeEach
   void start() throws IOException {
-    Database file =
-        Database.open(
-            EmptyOrderFile.TEMPLATE.at(directory.resolve("orders")),
-            OrderTables.MIGRATIONS,
-            new Database.Sizes(1024, 4),
-            e -> events.fatal("the file cannot be written", e));
-    database = file;
-    OrderLog log =
-        new OrderLog(
-            file,
-            new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000),
-            (member, after) -> {
-              throw new IOException("there is no other replica");
-            },
-            TestFeatures::of);
-    GatedOrderLog state = new GatedOrderLog(log);
-    gated = state;
-    Member self = new Member("order-1", 1, "127.0.0.1", TestPorts.next());
-    ReplicatedLog raft =
-        new BuiltinLogEngine()
-            .create(
-                new LogGroup(UUID.randomUUID(), self, List.of(self)),
-                directory.resolve("raft"),
-                LogPosition.NONE)
-            .start(
-                new LogSettings(
-                    Duration.ofMillis(300),
-                    Duration.ofMillis(600),
-                    Duration.ofMillis(20),
-                    Duration.ofSeconds(1),
-                    Duration.ofSeconds(5),
-                    1 << 20,
-                    1_000_000,
-                    0),
-                state,
-                events);
-    replicated = raft;
-    HoldClient holds = new HoldClient(catalog.client(), Duration.ofSeconds(10), SIZES);
-    holdClient = holds;
+    file =
+        new OrderFile(
+            directory.resolve("orders"), Duration.ofMillis(10), OrderFile.NO_OTHER_REPLICA);
+    gated = new GatedLog(directory.resolve("raft"), file.log);
+    replicated = gated.log();
+    holdClient = new HoldClient(catalog.client(), Duration.ofSeconds(10), SIZES);
     service =
         new PurchaseService(
-            log.lookup(),
-            new OrderProposer(log, raft, new SimpleMeterRegistry()),
-            holds,
+            file.log.lookup(),
+            new OrderProposer(file.log, replicated, new SimpleMeterRegistry()),
+            holdClient,
             (_, _) -> {
               throw new AssertionError("no product needs a basket");
             },
             new SimpleMeterRegistry());
-    soon().until(raft::leads);
   }
 
   private static ConditionFactory soon() {
@@ -207,25 +90,15 @@ class PurchaseServiceTest {
 
   @AfterEach
   void stop() {
-    gated().open();
-    Objects.requireNonNull(holdClient).close();
-    replicated().close();
-    Objects.requireNonNull(database).close();
-    assertThat(events.fatal).isEmpty();
-  }
-
-  private GatedOrderLog gated() {
-    return Objects.requireNonNull(gated);
-  }
-
-  private ReplicatedLog replicated() {
-    return Objects.requireNonNull(replicated);
+    gated.open();
+    holdClient.close();
+    gated.close();
+    file.close();
+    assertThat(file.fatal).isEmpty();
   }
 
   private PurchaseRequest.Answer buy(PurchaseRequest purchase, Duration timeout) {
-    return Objects.requireNonNull(service)
-        .decide(List.of(purchase), Deadline.in(timeout))
-        .getFirst();
+    return service.decide(List.of(purchase), Deadline.in(timeout)).getFirst();
   }
 
   private CompletableFuture<PurchaseRequest.Answer> buyAsync(PurchaseRequest purchase) {
@@ -234,22 +107,22 @@ class PurchaseServiceTest {
 
   /** The answer for an order that the log has by now. */
   private PurchaseRequest.Placed placed(long number, long version, boolean replayed) {
-    String proof = Objects.requireNonNull(gated().log.lookup().byNumber(number)).proof();
+    String proof = Objects.requireNonNull(file.log.lookup().byNumber(number)).proof();
     return new PurchaseRequest.Placed(number, version, replayed, proof);
   }
 
   private long committed() {
-    return replicated().status().commitIndex();
+    return replicated.status().commitIndex();
   }
 
   /** Commits an entry that no request waits for, and keeps it from being applied. */
   private void leaveAPendingEntry(PurchaseRequest purchase) {
     long before = committed();
-    gated().shut();
+    gated.shut();
     OrderLogCommand.Entry entry =
         new OrderLogCommand.Entry(
             purchase.orderId(), Uuids.fresh(), purchase.name(), purchase.quantity(), 1599, 7, 1);
-    var _ = replicated().submit(new OrderLogCommand.Place(1, null, List.of(entry)).encode());
+    var _ = replicated.submit(new OrderLogCommand.Place(1, null, List.of(entry)).encode());
     soon().until(() -> committed() > before);
   }
 
@@ -261,14 +134,14 @@ class PurchaseServiceTest {
     CompletableFuture<PurchaseRequest.Answer> bought = buyAsync(purchase);
     soon().until(() -> !catalog.hasNoMoreCalls());
     soon().during(Duration.ofMillis(300)).until(() -> !bought.isDone());
-    gated().open();
+    gated.open();
     return bought.join();
   }
 
   @Test
   @DisplayName("The hold of a purchase whose entry was not appended is released at once")
   void releasesAHoldWithoutAnEntry() throws InterruptedException {
-    replicated().close();
+    replicated.close();
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isInstanceOf(PurchaseRequest.Undecided.class);
 
@@ -344,7 +217,7 @@ class PurchaseServiceTest {
   @Test
   @DisplayName("A refusal waits for the entries that are still under way, and adds none")
   void waitsWhileAnotherEntryIsUnderWay() {
-    gated().shut();
+    gated.shut();
     long before = committed();
     var _ = buyAsync(TUX);
     soon().until(() -> committed() == before + 1);
@@ -352,7 +225,7 @@ class PurchaseServiceTest {
     CompletableFuture<PurchaseRequest.Answer> refused =
         buyAsync(new PurchaseRequest(Uuids.fresh(), SOLD_OUT, 1));
     soon().during(Duration.ofMillis(200)).until(() -> !refused.isDone());
-    gated().open();
+    gated.open();
 
     assertThat(refused.join()).isEqualTo(new PurchaseRequest.OutOfStock(0));
     assertThat(committed()).isEqualTo(before + 1);
@@ -375,7 +248,7 @@ class PurchaseServiceTest {
   @DisplayName("A leader that cannot commit an entry does not refuse a purchase")
   void doesNotRefuseIfTheFenceFails() {
     answer = new Hold.InsufficientStock(3);
-    replicated().close();
+    replicated.close();
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isInstanceOf(PurchaseRequest.Undecided.class);
   }
@@ -424,9 +297,7 @@ class PurchaseServiceTest {
     PurchaseRequest soldOut = new PurchaseRequest(Uuids.fresh(), SOLD_OUT, 1);
     PurchaseRequest more = new PurchaseRequest(Uuids.fresh(), "Tux", 2);
 
-    assertThat(
-            Objects.requireNonNull(service)
-                .decide(List.of(TUX, soldOut, more), Deadline.in(Duration.ofSeconds(30))))
+    assertThat(service.decide(List.of(TUX, soldOut, more), Deadline.in(Duration.ofSeconds(30))))
         .containsExactly(
             placed(0, 7, false), new PurchaseRequest.OutOfStock(0), placed(1, 7, false));
   }
@@ -435,7 +306,7 @@ class PurchaseServiceTest {
   @Test
   @DisplayName("A repetition of a purchase whose entry is pending waits for that entry")
   void aRepetitionJoinsAPendingPurchase() {
-    gated().shut();
+    gated.shut();
     // Two batches, whose entries are pending.
     for (int batch = 1; batch <= 2; batch++) {
       long before = committed();
@@ -447,7 +318,7 @@ class PurchaseServiceTest {
 
     assertThat(buy(TUX, Duration.ofMillis(300))).isInstanceOf(PurchaseRequest.Undecided.class);
     CompletableFuture<PurchaseRequest.Answer> repeated = buyAsync(TUX);
-    gated().open();
+    gated.open();
 
     assertThat(repeated.join()).isEqualTo(placed(2, 7, true));
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(2, 7, true));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.client.Deadline;
 import toystore.node.failure.OverloadedException;
+import toystore.tests.support.polling.Background;
 
 @Timeout(60)
 class BulkheadTest {
@@ -60,21 +61,14 @@ class BulkheadTest {
   void refusesRequestsAboveTheLimit() throws Exception {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     CompletableFuture<Integer> result = new CompletableFuture<>();
-    CompletableFuture<Integer> first = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                first.complete(
-                    turns.run(
-                        () -> {
-                          begun.complete(null);
-                          return result.get();
-                        }));
-              } catch (Exception e) {
-                first.completeExceptionally(e);
-              }
-            });
+    CompletableFuture<Integer> first =
+        Background.call(
+            () ->
+                turns.run(
+                    () -> {
+                      begun.complete(null);
+                      return result.get();
+                    }));
     begun.get(10, TimeUnit.SECONDS);
 
     assertThatThrownBy(() -> turns.run(() -> 2))

@@ -31,6 +31,7 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.settings.BatchSettings;
+import toystore.tests.support.polling.Background;
 import toystore.tests.support.polling.RepeatedAfterPause;
 
 @Execution(ExecutionMode.CONCURRENT)
@@ -47,6 +48,7 @@ class ChangePublisherTest {
 
   private final LinkedBlockingQueue<SentInvalidation> sentInvalidations =
       new LinkedBlockingQueue<>();
+  private final CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
   private @Nullable ChangePublisher openPublisher;
 
   private CompletableFuture<NodeReply> receive(
@@ -77,6 +79,11 @@ class ChangePublisherTest {
     List.of("Tux", "Fox").forEach(publisher::read);
     openPublisher = publisher;
     return publisher;
+  }
+
+  private ChangePublisher withOneFrontEnd(CacheSessions sessions) {
+    session(sessions, "http://one");
+    return publisher(sessions);
   }
 
   @AfterEach
@@ -125,22 +132,15 @@ class ChangePublisherTest {
 
   private static CompletableFuture<Boolean> publishLater(
       ChangePublisher.Announcement announced, Product.Versioned... products) {
-    CompletableFuture<Boolean> done = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                try (announced) {
-                  announced.publish(List.of(products), LONG);
-                }
-                // Complete the future only after the announcement has ended. Until then, the
-                // product is not cacheable.
-                done.complete(true);
-              } catch (Exception e) {
-                done.completeExceptionally(e);
-              }
-            });
-    return done;
+    return Background.call(
+        () -> {
+          try (announced) {
+            announced.publish(List.of(products), LONG);
+          }
+          // Complete the future only after the announcement has ended. Until then, the
+          // product is not cacheable.
+          return true;
+        });
   }
 
   private static UUID session(CacheSessions sessions, String url) {
@@ -170,7 +170,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("Without cache sessions a change is published at once")
   void withoutSessionsAChangeIsPublishedAtOnce() {
-    ChangePublisher publisher = publisher(sessions(Ticker.systemTicker(), LONG));
+    ChangePublisher publisher = publisher(sessions);
 
     assertPublished(publishLater(publisher, product("Tux", 90, 2)));
     assertShown(publisher, 2, true);
@@ -182,7 +182,6 @@ class ChangePublisherTest {
   @Test
   @DisplayName("Readers see the old state until the last cache has acknowledged")
   void readersSeeTheOldStateUntilAllAcknowledge() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
     UUID one = session(sessions, "http://one");
     UUID two = session(sessions, "http://two");
     ChangePublisher publisher = publisher(sessions);
@@ -206,9 +205,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("Changes that are announced during a round share the message of the next round")
   void changesDuringARoundShareTheNextOne() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     CompletableFuture<Boolean> first = publishLater(publisher, product("Tux", 90, 2));
     SentInvalidation round = next();
     CompletableFuture<Boolean> third = publishNext(publisher, product("Tux", 70, 4));
@@ -232,9 +229,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("Publishing an unchanged product invalidates no cache")
   void publishedProductsNeedNoInvalidation() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
 
     publisher.publish(List.of(product("Tux", 100, 1)), LONG);
     publisher.publish(List.of(), LONG);
@@ -244,9 +239,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("An answer that describes a pending change waits until the change is published")
   void anAnswerAboutAPendingChangeWaitsForIt() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     publishLater(publisher, product("Tux", 90, 2));
     SentInvalidation round = next();
     CompletableFuture<Boolean> repeated = publishLater(publisher, product("Tux", 90, 2));
@@ -270,9 +263,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A change does not wait for a front end that has dropped its session")
   void noChangeWaitsForADroppedSession() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     CompletableFuture<Boolean> done = publishLater(publisher, product("Tux", 90, 2));
     next().answer(410);
 
@@ -283,7 +274,6 @@ class ChangePublisherTest {
   @Test
   @DisplayName("An invalidation that failed is retried")
   void aFailedInvalidationIsRetried() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
     UUID id = session(sessions, "http://one");
     ChangePublisher publisher = publisher(sessions);
     CompletableFuture<Boolean> done = publishLater(publisher, product("Tux", 90, 2));
@@ -323,8 +313,7 @@ class ChangePublisherTest {
   void aFailingFrontEndDoesNotFailTheChange() throws Exception {
     ManualTicker clock = new ManualTicker();
     CacheSessions sessions = sessions(clock, LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     CompletableFuture<Boolean> done = publishLater(publisher, product("Tux", 90, 2));
     SentInvalidation first = next();
     assertShown(publisher, 1, false);
@@ -342,8 +331,7 @@ class ChangePublisherTest {
   void aDeposedCatalogStillWaitsForItsSessions() throws Exception {
     ManualTicker clock = new ManualTicker();
     CacheSessions sessions = sessions(clock, LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     CompletableFuture<Boolean> done = publishLater(publisher, product("Tux", 90, 2));
     SentInvalidation message = next();
     sessions.close();
@@ -358,7 +346,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("An older change never replaces a newer one")
   void anOlderChangeNeverReplacesANewerOne() {
-    ChangePublisher publisher = publisher(sessions(Ticker.systemTicker(), LONG));
+    ChangePublisher publisher = publisher(sessions);
     assertPublished(publishLater(publisher, product("Tux", 80, 3)));
     assertPublished(publishLater(publisher, product("Tux", 90, 2)));
 
@@ -368,9 +356,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A change is published once it is durable and its invalidation is acknowledged")
   void aChangeIsPublishedOnceDurableAndInvalidated() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     ChangePublisher.Announcement announced = announce(publisher, List.of("Tux"));
     SentInvalidation message = next();
     assertShown(publisher, 1, false);
@@ -390,9 +376,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A durable change is published only after all caches are invalidated")
   void aDurableChangeWaitsForItsRound() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     try (ChangePublisher.Announcement announced = announce(publisher, List.of("Tux"))) {
       SentInvalidation message = next();
       assertThatThrownBy(
@@ -409,9 +393,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A change with unknown outcome is not published, and the product is cacheable again")
   void aChangeWithUnknownOutcomeIsNotPublished() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     ChangePublisher.Announcement announced = announce(publisher, List.of("Tux"));
     SentInvalidation message = next();
     announced.close();
@@ -427,9 +409,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A round skips changes that ended before it began")
   void aRoundSkipsChangesThatHaveEnded() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     CompletableFuture<Boolean> done = publishLater(publisher, product("Tux", 90, 2));
     SentInvalidation round = next();
     try (ChangePublisher.Announcement fox = publisher.announce(List.of("Fox"))) {
@@ -449,9 +429,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A product that was not announced is invalidated before its change is published")
   void anUnannouncedChangeIsInvalidatedFirst() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     ChangePublisher.Announcement announced = announce(publisher, List.of("Fox"));
     next().answer(200);
     CompletableFuture<Boolean> done =
@@ -471,7 +449,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A product is cacheable again only when the last of its changes has ended")
   void aProductIsCacheableAfterItsLastPendingChange() {
-    ChangePublisher publisher = publisher(sessions(Ticker.systemTicker(), LONG));
+    ChangePublisher publisher = publisher(sessions);
     ChangePublisher.Announcement first = announce(publisher, List.of("Tux"));
     ChangePublisher.Announcement second = announce(publisher, List.of("Tux", "Fox"));
     assertPublished(publishLater(second, product("Tux", 90, 2)));
@@ -486,9 +464,7 @@ class ChangePublisherTest {
   @Test
   @DisplayName("When the publisher is closed, changes that wait for a round fail")
   void closingFailsTheChangesThatStillWait() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
-    session(sessions, "http://one");
-    ChangePublisher publisher = publisher(sessions);
+    ChangePublisher publisher = withOneFrontEnd(sessions);
     CompletableFuture<Boolean> first = publishLater(publisher, product("Tux", 90, 2));
     SentInvalidation round = next();
     CompletableFuture<Boolean> waiting = publishLater(publisher, product("Fox", 99, 2));
@@ -504,7 +480,6 @@ class ChangePublisherTest {
   @Test
   @DisplayName("A product that nobody has read since its invalidation needs no further one")
   void unreadProductNeedsNoInvalidation() throws Exception {
-    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
     var _ = session(sessions, "http://one");
     ChangePublisher publisher = publisher(sessions);
     CompletableFuture<Boolean> first = publishLater(publisher, product("Tux", 99, 2));

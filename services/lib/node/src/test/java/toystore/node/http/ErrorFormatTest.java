@@ -3,8 +3,6 @@ package toystore.node.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +29,9 @@ class ErrorFormatTest {
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final int PORT = CONFIG.httpPort(CONFIG.node("frontend"));
   private static final NodeServer SERVER =
-      NodeServer.start(
+      TestServers.start(
           CONFIG,
-          CONFIG.node("frontend"),
+          "frontend",
           new NodeRoutes()
               .get("/found", (request, response) -> ApiResponses.sendData(request, response, "x"))
               .get(
@@ -45,9 +43,7 @@ class ErrorFormatTest {
                   "/broken/{name}",
                   (request, response) -> {
                     throw new IllegalStateException("a defect");
-                  }),
-          new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-          () -> NodeServerTest.status("ready"));
+                  }));
 
   @AfterAll
   static void stop() {

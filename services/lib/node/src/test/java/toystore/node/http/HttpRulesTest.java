@@ -7,8 +7,6 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -39,15 +37,13 @@ class HttpRulesTest {
   private static final int PORT = CONFIG.httpPort(CONFIG.node("frontend"));
   private static final AtomicInteger PURCHASES = new AtomicInteger();
   private static final NodeServer SERVER =
-      NodeServer.start(
+      TestServers.start(
           CONFIG,
-          CONFIG.node("frontend"),
+          "frontend",
           new NodeRoutes()
               .post("/buy", HttpRulesTest::buy)
               .get("/toy/{name}", HttpRulesTest::toy)
-              .get("/next", (request, response) -> send(request, response, NEXT_STATUS)),
-          new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-          () -> NodeServerTest.status("ready"));
+              .get("/next", (request, response) -> send(request, response, NEXT_STATUS)));
 
   /** A request that follows each tested request. It is answered if the connection stays open. */
   private static final String NEXT = "GET /next HTTP/1.1\r\nHost: x\r\n\r\n";

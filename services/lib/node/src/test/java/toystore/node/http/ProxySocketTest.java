@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -121,13 +119,7 @@ class ProxySocketTest {
                   describe(request, response);
                 })
             .message("/call", String.class, _ -> served.incrementAndGet());
-    opened.add(
-        NodeServer.start(
-            config,
-            config.node(NODE),
-            routes,
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-            () -> NodeServerTest.status("ready")));
+    opened.add(TestServers.start(config, NODE, routes));
   }
 
   private void describe(ServerRequest request, ServerResponse response) {

@@ -3,8 +3,6 @@ package toystore.node.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helidon.webserver.http.Handler;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -26,9 +24,9 @@ class RequestLinesTest {
       (request, response) -> ApiResponses.sendData(request, response, "x");
 
   private static final NodeServer SERVER =
-      NodeServer.start(
+      TestServers.start(
           CONFIG,
-          CONFIG.node("frontend"),
+          "frontend",
           new NodeRoutes()
               .logTo(RequestLog.to(LINES::add))
               .get(
@@ -44,9 +42,7 @@ class RequestLinesTest {
               .get("/checkouts/{id}", FOUND)
               .get("/tickets/{code}", FOUND)
               .get("/page/*", FOUND)
-              .post("/orders/{number}/tickets/{unit}/replace", FOUND),
-          new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-          () -> NodeServerTest.status("ready"));
+              .post("/orders/{number}/tickets/{unit}/replace", FOUND));
 
   @AfterAll
   static void stop() {

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -38,9 +36,9 @@ class RushTest {
   private void start(Duration patience) {
     entrance = new Entrance(Set.of("/sales"), 1, patience, System::nanoTime);
     server =
-        NodeServer.start(
+        TestServers.start(
             config,
-            config.node("frontend"),
+            "frontend",
             new NodeRoutes()
                 .enterBy(entrance)
                 .post(
@@ -53,9 +51,7 @@ class RushTest {
                       }
                       response.send();
                     })
-                .post("/sales/1/confirm", (_, response) -> response.send()),
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-            () -> NodeServerTest.status("ready"));
+                .post("/sales/1/confirm", (_, response) -> response.send()));
   }
 
   @AfterEach

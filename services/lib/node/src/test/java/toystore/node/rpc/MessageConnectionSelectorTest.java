@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -27,6 +25,7 @@ import toystore.node.failure.OverloadedException;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.node.http.NodeServerTest;
+import toystore.node.http.TestServers;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
@@ -59,12 +58,7 @@ class MessageConnectionSelectorTest {
                     default -> new IllegalStateException(message);
                   };
                 });
-    return NodeServer.start(
-        config,
-        config.node("order-1"),
-        routes,
-        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-        () -> NodeServerTest.status("ready"));
+    return TestServers.start(config, "order-1", routes);
   }
 
   @Test

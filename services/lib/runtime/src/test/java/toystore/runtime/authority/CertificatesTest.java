@@ -37,6 +37,7 @@ import toystore.db.log.tls.PeerIdentity;
 import toystore.db.log.tls.PeerRole;
 import toystore.db.log.tls.PemFile;
 import toystore.db.log.tls.ProcessCertificate;
+import toystore.tests.support.polling.Background;
 
 /** Real certificates and connections. All tests share one authority, which takes long to create. */
 @Tag("slow")
@@ -75,16 +76,13 @@ class CertificatesTest {
    */
   private static PeerIdentity connect(SSLContext server, Client client) throws Exception {
     try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      CompletableFuture<PeerIdentity> accepted = new CompletableFuture<>();
-      Thread.ofVirtual()
-          .start(
+      CompletableFuture<PeerIdentity> accepted =
+          Background.call(
               () -> {
                 try (Socket socket = listener.accept();
                     SSLSocket encrypted = EncryptedSockets.accepted(server, socket, TIMEOUT_MS)) {
                   encrypted.getOutputStream().write(1);
-                  accepted.complete(EncryptedSockets.peer(encrypted));
-                } catch (IOException | RuntimeException e) {
-                  accepted.completeExceptionally(e);
+                  return EncryptedSockets.peer(encrypted);
                 }
               });
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.getLocalPort());

@@ -36,6 +36,7 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
 import toystore.settings.BatchSettings;
+import toystore.tests.support.polling.Background;
 
 class SocketNodeCallerTest {
   private final SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
@@ -85,27 +86,22 @@ class SocketNodeCallerTest {
    */
   private static CompletableFuture<List<MessageFrames.Request>> serve(
       ServerSocket server, NodeReply... replies) {
-    CompletableFuture<List<MessageFrames.Request>> requests = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              List<MessageFrames.Request> received = new ArrayList<>();
-              try (Socket socket = server.accept()) {
-                DataInputStream in = new DataInputStream(socket.getInputStream());
-                assertThat(in.readNBytes(MessageFrames.preamble().length))
-                    .isEqualTo(MessageFrames.preamble());
-                for (NodeReply reply : replies) {
-                  byte[] frame =
-                      in.readNBytes(MessageFrames.length(in.readNBytes(MessageFrames.LENGTH)));
-                  received.add(MessageFrames.decodeRequest(ByteBuffer.wrap(frame)));
-                  socket.getOutputStream().write(MessageFrames.response(reply));
-                }
-                requests.complete(received);
-              } catch (Throwable e) {
-                requests.completeExceptionally(e);
-              }
-            });
-    return requests;
+    return Background.call(
+        () -> {
+          List<MessageFrames.Request> received = new ArrayList<>();
+          try (Socket socket = server.accept()) {
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            assertThat(in.readNBytes(MessageFrames.preamble().length))
+                .isEqualTo(MessageFrames.preamble());
+            for (NodeReply reply : replies) {
+              byte[] frame =
+                  in.readNBytes(MessageFrames.length(in.readNBytes(MessageFrames.LENGTH)));
+              received.add(MessageFrames.decodeRequest(ByteBuffer.wrap(frame)));
+              socket.getOutputStream().write(MessageFrames.response(reply));
+            }
+          }
+          return received;
+        });
   }
 
   @Test

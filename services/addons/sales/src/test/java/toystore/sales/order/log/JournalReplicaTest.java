@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,15 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
-import toystore.db.storage.WriteBehind;
-import toystore.order.log.EmptyOrderFile;
+import toystore.order.log.OrderFile;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
-import toystore.order.log.TestFeatures;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
 import toystore.order.log.recovery.OrderRecovery;
-import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.PoolUse;
@@ -78,26 +73,13 @@ class JournalReplicaTest {
 
   private OrderLog open(String name, MissedStateFetcher.Source<OrderPage.Key, OrderPage> source) {
     Stream.ofNullable(databases.get(name)).forEach(Database::close);
-    Database database =
-        Database.open(
-            EmptyOrderFile.TEMPLATE.at(directory.resolve(name)),
-            OrderTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            _ -> {});
-    databases.put(name, database);
-    return new OrderLog(
-        database,
-        new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
-        source,
-        TestFeatures::of);
+    OrderFile file = new OrderFile(directory.resolve(name), OrderFile.NEVER, source);
+    databases.put(name, file.database);
+    return file.log;
   }
 
   private OrderLog leader() {
-    return open(
-        "leader",
-        (_, _) -> {
-          throw new IOException("there is no other replica");
-        });
+    return open("leader", OrderFile.NO_OTHER_REPLICA);
   }
 
   @AfterEach
@@ -152,20 +134,14 @@ class JournalReplicaTest {
       numbers.add(done.checkout().number());
     }
     old.persist().join();
-    Objects.requireNonNull(databases.get("leader"))
-        .write(
-            transaction -> {
-              try (var statement = transaction.createStatement()) {
-                return statement.execute(
-                    """
+    OrderFile.execute(
+        requireNonNull(databases.get("leader")),
+        """
                     ALTER TABLE journal_lists RENAME TO copy;
                     CREATE TABLE journal_lists(name UUID, number BIGINT, PRIMARY KEY(name, number));
                     INSERT INTO journal_lists SELECT * FROM copy ORDER BY _ROWID_;
                     DELETE FROM schema_version WHERE version = 6
                     """);
-              }
-            })
-        .join();
 
     OrderLog log = leader();
     for (boolean written : List.of(true, false)) {

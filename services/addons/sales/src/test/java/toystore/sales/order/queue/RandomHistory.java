@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.db.log.files.DurableFiles;
 import toystore.order.log.FullOrders;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLog;
@@ -403,11 +404,7 @@ final class RandomHistory implements AutoCloseable {
               "history %d, with seed %d, fails after %s".formatted(i, first + i, history.taken), e);
         }
       }
-      try (var all = Files.walk(files)) {
-        for (Path file : all.toList().reversed()) {
-          Files.delete(file);
-        }
-      }
+      DurableFiles.deleteTree(files);
     }
   }
 }

@@ -3,7 +3,6 @@ package toystore.sales.order.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,14 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Deadline;
 import toystore.db.log.LogPosition;
-import toystore.db.storage.Database;
-import toystore.db.storage.WriteBehind;
-import toystore.order.log.EmptyOrderFile;
-import toystore.order.log.OrderLog;
+import toystore.order.log.OrderFile;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.OrderNumbering;
-import toystore.order.log.TestFeatures;
-import toystore.order.log.table.OrderTables;
 import toystore.order.token.ClientKeys;
 import toystore.order.token.TokenFeature;
 import toystore.order.token.TokenService;
@@ -45,47 +39,28 @@ import toystore.protocol.token.TokenMessages;
 class TakeoverTest {
   private static final long NOW = 1_800_000_000_000L;
 
-  private final Path file;
+  private final Path path;
   private final TokenService service;
-  private Database database;
-  private OrderLog log;
+  private OrderFile orders;
   private long index;
   private long term = 1;
   private long nanos;
 
   TakeoverTest(@TempDir Path directory) {
-    file = directory.resolve("orders");
-    database = open(file);
-    log = logIn(database);
+    path = directory.resolve("orders");
+    orders = new OrderFile(path);
     service =
-        new TokenService(log, this::commit, () -> List.of("one", "two"), () -> term, () -> nanos);
-  }
-
-  private static Database open(Path file) {
-    return Database.open(
-        EmptyOrderFile.TEMPLATE.at(file),
-        OrderTables.MIGRATIONS,
-        new Database.Sizes(1024, 2),
-        _ -> {});
-  }
-
-  private static OrderLog logIn(Database database) {
-    return new OrderLog(
-        database,
-        new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
-        (_, _) -> {
-          throw new IOException("there is no other replica");
-        },
-        TestFeatures::of);
+        new TokenService(
+            orders.log, this::commit, () -> List.of("one", "two"), () -> term, () -> nanos);
   }
 
   @AfterEach
   void close() {
-    database.close();
+    orders.close();
   }
 
   private List<?> commit(OrderLogCommand command) {
-    return (List<?>) log.apply(new LogPosition(1, ++index), command.encode());
+    return (List<?>) orders.log.apply(new LogPosition(1, ++index), command.encode());
   }
 
   private void commit(List<TokenChange> changes) {
@@ -156,12 +131,11 @@ class TakeoverTest {
     poll("two", List.of(create("d1")), "a1", "x2");
     assertThat(valid()).containsExactly("c1", "d1");
 
-    var before = log.feature(TokenFeature.class).table();
-    log.persist().join();
-    database.close();
-    database = open(file);
-    log = logIn(database);
-    assertThat(log.feature(TokenFeature.class).table()).isEqualTo(before);
+    var before = orders.log.feature(TokenFeature.class).table();
+    orders.log.persist().join();
+    orders.close();
+    orders = new OrderFile(path);
+    assertThat(orders.log.feature(TokenFeature.class).table()).isEqualTo(before);
   }
 
   @Test
@@ -225,7 +199,7 @@ class TakeoverTest {
   }
 
   private String buy(String key, @Nullable String client) throws Exception {
-    return new ClientKeys(log, true)
+    return new ClientKeys(orders.log, true)
                 .buy(
                     List.of(purchase(key, client)),
                     (own, _) -> own.stream().map(this::place).toList(),
@@ -255,7 +229,7 @@ class TakeoverTest {
   void overtakenPurchaseIsRepeated() throws Exception {
     place(purchase("first", null));
     var refusal =
-        new ClientKeys(log, true)
+        new ClientKeys(orders.log, true)
             .buy(
                 List.of(purchase("late", "a")),
                 (_, _) -> {
@@ -276,7 +250,7 @@ class TakeoverTest {
             null);
     assertThat(commit(new OrderLogCommand.Sell(NOW, NOW, List.of(step), List.of())).getFirst())
         .isInstanceOf(CheckoutAnswer.Undecided.class);
-    assertThat(log.head().orders()).isEqualTo(2);
+    assertThat(orders.log.head().orders()).isEqualTo(2);
   }
 
   @Test

@@ -1,0 +1,19 @@
+package toystore.node.http;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import toystore.settings.StoreConfig;
+
+/** Starts the servers of tests, whose status is always ready. */
+public final class TestServers {
+  private TestServers() {}
+
+  public static NodeServer start(StoreConfig config, String node, NodeRoutes routes) {
+    return NodeServer.start(
+        config,
+        config.node(node),
+        routes,
+        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+        () -> NodeServerTest.status("ready"));
+  }
+}
