@@ -102,6 +102,12 @@
     </plugins>
   </build>
   <profiles>
+    <!-- The quick build makes no jars of tests. -->
+    <profile>
+      <id>with-tests</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies><dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency></dependencies>
+    </profile>
     <profile>
       <id>slow</id>
       <dependencies><dependency><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId><version>${playwright.version}</version><scope>test</scope></dependency></dependencies>

@@ -11,6 +11,20 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties><uses.add-ons>true</uses.add-ons><test.jvm>-Xmx512m ${computing.jvm}</test.jvm></properties>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>journal-for-the-models</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>**/MemoryJournal.class</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
   <profiles>
     <!-- The quick build makes no jars of tests. -->
     <profile>

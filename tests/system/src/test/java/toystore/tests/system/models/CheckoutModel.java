@@ -1,6 +1,5 @@
 package toystore.tests.system.models;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -8,13 +7,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +33,6 @@ import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.sales.order.checkout.CheckoutRules;
-import toystore.tests.support.models.BreadthFirstSearch;
-import toystore.tests.support.models.ModelState;
 
 /**
  * One state of the protocol of checkouts. {@link CheckoutRules} and the catalog's rules make every
@@ -54,7 +49,7 @@ import toystore.tests.support.models.ModelState;
  *
  * <p>The model has neither extensions nor pruning.
  */
-final class CheckoutModel implements ModelState<CheckoutModel> {
+final class CheckoutModel extends SaleModel<CheckoutModel> {
   /**
    * The purpose of each attempt that needs a hold: a basket with the key A or B, or a Late payment.
    */
@@ -106,16 +101,10 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
           new Setup("ALB", 1, 0, Shape.TIMED_POOL),
           new Setup("ALB", 2, 1, Shape.POOL));
 
-  /** Returns the first violation in any setup. Another class loader can run it. */
-  public static final class Search implements Supplier<String> {
-    @Override
-    public String get() {
-      return Stream.concat(SETUPS.stream(), LONG_SETUPS.stream())
-          .map(setup -> BreadthFirstSearch.explore(new CheckoutModel(setup)).violation())
-          .filter(Objects::nonNull)
-          .findFirst()
-          .orElse("none");
-    }
+  /** Returns the first violation in any setup. */
+  static String search() {
+    return firstViolation(
+        Stream.concat(SETUPS.stream(), LONG_SETUPS.stream()).map(CheckoutModel::new));
   }
 
   private enum Phase {
@@ -148,7 +137,6 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
   private boolean refused;
 
   private long timeMs;
-  private String step = "start";
 
   CheckoutModel(Setup setup) {
     this.setup = setup;
@@ -175,16 +163,12 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
   }
 
   @Override
-  public void successors(Consumer<CheckoutModel> each) {
-    BiConsumer<String, Consumer<CheckoutModel>> may =
-        (name, change) -> {
-          CheckoutModel next = new CheckoutModel(this);
-          next.step = name;
-          change.accept(next);
-          if (!next.isSameAs(this)) {
-            each.accept(next);
-          }
-        };
+  CheckoutModel copy() {
+    return new CheckoutModel(this);
+  }
+
+  @Override
+  void steps(BiConsumer<String, Consumer<CheckoutModel>> may) {
     IntStream.range(0, phases.size()).forEach(attempt -> attemptSteps(attempt, may));
     for (Hold.InDoubt hold : stock.openHolds()) {
       may.accept("the log resolves hold " + hold.holdId(), next -> next.log.resolve(hold));
@@ -237,8 +221,8 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
     }
   }
 
-  /** Most steps repeat a message and change nothing. This test is much cheaper than a key. */
-  private boolean isSameAs(CheckoutModel before) {
+  @Override
+  boolean isSameAs(CheckoutModel before) {
     return log.isSameAs(before.log)
         && stock.isSameAs(before.stock)
         && phases.equals(before.phases)
@@ -393,15 +377,7 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
   }
 
   @Override
-  public long key() {
-    String state = log.toString() + stock + phases + told + refused + timeMs;
-    return UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).getLeastSignificantBits();
-  }
-
-  @Override
-  public String describeStep(int index) {
-    List<String> steps = new ArrayList<>();
-    successors(next -> steps.add(next.step));
-    return steps.get(index);
+  String content() {
+    return log.toString() + stock + phases + told + refused + timeMs;
   }
 }

@@ -1,9 +1,7 @@
 package toystore.tests.system.models;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +12,6 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,15 +36,13 @@ import toystore.sales.order.checkout.CheckoutRules;
 import toystore.sales.order.ticket.OrderTickets;
 import toystore.sales.order.ticket.TicketRules;
 import toystore.sales.order.ticket.TicketState;
-import toystore.tests.support.models.BreadthFirstSearch;
-import toystore.tests.support.models.ModelState;
 
 /**
  * One state of exchanges that race with a buyer, a refund and the door. The production rules make
  * every decision. Ann has two tickets Tux in a hall. Messages behave as in the {@link
  * CheckoutModel}, and the catalog gets each move of an exchange on its own. There is no queue.
  */
-final class ExchangeModel implements ModelState<ExchangeModel> {
+final class ExchangeModel extends SaleModel<ExchangeModel> {
 
   /**
    * The attempts exchange ticket 1 for the Same number of places or for More, or both tickets for
@@ -63,16 +58,9 @@ final class ExchangeModel implements ModelState<ExchangeModel> {
           new Setup("FB", 2, 0),
           new Setup("MF", 3, 2));
 
-  /** Returns the first violation in any setup. Another class loader can run it. */
-  public static final class Search implements Supplier<String> {
-    @Override
-    public String get() {
-      return SETUPS.stream()
-          .map(setup -> BreadthFirstSearch.explore(new ExchangeModel(setup)).violation())
-          .filter(Objects::nonNull)
-          .findFirst()
-          .orElse("none");
-    }
+  /** Returns the first violation in any setup. */
+  static String search() {
+    return firstViolation(SETUPS.stream().map(ExchangeModel::new));
   }
 
   private static final BoughtOrder OLD =
@@ -87,7 +75,6 @@ final class ExchangeModel implements ModelState<ExchangeModel> {
   private final Map<Integer, CheckoutStep.Held> grants = new TreeMap<>();
   private final Set<Integer> logged = new TreeSet<>();
   private @Nullable String wrongAnswer;
-  private String step = "start";
 
   ExchangeModel(Setup setup) {
     this.setup = setup;
@@ -121,14 +108,12 @@ final class ExchangeModel implements ModelState<ExchangeModel> {
   }
 
   @Override
-  public void successors(Consumer<ExchangeModel> each) {
-    BiConsumer<String, Consumer<ExchangeModel>> may =
-        (name, change) -> {
-          ExchangeModel next = new ExchangeModel(this);
-          next.step = name;
-          change.accept(next);
-          each.accept(next);
-        };
+  ExchangeModel copy() {
+    return new ExchangeModel(this);
+  }
+
+  @Override
+  void steps(BiConsumer<String, Consumer<ExchangeModel>> may) {
     IntStream.range(0, setup.attempts().length())
         .forEach(
             i -> {
@@ -169,6 +154,15 @@ final class ExchangeModel implements ModelState<ExchangeModel> {
             null);
     may.accept(
         "ticket 1 is scanned", next -> new TicketRules(next.log, next.log.writer(0)).decide(scan));
+  }
+
+  @Override
+  boolean isSameAs(ExchangeModel before) {
+    return log.isSameAs(before.log)
+        && stock.isSameAs(before.stock)
+        && grants.equals(before.grants)
+        && logged.equals(before.logged)
+        && wrongAnswer == null;
   }
 
   private CheckoutRules rules() {
@@ -266,15 +260,7 @@ final class ExchangeModel implements ModelState<ExchangeModel> {
   }
 
   @Override
-  public long key() {
-    String state = log.toString() + stock + grants.keySet() + logged + wrongAnswer;
-    return UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).getLeastSignificantBits();
-  }
-
-  @Override
-  public String describeStep(int index) {
-    List<String> steps = new ArrayList<>();
-    successors(next -> steps.add(next.step));
-    return steps.get(index);
+  String content() {
+    return log.toString() + stock + grants.keySet() + logged + wrongAnswer;
   }
 }

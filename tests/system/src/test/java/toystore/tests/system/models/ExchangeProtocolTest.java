@@ -2,24 +2,21 @@ package toystore.tests.system.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-import toystore.tests.support.models.BreadthFirstSearch;
-import toystore.tests.support.simulation.PlantedFault;
-import toystore.tests.support.suites.LongSuite;
 
 /** Explores every state of the {@link ExchangeModel}, with and without planted faults. */
-class ExchangeProtocolTest {
+class ExchangeProtocolTest extends SaleProtocolSuite {
 
   private static final String RULES = "sales/order/checkout/ExchangeRules.java";
+
+  ExchangeProtocolTest() {
+    super(ExchangeModel.class);
+  }
 
   @Test
   @DisplayName(
@@ -27,18 +24,9 @@ class ExchangeProtocolTest {
   void oldOrNew() {
     for (ExchangeModel.Setup setup : ExchangeModel.SETUPS) {
       Set<Long> exchanges = new HashSet<>();
-      var result =
-          BreadthFirstSearch.explore(
-              new ExchangeModel(setup), state -> exchanges.add(state.exchanges()));
-      System.out.println(setup + ": " + result.states() + " states");
-
-      assertThat(result.violation()).isNull();
+      assertHolds(setup, new ExchangeModel(setup), state -> exchanges.add(state.exchanges()));
       assertThat(exchanges).containsOnly(0L, 1L);
     }
-  }
-
-  private static Arguments fault(String file, String right, String wrong, String violation) {
-    return Arguments.of(PlantedFault.in(file, right, wrong), violation);
   }
 
   static Stream<Arguments> faults() {
@@ -59,15 +47,5 @@ class ExchangeProtocolTest {
             "if (ticket.cancelled()) {",
             "if (false) {",
             "not exactly one"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("faults")
-  @LongSuite.Models
-  @DisplayName("The search finds each fault that is planted in the production rules")
-  void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
-      throws Exception {
-    assertThat(CheckoutProtocolTest.searchWith(fault, ExchangeModel.Search.class, directory))
-        .contains(violation);
   }
 }

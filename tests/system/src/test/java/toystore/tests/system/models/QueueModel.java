@@ -1,6 +1,5 @@
 package toystore.tests.system.models;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -8,13 +7,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
@@ -45,8 +42,6 @@ import toystore.sales.order.queue.Pace;
 import toystore.sales.order.queue.QueueRules;
 import toystore.sales.order.queue.RoundPlanner;
 import toystore.sales.order.queue.WaitingRoom;
-import toystore.tests.support.models.BreadthFirstSearch;
-import toystore.tests.support.models.ModelState;
 
 /**
  * One state of a pool with a queue. {@link RoundPlanner}, {@link Admission}, {@link QueueRules} and
@@ -59,7 +54,7 @@ import toystore.tests.support.models.ModelState;
  * <p>The model has no limits, and plays the leader's calls itself. Units that return while a round
  * is on its way count only for the next round.
  */
-final class QueueModel implements ModelState<QueueModel> {
+final class QueueModel extends SaleModel<QueueModel> {
   /**
    * The requests are texts of letters: a and b wait for one unit of different products, c for two,
    * d for three, and p wants one without waiting. Each letter is a customer, who may release at any
@@ -121,20 +116,15 @@ final class QueueModel implements ModelState<QueueModel> {
           new Setup(2, false, "t", "bx", 2, false, Whales.ONE_IN_EVENING),
           new Setup(2, false, "tb", "x", 2, false, Whales.ONE_IN_EVENING));
 
-  /** Returns the first violation in any setup. Another class loader can run it. */
-  public static final class Search implements Supplier<String> {
-    @Override
-    public String get() {
-      return search(Fault.NONE);
-    }
+  /** Returns the first violation in any setup. */
+  static String search() {
+    return search(Fault.NONE);
   }
 
   static String search(Fault fault) {
-    return Stream.concat(SETUPS.stream(), LONG_SETUPS.stream())
-        .map(setup -> BreadthFirstSearch.explore(new QueueModel(setup, fault)).violation())
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse("none");
+    return firstViolation(
+        Stream.concat(SETUPS.stream(), LONG_SETUPS.stream())
+            .map(setup -> new QueueModel(setup, fault)));
   }
 
   /** A step of a round, which may need a hold first. */
@@ -201,7 +191,6 @@ final class QueueModel implements ModelState<QueueModel> {
 
   private int placed;
   private @Nullable String unfair;
-  private String step = "start";
 
   QueueModel(Setup setup, Fault fault) {
     this.setup = setup;
@@ -243,18 +232,12 @@ final class QueueModel implements ModelState<QueueModel> {
   }
 
   @Override
-  public void successors(Consumer<QueueModel> each) {
-    BiConsumer<String, Consumer<QueueModel>> may =
-        (name, change) -> {
-          QueueModel next = new QueueModel(this);
-          next.step = name;
-          change.accept(next);
-          if (!(next.log.isSameAs(log)
-              && next.stock.isSameAs(stock)
-              && next.rounds.equals(rounds))) {
-            each.accept(next);
-          }
-        };
+  QueueModel copy() {
+    return new QueueModel(this);
+  }
+
+  @Override
+  void steps(BiConsumer<String, Consumer<QueueModel>> may) {
     if (begun < setup.rounds()) {
       may.accept("a leader plans", next -> next.plan(""));
       for (char customer : setup.later().toCharArray()) {
@@ -294,6 +277,11 @@ final class QueueModel implements ModelState<QueueModel> {
             next.checkRecords(log.count(), Units.NONE);
           });
     }
+  }
+
+  @Override
+  boolean isSameAs(QueueModel before) {
+    return log.isSameAs(before.log) && stock.isSameAs(before.stock) && rounds.equals(before.rounds);
   }
 
   private WaitingRoom room() {
@@ -528,15 +516,7 @@ final class QueueModel implements ModelState<QueueModel> {
   }
 
   @Override
-  public long key() {
-    String state = log.toString() + stock + rounds + begun + unfair;
-    return UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).getLeastSignificantBits();
-  }
-
-  @Override
-  public String describeStep(int index) {
-    List<String> steps = new ArrayList<>();
-    successors(next -> steps.add(next.step));
-    return steps.get(index);
+  String content() {
+    return log.toString() + stock + rounds + begun + unfair;
   }
 }

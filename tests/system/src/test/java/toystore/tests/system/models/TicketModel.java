@@ -1,17 +1,15 @@
 package toystore.tests.system.models;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.lab.check.ExpectedOrder;
@@ -44,8 +42,6 @@ import toystore.sales.order.ticket.RefundRules;
 import toystore.sales.order.ticket.TicketIndex;
 import toystore.sales.order.ticket.TicketRules;
 import toystore.sales.order.ticket.TicketState;
-import toystore.tests.support.models.BreadthFirstSearch;
-import toystore.tests.support.models.ModelState;
 
 /**
  * One state of the tickets of one order. {@link TicketRules} and {@link RefundRules} make every
@@ -59,7 +55,7 @@ import toystore.tests.support.models.ModelState;
  * <p>The model has neither codes nor roles. That no copy of a request arrives after its refusal was
  * answered follows from the stamps, which {@code LateMessageSearchTest} covers.
  */
-final class TicketModel implements ModelState<TicketModel> {
+final class TicketModel extends SaleModel<TicketModel> {
   record Setup(int quantity, List<Request> requests) {
     Setup(int quantity, Request... requests) {
       this(quantity, List.of(requests));
@@ -116,16 +112,9 @@ final class TicketModel implements ModelState<TicketModel> {
               new Cancel(units(3).onlyIfUnused().onlyOnce("returned")),
               new Cancel(RefundRequest.ofAmount(BigDecimal.valueOf(15)))));
 
-  /** Returns the first violation in any setup. Another class loader can run it. */
-  public static final class Search implements Supplier<String> {
-    @Override
-    public String get() {
-      return SETUPS.stream()
-          .map(setup -> BreadthFirstSearch.explore(new TicketModel(setup)).violation())
-          .filter(Objects::nonNull)
-          .findFirst()
-          .orElse("none");
-    }
+  /** Returns the first violation in any setup. */
+  static String search() {
+    return firstViolation(SETUPS.stream().map(TicketModel::new));
   }
 
   private final Setup setup;
@@ -136,7 +125,6 @@ final class TicketModel implements ModelState<TicketModel> {
   private final Map<Integer, Outcome> successes = new TreeMap<>();
 
   private @Nullable String wrongStep;
-  private String step = "start";
 
   /** Gets each outcome, also if it leads to no new state. */
   private final Consumer<Outcome> outcomes;
@@ -177,13 +165,15 @@ final class TicketModel implements ModelState<TicketModel> {
   }
 
   @Override
-  public void successors(Consumer<TicketModel> each) {
+  TicketModel copy() {
+    return new TicketModel(this);
+  }
+
+  @Override
+  void steps(BiConsumer<String, Consumer<TicketModel>> may) {
     boolean raised = log.level() >= FeatureLevel.TICKETS;
     if (!raised) {
-      TicketModel next = new TicketModel(this);
-      next.step = "the feature level rises";
-      next.log.writer(0).raise(FeatureLevel.TICKETS);
-      each.accept(next);
+      may.accept("the feature level rises", next -> next.log.writer(0).raise(FeatureLevel.TICKETS));
     }
     for (int key = 0; key < setup.requests().size(); key++) {
       Request request = setup.requests().get(key);
@@ -193,14 +183,15 @@ final class TicketModel implements ModelState<TicketModel> {
                   || scan.replacements() <= ticket(scan.unit()).replacements().size()
               : request instanceof Cancel(RefundRequest terms) && isPlain(terms);
       if (possible) {
-        TicketModel next = new TicketModel(this);
-        next.step = "key " + key + ": " + request;
-        next.decide(key, request);
-        if (next.wrongStep != null || !next.log.isSameAs(log)) {
-          each.accept(next);
-        }
+        int index = key;
+        may.accept("key " + key + ": " + request, next -> next.decide(index, request));
       }
     }
+  }
+
+  @Override
+  boolean isSameAs(TicketModel before) {
+    return wrongStep == null && log.isSameAs(before.log);
   }
 
   private static boolean isPlain(RefundRequest terms) {
@@ -308,7 +299,7 @@ final class TicketModel implements ModelState<TicketModel> {
 
   /** The rules read the cancellations in their order, and the other records only by ticket. */
   @Override
-  public long key() {
+  String content() {
     List<Object> state = new ArrayList<>(List.of(expected, successes, log.level()));
     state.add(String.valueOf(wrongStep));
     IntStream.rangeClosed(1, setup.quantity())
@@ -320,13 +311,6 @@ final class TicketModel implements ModelState<TicketModel> {
         .map(JournalRecord::entry)
         .filter(OrderCancelled.class::isInstance)
         .forEach(state::add);
-    return UUID.nameUUIDFromBytes(state.toString().getBytes(UTF_8)).getLeastSignificantBits();
-  }
-
-  @Override
-  public String describeStep(int index) {
-    List<String> steps = new ArrayList<>();
-    successors(next -> steps.add(next.step));
-    return steps.get(index);
+    return state.toString();
   }
 }

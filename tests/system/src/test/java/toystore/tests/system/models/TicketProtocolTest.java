@@ -2,26 +2,23 @@ package toystore.tests.system.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import toystore.lab.check.ExpectedOrder;
-import toystore.tests.support.models.BreadthFirstSearch;
-import toystore.tests.support.simulation.PlantedFault;
-import toystore.tests.support.suites.LongSuite;
 
 /** Explores every state of the {@link TicketModel}, with and without planted faults. */
-class TicketProtocolTest {
+class TicketProtocolTest extends SaleProtocolSuite {
   private static final String DOOR = "sales/order/ticket/TicketRules.java";
   private static final String REFUNDS = "sales/order/ticket/RefundRules.java";
   private static final String TICKETS = "sales/order/ticket/OrderTickets.java";
+
+  TicketProtocolTest() {
+    super(TicketModel.class);
+  }
 
   @Test
   @DisplayName(
@@ -29,25 +26,20 @@ class TicketProtocolTest {
   void noSequenceBreaksARule() {
     Set<String> refusals = new TreeSet<>();
     for (TicketModel.Setup setup : TicketModel.SETUPS) {
-      var result =
-          BreadthFirstSearch.explore(
-              new TicketModel(
-                  setup,
-                  outcome -> {
-                    if (outcome instanceof ExpectedOrder.Refused refused) {
-                      refusals.add(refused.reason().toString());
-                    }
-                  }));
-      System.out.println(setup.quantity() + " tickets: " + result.states() + " states");
-      assertThat(result.violation()).isNull();
+      assertHolds(
+          setup.quantity() + " tickets",
+          new TicketModel(
+              setup,
+              outcome -> {
+                if (outcome instanceof ExpectedOrder.Refused refused) {
+                  refusals.add(refused.reason().toString());
+                }
+              }),
+          _ -> {});
     }
     assertThat(String.join(" ", refusals))
         .isEqualTo(
             "already_admitted already_refunded cancelled not_admitted replaced too_many too_much wrong_place");
-  }
-
-  private static Arguments fault(String file, String right, String wrong, String violation) {
-    return Arguments.of(PlantedFault.in(file, right, wrong), violation);
   }
 
   static Stream<Arguments> faults() {
@@ -72,15 +64,5 @@ class TicketProtocolTest {
             "unitPriceCents * made.remaining()",
             "unitPriceCents * (made.remaining() + made.quantity())",
             "=too_much]"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("faults")
-  @LongSuite.Models
-  @DisplayName("The search finds each fault that is planted in the production rules")
-  void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
-      throws Exception {
-    assertThat(CheckoutProtocolTest.searchWith(fault, TicketModel.Search.class, directory))
-        .contains(violation);
   }
 }

@@ -3,7 +3,9 @@ package toystore.sales.order.checkout;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,17 +14,18 @@ import toystore.order.journal.JournalRows;
 import toystore.order.journal.JournalWriter;
 import toystore.protocol.journal.JournalRecord;
 import toystore.sales.order.payment.Refunds;
+import toystore.sales.order.queue.WaitingRoom;
 import toystore.sales.order.ticket.RefundRules;
 import toystore.sales.order.ticket.TicketIndex;
 
 /** A journal in a list, for the rules alone. */
-public final class MemoryJournal implements CheckoutBook, JournalBook, JournalWriter.Orders {
-  final Set<UUID> voidHolds = new HashSet<>();
+public class MemoryJournal implements CheckoutBook, JournalBook, JournalWriter.Orders {
+  protected final Set<UUID> voidHolds = new TreeSet<>();
   final Set<UUID> orderIds = new HashSet<>();
   final Set<UUID> outdatedIds = new HashSet<>();
-  private final List<JournalRows> rows = new ArrayList<>();
+  protected final List<JournalRows> rows = new ArrayList<>();
 
-  Stream<JournalRecord> records() {
+  public Stream<JournalRecord> records() {
     return rows.stream().map(JournalRows::record);
   }
 
@@ -43,7 +46,7 @@ public final class MemoryJournal implements CheckoutBook, JournalBook, JournalWr
 
   @Override
   public @Nullable JournalRecord record(long number) {
-    return records().filter(record -> record.number() == number).findAny().orElse(null);
+    return number < 0 || number >= rows.size() ? null : rows.get((int) number).record();
   }
 
   @Override
@@ -56,9 +59,11 @@ public final class MemoryJournal implements CheckoutBook, JournalBook, JournalWr
 
   @Override
   public long value(UUID name) {
-    return rows.stream()
-        .flatMap(row -> Stream.ofNullable(row.values().get(name)))
-        .reduce(0L, (_, later) -> later);
+    return rows.reversed().stream()
+        .map(row -> row.values().get(name))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(0L);
   }
 
   @Override
@@ -93,6 +98,8 @@ public final class MemoryJournal implements CheckoutBook, JournalBook, JournalWr
 
   @Override
   public void append(JournalRecord record) {
-    rows.add(JournalRows.of(record, List.of(new CheckoutIndex(this), new TicketIndex(this))));
+    rows.add(
+        JournalRows.of(
+            record, List.of(new CheckoutIndex(this), new WaitingRoom(), new TicketIndex(this))));
   }
 }
