@@ -220,13 +220,7 @@ public final class CheckoutLedger {
         },
         now,
         "has the event " + type + " in the state " + before);
-    require(
-        now.lines().stream()
-            .map(line -> new Basket.Line(line.name(), line.quantity()))
-            .toList()
-            .equals(entry.basket.lines()),
-        now,
-        "has other lines than its basket");
+    require(Venue.lines(now).equals(entry.basket.lines()), now, "has other lines than its basket");
     require(
         now.state() != Checkout.State.EXPIRED
             || waited

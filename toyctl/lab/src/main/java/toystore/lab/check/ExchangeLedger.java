@@ -89,7 +89,7 @@ public final class ExchangeLedger {
   /** Notes a refusal. The old ticket is of this product. */
   synchronized void refused(Wish wish, String product, Refusal.Reason reason) {
     refusals.merge(reason.toString(), 1L, Long::sum);
-    Map<String, Long> has = needs(product, 1);
+    Map<String, Long> has = venue.needs(product, 1);
     Map<String, Long> wants = venue.needs(wish.lines());
     boolean grows =
         venue.pools().keySet().stream()
@@ -132,7 +132,7 @@ public final class ExchangeLedger {
   }
 
   private void changed(Checkout now) {
-    Map<String, Long> needs = venue.needs(lines(now));
+    Map<String, Long> needs = venue.needs(Venue.lines(now));
     boolean waited = waiting.remove(now.id());
     switch (now.state()) {
       case WAITING -> waiting.add(now.id());
@@ -196,7 +196,7 @@ public final class ExchangeLedger {
     wasFull =
         !waiting.isEmpty()
             && stock.takenOfHall() == requireNonNull(venue.pools().get(venue.hall())).quantity();
-    stock.giveBack(needs(made.name(), made.quantity()), made.customer(), true);
+    stock.giveBack(venue.needs(made.name(), made.quantity()), made.customer(), true);
   }
 
   /**
@@ -229,7 +229,7 @@ public final class ExchangeLedger {
   private void compareAnswer(Unit old, Exchange made) {
     Exchange answer = told.remove(made.checkout().id());
     if (answer == null) {
-      Wish wish = new Wish(old.order(), old.number(), lines(made.checkout()));
+      Wish wish = new Wish(old.order(), old.number(), Venue.lines(made.checkout()));
       require(undecided.contains(wish), old.order(), "a refused exchange has taken effect");
     } else {
       require(
@@ -246,14 +246,6 @@ public final class ExchangeLedger {
 
   private SortedMap<Integer, Long> valid(long order) {
     return requireNonNull(values.get(order));
-  }
-
-  private Map<String, Long> needs(String product, int quantity) {
-    return venue.needs(List.of(new Basket.Line(product, quantity)));
-  }
-
-  private static List<Basket.Line> lines(Checkout checkout) {
-    return checkout.lines().stream().map(l -> new Basket.Line(l.name(), l.quantity())).toList();
   }
 
   private void require(boolean holds, long order, String otherwise) {

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.protocol.api.Basket;
@@ -76,11 +75,7 @@ public final class PoolLedger {
           entered - turns - waiting,
           draws,
           drawn,
-          refusals.isEmpty()
-              ? "none"
-              : refusals.entrySet().stream()
-                  .map(refusal -> refusal.getKey() + " " + refusal.getValue())
-                  .collect(Collectors.joining(", ")));
+          TicketLedger.inWords(refusals));
     }
   }
 
@@ -217,23 +212,20 @@ public final class PoolLedger {
               "order " + order.number(),
               null,
               order.customer(),
-              needs(order.name(), order.quantity()),
+              venue.needs(order.name(), order.quantity()),
               0,
               timeMs(event));
         }
       }
       case FullCancellation made when orders.containsKey(made.orderNumber()) ->
-          stock.giveBack(needs(made.name(), made.quantity()), made.customer(), made.restock());
+          stock.giveBack(
+              venue.needs(made.name(), made.quantity()), made.customer(), made.restock());
       default -> {}
     }
   }
 
   private static long timeMs(FeedEvent event) {
     return Instant.parse(requireNonNull(event.time())).toEpochMilli();
-  }
-
-  private Map<String, Long> needs(String product, int quantity) {
-    return venue.needs(List.of(new Basket.Line(product, quantity)));
   }
 
   private void drawn(Draw draw, long timeMs) {
@@ -250,11 +242,7 @@ public final class PoolLedger {
     Visit visit = visit(now);
     Checkout.State before = visit.state;
     visit.state = now.state();
-    Map<String, Long> needs =
-        venue.needs(
-            now.lines().stream()
-                .map(line -> new Basket.Line(line.name(), line.quantity()))
-                .toList());
+    Map<String, Long> needs = venue.needs(Venue.lines(now));
     boolean wasReserved = before == Checkout.State.RESERVED;
     switch (now.state()) {
       case WAITING -> {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
 import toystore.protocol.api.PoolUse;
 
 /**
@@ -48,6 +49,15 @@ public record Venue(
   Map<String, Integer> places(String product) {
     Map<String, Integer> uses = requireNonNull(tickets.get(product)).uses();
     return uses.isEmpty() ? Map.of(product, 1) : uses;
+  }
+
+  /** The lines of the basket that a checkout shows. */
+  static List<Basket.Line> lines(Checkout checkout) {
+    return checkout.lines().stream().map(l -> new Basket.Line(l.name(), l.quantity())).toList();
+  }
+
+  Map<String, Long> needs(String product, int quantity) {
+    return needs(List.of(new Basket.Line(product, quantity)));
   }
 
   /** What these lines take of each product and pool. */
