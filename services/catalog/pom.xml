@@ -21,6 +21,18 @@
       <!-- The products that a first start imports if the option catalog names no other file. -->
       <resource><directory>${project.basedir}/../../config</directory><includes><include>catalog.csv</include></includes><targetPath>toystore/catalog</targetPath></resource>
     </resources>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>inventory-for-the-models</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>**/MapInventory.class</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
   <profiles>
     <!-- The quick build makes no jars of tests. -->

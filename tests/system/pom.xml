@@ -106,7 +106,10 @@
     <profile>
       <id>with-tests</id>
       <activation><property><name>!quick</name></property></activation>
-      <dependencies><dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency></dependencies>
+      <dependencies>
+        <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>toystore</groupId><artifactId>toystore-sales</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
     </profile>
     <profile>
       <id>slow</id>

@@ -2,18 +2,19 @@ package toystore.catalog.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.product.ProductRow;
 
 /** Products and holds in memory. A search copies them at each step. */
-final class MapInventory implements HoldRules.Inventory {
-  final Map<String, ProductRow> products;
-  final Map<UUID, HoldRow> open;
-  final Map<UUID, Boolean> ended;
+public class MapInventory implements HoldRules.Inventory {
+  protected final Map<String, ProductRow> products = new TreeMap<>();
+  protected final Map<UUID, HoldRow> open = new TreeMap<>();
+  protected final Map<UUID, Boolean> ended = new TreeMap<>();
   int visibleChanges;
   long prunedBeforeMs;
 
@@ -21,22 +22,23 @@ final class MapInventory implements HoldRules.Inventory {
   boolean olderFiles;
 
   MapInventory(int stock) {
-    this.products = new HashMap<>();
-    this.open = new HashMap<>();
-    this.ended = new HashMap<>();
-    products.put("Tux", new ProductRow("Tux", 0, 1599, stock, stock, 0, 0, 1));
+    this(List.of(new ProductRow("Tux", 0, 1599, stock, stock, 0, 0, 1)));
   }
 
-  MapInventory(MapInventory other) {
-    this.products = new HashMap<>(other.products);
-    this.open = new HashMap<>(other.open);
-    this.ended = new HashMap<>(other.ended);
+  protected MapInventory(List<ProductRow> rows) {
+    for (ProductRow row : rows) {
+      products.put(row.name(), row);
+    }
+  }
+
+  protected MapInventory(MapInventory other) {
+    products.putAll(other.products);
+    open.putAll(other.open);
+    ended.putAll(other.ended);
   }
 
   ProductRow tux() {
-    ProductRow row = product("Tux");
-    assertThat(row).isNotNull();
-    return Objects.requireNonNull(row);
+    return Objects.requireNonNull(product("Tux"));
   }
 
   @Override

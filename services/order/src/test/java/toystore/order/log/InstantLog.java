@@ -167,6 +167,11 @@ public final class InstantLog implements ReplicatedLog {
     }
   }
 
+  /** Logs a command, and returns its result. */
+  public Object commit(OrderLogCommand command) {
+    return submit(command.encode()).join().result();
+  }
+
   /** All commands so far. */
   public List<OrderLogCommand> commands() {
     return commands;

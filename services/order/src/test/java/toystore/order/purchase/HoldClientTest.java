@@ -29,6 +29,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeReply;
 import toystore.settings.BatchSettings;
+import toystore.tests.support.polling.Background;
 
 @Timeout(180)
 class HoldClientTest {
@@ -121,11 +122,18 @@ class HoldClientTest {
   /** Requests holds on another thread, because the requesting thread waits for the answer. */
   private static List<CompletableFuture<Hold.Answer>> requestHoldsAsync(
       HoldClient client, List<Hold> holds) {
-    CompletableFuture<List<CompletableFuture<Hold.Answer>>> all = new CompletableFuture<>();
-    Thread.ofVirtual().start(() -> all.complete(requestHolds(client, holds)));
+    var all = Background.call(() -> requestHolds(client, holds));
     return IntStream.range(0, holds.size())
         .mapToObj(i -> all.thenCompose(answers -> answers.get(i)))
         .toList();
+  }
+
+  private static void occupyBothCalls(HoldClient client, FakeCatalog catalog)
+      throws InterruptedException {
+    for (int call = 1; call <= 2; call++) {
+      var _ = requestHoldsAsync(client, List.of(hold(call)));
+      assertThat(catalog.next().holds()).hasSize(1);
+    }
   }
 
   private static void assertGranted(
@@ -182,10 +190,7 @@ class HoldClientTest {
   void rejectsHoldsBeyondTheQueueLimit() throws InterruptedException {
     FakeCatalog catalog = delayedCatalog();
     HoldClient client = client(catalog, LONG, 2, 2);
-    for (int call = 1; call <= 2; call++) {
-      var _ = requestHoldsAsync(client, List.of(hold(call)));
-      assertThat(catalog.next().holds()).hasSize(1);
-    }
+    occupyBothCalls(client, catalog);
 
     List<CompletableFuture<Hold.Answer>> waiting =
         requestHolds(client, List.of(hold(3), hold(4), hold(5)));
@@ -198,10 +203,7 @@ class HoldClientTest {
   void doesNotSendHoldsAfterTheirDeadline() throws InterruptedException {
     FakeCatalog catalog = delayedCatalog();
     HoldClient client = client(catalog, LONG);
-    for (int call = 1; call <= 2; call++) {
-      var _ = requestHoldsAsync(client, List.of(hold(call)));
-      assertThat(catalog.next().holds()).hasSize(1);
-    }
+    occupyBothCalls(client, catalog);
     CompletableFuture<Hold.Answer> expired =
         client.holdAll(List.of(hold(3)), Deadline.in(Duration.ZERO)).getFirst();
     List<Hold> wanted = List.of(hold(4));
@@ -220,10 +222,7 @@ class HoldClientTest {
   void aBatchHasTheLatestDeadlineOfItsHolds() throws InterruptedException {
     FakeCatalog catalog = delayedCatalog();
     HoldClient client = client(catalog, LONG);
-    for (int call = 1; call <= 2; call++) {
-      var _ = requestHoldsAsync(client, List.of(hold(call)));
-      assertThat(catalog.next().holds()).hasSize(1);
-    }
+    occupyBothCalls(client, catalog);
     List<Hold> holds = List.of(hold(3), hold(4));
     List<CompletableFuture<Hold.Answer>> answers =
         new ArrayList<>(requestHolds(client, holds.subList(0, 1)));
@@ -420,10 +419,7 @@ class HoldClientTest {
   void closingFailsWaitingAndNewHolds() throws InterruptedException {
     FakeCatalog catalog = delayedCatalog();
     HoldClient client = client(catalog, LONG);
-    for (int call = 1; call <= 2; call++) {
-      var _ = requestHoldsAsync(client, List.of(hold(call)));
-      assertThat(catalog.next().holds()).hasSize(1);
-    }
+    occupyBothCalls(client, catalog);
     CompletableFuture<Hold.Answer> waiting = requestHolds(client, List.of(hold(3))).getFirst();
     assertThat(waiting).isNotDone();
 

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.catalog.hold.BasketRules;
 import toystore.catalog.hold.HoldRow;
 import toystore.catalog.hold.HoldRules;
+import toystore.catalog.hold.MapInventory;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.times.Terms;
 import toystore.protocol.api.PoolUse;
@@ -27,75 +26,25 @@ import toystore.protocol.pool.TermsChange;
  * Products and a pool under the catalog's production rules, in memory, for a model in another
  * package.
  */
-public final class ModelStock {
+public final class ModelStock extends MapInventory {
   public static final String POOL = "Hall";
 
   private static final long OPENS_MS = 1;
   private static final long CLOSES_MS = 2;
 
-  private final Map<String, ProductRow> rows = new TreeMap<>();
   private final Map<String, Long> stocked;
-  private final Map<UUID, HoldRow> open = new TreeMap<>();
-  private final Set<UUID> ended = new TreeSet<>();
   private long followed;
   private long wallMs;
   private boolean tookOutOfTime;
 
-  private final HoldRules.Inventory inventory =
-      new HoldRules.Inventory() {
-        @Override
-        public @Nullable ProductRow product(String name) {
-          return rows.get(name);
-        }
-
-        @Override
-        public int nextPosition() {
-          return 1;
-        }
-
-        @Override
-        public @Nullable HoldRow openHold(UUID holdId) {
-          return open.get(holdId);
-        }
-
-        @Override
-        public boolean hasEnded(UUID holdId) {
-          return ended.contains(holdId);
-        }
-
-        @Override
-        public long prunedBeforeMs() {
-          return 0;
-        }
-
-        @Override
-        public void put(ProductRow row, boolean visible) {
-          rows.put(row.name(), row);
-        }
-
-        @Override
-        public void open(HoldRow hold) {
-          open.put(hold.holdId(), hold);
-          tookOutOfTime |= rows.containsKey(POOL) && (isUpcoming() || isClosed());
-        }
-
-        @Override
-        public void end(UUID holdId, boolean settled) {
-          open.remove(holdId);
-          ended.add(holdId);
-        }
-      };
-
   private ModelStock(ProductRow... all) {
-    Stream.of(all).forEach(row -> rows.put(row.name(), row));
+    super(List.of(all));
     stocked = Stream.of(all).collect(Collectors.toMap(ProductRow::name, ProductRow::stocked));
   }
 
   public ModelStock(ModelStock other) {
-    rows.putAll(other.rows);
+    super(other);
     stocked = other.stocked;
-    open.putAll(other.open);
-    ended.addAll(other.ended);
     followed = other.followed;
     wallMs = other.wallMs;
     tookOutOfTime = other.tookOutOfTime;
@@ -139,17 +88,23 @@ public final class ModelStock {
   }
 
   public Set<String> names() {
-    return rows.keySet();
+    return products.keySet();
   }
 
   public @Nullable Article article(String name) {
-    return rows.get(name);
+    return products.get(name);
+  }
+
+  @Override
+  public void open(HoldRow hold) {
+    super.open(hold);
+    tookOutOfTime |= products.containsKey(POOL) && (isUpcoming() || isClosed());
   }
 
   /** Lets the clock reach the opening, or else the close. */
   public void passTime() {
     wallMs = isUpcoming() ? OPENS_MS : CLOSES_MS;
-    rows.replaceAll((_, row) -> row.withTerms(Terms.at(row.saleTerms(), wallMs)));
+    products.replaceAll((_, row) -> row.withTerms(Terms.at(row.saleTerms(), wallMs)));
   }
 
   public boolean isUpcoming() {
@@ -178,15 +133,15 @@ public final class ModelStock {
   }
 
   public BasketHold.Answer hold(BasketHold basket) {
-    return BasketRules.hold(inventory, basket, 0);
+    return BasketRules.hold(this, basket, 0);
   }
 
   public void release(UUID holdId) {
-    HoldRules.release(inventory, holdId);
+    HoldRules.release(this, holdId);
   }
 
   public void follow(StockMove.Page page) {
-    followed = BasketRules.follow(inventory, followed, 0, page);
+    followed = BasketRules.follow(this, followed, 0, page);
   }
 
   /**
@@ -197,10 +152,10 @@ public final class ModelStock {
    */
   public @Nullable String imbalance(String name, long reserved, long sold, ModelStock rested) {
     long free = requireNonNull(stocked.get(name)) - reserved - sold;
-    if (sold < 0 || requireNonNull(rows.get(name)).onHand() > free) {
+    if (sold < 0 || requireNonNull(products.get(name)).onHand() > free) {
       return "a unit of " + name + " exists twice";
     }
-    ProductRow row = requireNonNull(rested.rows.get(name));
+    ProductRow row = requireNonNull(rested.products.get(name));
     return figures(row).equals(List.of(free, 0L, reserved, sold))
         ? null
         : "the stock at rest is wrong: " + row;
@@ -212,7 +167,7 @@ public final class ModelStock {
 
   /** Whether no step has changed this copy of the other stock. */
   public boolean isSameAs(ModelStock before) {
-    return rows.equals(before.rows)
+    return products.equals(before.products)
         && followed == before.followed
         && open.size() == before.open.size()
         && ended.size() == before.ended.size();
@@ -222,12 +177,12 @@ public final class ModelStock {
   @Override
   public String toString() {
     return List.of(
-            rows.values().stream().map(ModelStock::figures).toList(),
+            products.values().stream().map(ModelStock::figures).toList(),
             followed,
             open.values().stream()
                 .map(hold -> List.of(hold.inDoubt(), hold.name(), hold.quantity()))
                 .toList(),
-            ended,
+            ended.keySet(),
             wallMs,
             tookOutOfTime)
         .toString();

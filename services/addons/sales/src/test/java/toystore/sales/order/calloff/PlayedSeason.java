@@ -84,7 +84,7 @@ final class PlayedSeason implements AutoCloseable {
   }
 
   void submit(OrderLogCommand command) {
-    var _ = log.submit(command.encode()).join();
+    log.commit(command);
   }
 
   CallOffService newLeader() {

@@ -278,9 +278,7 @@ class CheckoutServiceTest {
         new CheckoutStep.Held(
             Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
     var retake = new CheckoutStep(new CheckoutRequest.Retake(lapsed.id()), held, null);
-    log.atBarrier(
-        () ->
-            log.submit(new OrderLogCommand.Sell(1, 1, List.of(retake), List.of()).encode()).join());
+    log.atBarrier(() -> log.commit(new OrderLogCommand.Sell(1, 1, List.of(retake), List.of())));
 
     assertThat(decide(new CheckoutRequest.Extend(Uuids.fresh(), lapsed.id(), 60)))
         .containsExactly(new CheckoutAnswer.Ended(Checkout.State.CONFIRMED));
@@ -325,7 +323,7 @@ class CheckoutServiceTest {
             1, 1, List.of(new CheckoutStep(create("a", 600), held, null)), List.of());
     answer =
         () -> {
-          log.submit(earlier.encode()).join();
+          log.commit(earlier);
           return new BasketHold.Denied(SOLD_OUT);
         };
 
@@ -361,7 +359,7 @@ class CheckoutServiceTest {
     decide(new CheckoutRequest.Confirm(lapsed.id(), true));
     done(create("b", 600));
     assertThat(holds()).map(BasketHold::claims).containsOnlyNulls();
-    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.NEWEST).encode()).join();
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.NEWEST));
     calls.clear();
 
     Basket.Line tux = new Basket.Line("Tux", 3);
@@ -393,7 +391,7 @@ class CheckoutServiceTest {
     var first =
         new OrderLogCommand.Sell(
             1, 1, List.of(new CheckoutStep(create("a", 600), held, null)), List.of());
-    beforeHoldId = () -> log.submit(first.encode()).join();
+    beforeHoldId = () -> log.commit(first);
 
     decide(create("a", 60));
 

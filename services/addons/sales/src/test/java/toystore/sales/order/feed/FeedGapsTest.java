@@ -45,8 +45,7 @@ class FeedGapsTest {
   }
 
   private List<?> sell(List<CheckoutStep> steps) {
-    return (List<?>)
-        log.submit(new OrderLogCommand.Sell(1, 1, steps, List.of()).encode()).join().result();
+    return (List<?>) log.commit(new OrderLogCommand.Sell(1, 1, steps, List.of()));
   }
 
   private void extend(int times, int seconds) {
@@ -59,7 +58,7 @@ class FeedGapsTest {
 
   private void buy() {
     var entry = new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1, 1, 1);
-    log.submit(new OrderLogCommand.Place(1, 1L, List.of(entry)).encode()).join();
+    log.commit(new OrderLogCommand.Place(1, 1L, List.of(entry)));
   }
 
   /** All pages of the feed, as a client asks for them. */

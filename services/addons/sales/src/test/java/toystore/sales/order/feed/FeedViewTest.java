@@ -84,7 +84,7 @@ class FeedViewTest {
         new CheckoutEntry.Turn(key(), row(Checkout.State.RESERVED)),
         new CheckoutEntry.Left(row(Checkout.State.EXPIRED), false));
     var bought = new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1, 1, 1);
-    log.submit(new OrderLogCommand.Place(1, WALL_MS, List.of(bought)).encode()).join();
+    log.commit(new OrderLogCommand.Place(1, WALL_MS, List.of(bought)));
 
     List<FeedEvent> full = page(FeedView.FULL, null);
     List<FeedEvent> plain = page(FeedView.PLAIN, null);
@@ -118,22 +118,19 @@ class FeedViewTest {
         new CheckoutEntry.Confirmed(paid),
         new CheckoutEntry.Purchased(key(), row(Checkout.State.CONFIRMED)));
     var bought = new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 300, 1, 1);
-    log.submit(new OrderLogCommand.Place(1, WALL_MS, List.of(bought)).encode()).join();
+    log.commit(new OrderLogCommand.Place(1, WALL_MS, List.of(bought)));
     List<LoggedOrder> orders = log.state().lookup().after(-1, 3);
     for (LoggedOrder order : orders) {
       var from = new BoughtOrder(order.sale(), order.number() < 2 ? "ann" : null);
       append(new OrderCancelled(key(), from, new Cancellation(order.number(), 1, true, "ill", 0)));
     }
-    log.submit(
-            new OrderLogCommand.Place(
-                    1,
-                    WALL_MS,
-                    List.of(
-                        new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1, 1, 1)))
-                .encode())
-        .join();
+    log.commit(
+        new OrderLogCommand.Place(
+            1,
+            WALL_MS,
+            List.of(new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1, 1, 1))));
     log.state().persist().join();
-    log.submit(new OrderLogCommand.Archive(1, 0, 2, orders.get(1).hash()).encode()).join();
+    log.commit(new OrderLogCommand.Archive(1, 0, 2, orders.get(1).hash()));
     log.state().persist().join();
 
     assertThat(log.state().archived()).isEqualTo(2);

@@ -18,7 +18,7 @@ public final class AppendingFeature implements OrderFeature {
   /** Commits these entries with one command, to a log that has this feature. */
   public void append(InstantLog log, long wallMs, JournalEntry... entries) {
     next.addAll(List.of(entries));
-    log.submit(new OrderLogCommand.Sell(1, wallMs, List.of(), List.of()).encode()).join();
+    log.commit(new OrderLogCommand.Sell(1, wallMs, List.of(), List.of()));
   }
 
   @Override

@@ -59,13 +59,12 @@ class ExtensionTest {
   }
 
   private void upgrade() {
-    log.submit(new OrderLogCommand.RaiseLevel(timeMs, NOW, FeatureLevel.SMALL_EXTENSIONS).encode())
-        .join();
+    log.commit(new OrderLogCommand.RaiseLevel(timeMs, NOW, FeatureLevel.SMALL_EXTENSIONS));
   }
 
   private List<?> sell(List<CheckoutStep> steps, Long... due) {
     var command = new OrderLogCommand.Sell(timeMs, NOW, steps, List.of(due));
-    return (List<?>) log.submit(command.encode()).join().result();
+    return (List<?>) log.commit(command);
   }
 
   private Object decide(CheckoutRequest request) {

@@ -59,13 +59,9 @@ class OrderRebuildTest {
     return opened.getLast();
   }
 
-  private static void submit(InstantLog log, OrderLogCommand command) {
-    var _ = log.submit(command.encode()).join();
-  }
-
   private void buy(InstantLog log, UUID hold) {
     var entry = new OrderLogCommand.Entry(Uuids.fresh(), hold, "Tux", 1, 1, 1, nowMs);
-    submit(log, new OrderLogCommand.Place(++nowMs, nowMs, List.of(entry)));
+    log.commit(new OrderLogCommand.Place(++nowMs, nowMs, List.of(entry)));
   }
 
   private CheckoutStep basket() {
@@ -81,7 +77,7 @@ class OrderRebuildTest {
   private InstantLog sell(InstantLog log, int rounds) {
     for (int i = 0; i < rounds; i++) {
       buy(log, Uuids.fresh());
-      submit(log, new OrderLogCommand.Sell(++nowMs, nowMs, List.of(basket(), basket()), List.of()));
+      log.commit(new OrderLogCommand.Sell(++nowMs, nowMs, List.of(basket(), basket()), List.of()));
     }
     return log;
   }
@@ -197,8 +193,7 @@ class OrderRebuildTest {
   void recallsTombstones() throws Exception {
     InstantLog store = sell(empty(), 1);
     UUID released = Uuids.fresh();
-    submit(
-        store,
+    store.commit(
         new OrderLogCommand.Resolve(nowMs, List.of(new Hold.InDoubt(released, Uuids.fresh()))));
     Path backup = backUp(sell(store, 1));
     buy(store, released);
@@ -231,7 +226,7 @@ class OrderRebuildTest {
     Path early = backUp(store);
     Path archive = backUp(sell(store, 2));
     String hash = store.state().head().hash();
-    submit(sell(store, 1), new OrderLogCommand.Archive(nowMs, 0, 9, hash));
+    sell(store, 1).commit(new OrderLogCommand.Archive(nowMs, 0, 9, hash));
     store.restart();
     store.execute("DELETE FROM archived_orders WHERE number = 2");
 

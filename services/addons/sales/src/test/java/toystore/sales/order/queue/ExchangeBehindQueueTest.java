@@ -41,7 +41,7 @@ class ExchangeBehindQueueTest {
     use("Child", "Saturday", "Hall");
     use("Adult", "Saturday", "Hall");
     use("Sunday ticket", "Sunday", "Hall");
-    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SEASONS).encode()).join();
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SEASONS));
     leader.settle();
     assertState(
         decide(

@@ -40,7 +40,7 @@ class ExchangeInQueueTest {
     catalog.hall.onHand = 4;
     catalog.hall.limit = 4;
     catalog.row("Family").priceCents = 300;
-    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SEASONS).encode()).join();
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SEASONS));
     leader.settle();
     done(
         new CheckoutRequest.Create(

@@ -76,7 +76,7 @@ class QueueServiceTest {
     queues = leader.queues;
     book = log.state().feature(CheckoutFeature.class).book();
     room = log.state().feature(QueueFeature.class).room();
-    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS).encode()).join();
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS));
     settle();
   }
 
@@ -121,6 +121,18 @@ class QueueServiceTest {
   private static CheckoutRequest buys(String customer, String product, int units) {
     return new CheckoutRequest.Create(
         Uuids.fresh(), List.of(new Basket.Line(product, units)), customer, null, 600, null, false);
+  }
+
+  private void assertUndecided(CheckoutRequest request) throws Exception {
+    assertThat(decide(request)).singleElement().isInstanceOf(CheckoutAnswer.Undecided.class);
+  }
+
+  /** Logs a round that an earlier leader has planned. */
+  private void letAnnEnter() {
+    var entry = new QueueEntry("Hall", 600, null, false);
+    var enter = new QueueRound.Enter(waits("ann", "Adult", 1), Uuids.fresh(), List.of(100L), entry);
+    log.commit(
+        new OrderLogCommand.Serve(1, 1, new QueueRound(0, List.of(), List.of(), List.of(enter))));
   }
 
   private CheckoutRow now(CheckoutRow checkout) {
@@ -308,7 +320,7 @@ class QueueServiceTest {
         log.execute(
             "DROP TABLE joined_draws; RUNSCRIPT FROM 'classpath:/toystore/order/log/table/V10__joined_draws.sql'");
       } else {
-        log.submit(new OrderLogCommand.RaiseLevel(1, 1, 100 + start).encode()).join();
+        log.commit(new OrderLogCommand.RaiseLevel(1, 1, 100 + start));
       }
     }
   }
@@ -353,7 +365,7 @@ class QueueServiceTest {
   void paceDoesNotCountWhatNeverFits() throws Exception {
     catalog.hall.onHand = 1_000;
     catalog.hall.pace = 1;
-    log.submit(new OrderLogCommand.Fence(1_000_000).encode()).join();
+    log.commit(new OrderLogCommand.Fence(1_000_000));
     CheckoutRow lapsed =
         done(
             new CheckoutRequest.Create(
@@ -734,9 +746,7 @@ class QueueServiceTest {
     catalog.hall.onHand = 4;
     UUID hold = catalog.holdForNobody("Hall", 3);
     settle();
-    assertThat(decide(buys("cy", "Adult", 1)))
-        .singleElement()
-        .isInstanceOf(CheckoutAnswer.Undecided.class);
+    assertUndecided(buys("cy", "Adult", 1));
     assertThat(catalog.asked.getLast().contended()).isTrue();
     catalog.release(hold);
     settle();
@@ -760,12 +770,8 @@ class QueueServiceTest {
             List.of(new CheckoutStep(new CheckoutRequest.Release(first.id()), null, null)),
             List.of());
     catalog.beforeHolds =
-        inTheLog
-            ? () -> log.submit(leaves.encode()).join()
-            : () -> catalog.row("Family").onHand = 0;
-    assertThat(decide(buys("di", "Adult", 1)))
-        .singleElement()
-        .isInstanceOf(CheckoutAnswer.Undecided.class);
+        inTheLog ? () -> log.commit(leaves) : () -> catalog.row("Family").onHand = 0;
+    assertUndecided(buys("di", "Adult", 1));
     settle();
     assertThat(states(second, third)).containsExactly(RESERVED, WAITING);
     assertThat(catalog.openHolds()).isZero();
@@ -776,18 +782,8 @@ class QueueServiceTest {
       "A round has no effect if an earlier one, whose outcome was unknown, is logged before it")
   void lateRound() throws Exception {
     catalog.hall.onHand = 1;
-    var enter =
-        new QueueRound.Enter(
-            waits("ann", "Adult", 1),
-            Uuids.fresh(),
-            List.of(100L),
-            new QueueEntry("Hall", 600, null, false));
-    var earlier =
-        new OrderLogCommand.Serve(1, 1, new QueueRound(0, List.of(), List.of(), List.of(enter)));
-    catalog.beforeHolds = () -> log.submit(earlier.encode()).join();
-    assertThat(decide(buys("bob", "Adult", 1)))
-        .singleElement()
-        .isInstanceOf(CheckoutAnswer.Undecided.class);
+    catalog.beforeHolds = this::letAnnEnter;
+    assertUndecided(buys("bob", "Adult", 1));
     settle();
     assertThat(entries(CheckoutEntry.Turn.class))
         .map(turn -> turn.checkout().customer())
@@ -816,22 +812,12 @@ class QueueServiceTest {
   @DisplayName("A round refuses nobody if the queue or the leader has changed since its plan")
   void refusalNeedsTheStateOfItsPlan() throws Exception {
     catalog.hall.onHand = 0;
-    var enter =
-        new QueueRound.Enter(
-            waits("ann", "Adult", 1),
-            Uuids.fresh(),
-            List.of(100L),
-            new QueueEntry("Hall", 600, null, false));
-    var earlier =
-        new OrderLogCommand.Serve(1, 1, new QueueRound(0, List.of(), List.of(), List.of(enter)));
 
     log.atBarrier(() -> log.setLeads(true));
     assertThatThrownBy(() -> decide(buys("bob", "Adult", 1)))
         .isInstanceOf(NotLeaderException.class);
-    log.atBarrier(() -> log.submit(earlier.encode()).join());
-    assertThat(decide(buys("bob", "Adult", 1)))
-        .singleElement()
-        .isInstanceOf(CheckoutAnswer.Undecided.class);
+    log.atBarrier(this::letAnnEnter);
+    assertUndecided(buys("bob", "Adult", 1));
   }
 
   @Test

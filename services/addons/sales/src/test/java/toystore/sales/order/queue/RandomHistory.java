@@ -130,7 +130,7 @@ final class RandomHistory implements AutoCloseable {
     catalog.hall.pace = random.nextInt(2);
     catalog.hall.opensAtMs = random.nextBoolean() ? 5L : null;
     restoreCatalog = catalog.backUp();
-    submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.POOLS));
+    log.commit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.POOLS));
   }
 
   Path newDirectory() throws IOException {
@@ -173,14 +173,14 @@ final class RandomHistory implements AutoCloseable {
         decide(new CheckoutRequest.Cancel(Uuids.fresh(), order, 1, false, null));
       }
       case UPGRADE -> {
-        submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.TICKETS));
+        log.commit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.TICKETS));
         var _ = new TicketService(state(), log.proposer(), _ -> true).tryToBegin();
       }
       case REFUND, EXCHANGE, CALL_OFF, PAY_OUT, SCAN, REPLACE -> changeTicket(step);
       case PURCHASE -> {
         var entry =
             new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 3, 1, 1, nowMs());
-        submit(new OrderLogCommand.Place(nowMs(), 1L, List.of(entry)));
+        log.commit(new OrderLogCommand.Place(nowMs(), 1L, List.of(entry)));
       }
       case PAUSE -> catalog.hall.opensAtMs = 5L;
       case OPEN -> {
@@ -193,7 +193,7 @@ final class RandomHistory implements AutoCloseable {
       case TIME_PASSES -> pass(Duration.ofMinutes(1 + random.nextInt(25)));
       case RESOLVE -> {
         var _ = log.proposer().resolve(List.of(new Hold.InDoubt(Uuids.fresh(), Uuids.fresh())));
-        submit(new OrderLogCommand.Prune(nowMs(), nowMs() - 600_000));
+        log.commit(new OrderLogCommand.Prune(nowMs(), nowMs() - 600_000));
       }
       case TOKEN -> {
         var token = new StoredToken("t" + random.nextInt(3), "buy", "", "" + Uuids.fresh(), null);
@@ -234,7 +234,7 @@ final class RandomHistory implements AutoCloseable {
     LoggedOrder order = orders.get(random.nextInt(orders.size()));
     int unit = 1 + random.nextInt(order.quantity());
     if (step == Step.CALL_OFF || step == Step.PAY_OUT || step == Step.EXCHANGE) {
-      submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.SEASONS));
+      log.commit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.SEASONS));
     }
     if (step == Step.CALL_OFF) {
       callOff(order.number());
@@ -242,7 +242,7 @@ final class RandomHistory implements AutoCloseable {
     }
     if (step == Step.PAY_OUT) {
       var payout = new PayoutMessage(Uuids.fresh(), order.number(), "cash", "t");
-      submit(new OrderLogCommand.PayOut(nowMs(), 1L, payout));
+      log.commit(new OrderLogCommand.PayOut(nowMs(), 1L, payout));
       return;
     }
     if (step == Step.EXCHANGE) {
@@ -292,22 +292,18 @@ final class RandomHistory implements AutoCloseable {
             .map(new FullOrders(state().journal())::bought)
             .map(bought -> new PoolOrder(bought, "cash", List.of()))
             .toList();
-    submit(new OrderLogCommand.RefundPool(nowMs(), 1L, before, next, refunded, "t"));
+    log.commit(new OrderLogCommand.RefundPool(nowMs(), 1L, before, next, refunded, "t"));
   }
 
   /** Advances the time of the log, which is then ahead of the wall clock, and ends reservations. */
   void pass(Duration time) throws Exception {
-    submit(new OrderLogCommand.Fence(nowMs() + time.toMillis()));
+    log.commit(new OrderLogCommand.Fence(nowMs() + time.toMillis()));
     List<Long> numbers = checkouts.stream().map(CheckoutRow::number).distinct().toList();
     var _ = log.proposer().sell(List.of(), numbers, TIMEOUT);
   }
 
   private long nowMs() {
     return state().nowMs();
-  }
-
-  private Object submit(OrderLogCommand command) {
-    return log.submit(command.encode()).join().result();
   }
 
   CheckoutRequest.Create basket(int units, @Nullable Boolean waits) {

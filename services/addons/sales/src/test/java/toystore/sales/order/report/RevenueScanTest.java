@@ -88,16 +88,12 @@ class RevenueScanTest {
     return Instant.parse(time).toEpochMilli();
   }
 
-  private void commit(OrderLogCommand command) {
-    log.submit(command.encode()).join();
-  }
-
   private static OrderLogCommand.Entry purchase(String name, int quantity, long cents) {
     return new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), name, quantity, cents, 1, 1);
   }
 
   private LoggedOrder buy(long timeMs, String name, int quantity, long cents) {
-    commit(new OrderLogCommand.Place(1, timeMs, List.of(purchase(name, quantity, cents))));
+    log.commit(new OrderLogCommand.Place(1, timeMs, List.of(purchase(name, quantity, cents))));
     return requireNonNull(log.state().lookup().byNumber(log.state().head().orders() - 1));
   }
 
@@ -122,7 +118,7 @@ class RevenueScanTest {
 
   private void archive(long end) {
     String hash = requireNonNull(log.state().lookup().byNumber(end - 1)).hash();
-    commit(new OrderLogCommand.Archive(1, log.state().archived(), end, hash));
+    log.commit(new OrderLogCommand.Archive(1, log.state().archived(), end, hash));
     log.state().persist().join();
   }
 
@@ -248,7 +244,7 @@ class RevenueScanTest {
       long day = LocalDate.ofInstant(Instant.ofEpochMilli(timeMs), zone).toEpochDay();
       String name = "P" + random.nextInt(3);
       int cents = random.nextInt(2);
-      commit(
+      log.commit(
           new OrderLogCommand.Place(
               1, timeMs, List.of(purchase(name, 1, cents), purchase(name, 2, cents))));
       cancel(timeMs, first, 1, true);
@@ -285,7 +281,7 @@ class RevenueScanTest {
   @Test
   @DisplayName("An order of the first release counts at the time that it shows, under today's name")
   void ordersOfTheFirstRelease() {
-    commit(
+    log.commit(
         new OrderLogCommand.Place(
             ms("2026-11-30T12:00:00Z"), null, List.of(purchase("Ba\u0308r", 2, 7))));
     buy(ms("2026-11-30T13:00:00Z"), "B\u00e4r", 1, 7);
@@ -427,7 +423,7 @@ class RevenueScanTest {
     long day = ms("2027-01-08T20:00:00Z");
     for (String reference :
         List.of("counter:cash", "counter:card:7", "counter:cashier", "exchange:0:1:2.00")) {
-      commit(
+      log.commit(
           new OrderLogCommand.Place(
               1, 1L, Stream.generate(() -> purchase("Tux", 1, 1)).limit(2_500).toList()));
       var lines = List.of(new CheckoutRow.Line("Tux", 2, 100, 1));

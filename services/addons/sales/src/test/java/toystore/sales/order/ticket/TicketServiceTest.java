@@ -69,7 +69,7 @@ class TicketServiceTest {
     this.directory = directory;
     log = new InstantLog(directory);
     assertThat(service().tryToBegin()).as("a replica may be older").isFalse();
-    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.TICKETS).encode()).join();
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.TICKETS));
     assertThat(service().tryToBegin()).isTrue();
     List<PoolShare.Part> parts = List.of(new PoolShare.Part(0, 2));
     var held =
@@ -111,7 +111,7 @@ class TicketServiceTest {
 
   private void buyPoster() {
     var entry = new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Poster", 1, 1, 1, 1);
-    log.submit(new OrderLogCommand.Place(1, 1L, List.of(entry)).encode()).join();
+    log.commit(new OrderLogCommand.Place(1, 1L, List.of(entry)));
   }
 
   @SuppressWarnings("unchecked")
