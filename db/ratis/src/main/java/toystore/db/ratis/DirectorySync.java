@@ -39,10 +39,9 @@ final class DirectorySync implements RaftStorageMetadataFile {
       RaftServer.Division division, RaftStorage storage, LogListener listener) throws IOException {
     DirectorySync sync = new DirectorySync(storage, listener);
     ((AtomicReference<RaftStorageMetadataFile>) field(field(storage, "metaFile"), "ref")).set(sync);
-    NoRatisMetrics.afterTask(
+    RatisTimers.afterTask(
         division.getMemberId(), "startlogsegment", () -> sync.segmentChanged(false));
-    NoRatisMetrics.afterTask(
-        division.getMemberId(), "truncatelog", () -> sync.segmentChanged(true));
+    RatisTimers.afterTask(division.getMemberId(), "truncatelog", () -> sync.segmentChanged(true));
     return sync;
   }
 

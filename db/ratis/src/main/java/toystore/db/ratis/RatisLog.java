@@ -100,7 +100,7 @@ final class RatisLog implements ReplicatedLog {
     keepRatisFromExiting();
     List<RaftPeer> peers = group.members().stream().map(RatisMembership::peer).toList();
     RaftGroup raftGroup = RaftGroup.valueOf(RaftGroupId.valueOf(group.id()), peers);
-    NoRatisMetrics.reportSyncTimes(group.self().name(), listener::synced);
+    RatisTimers.reportSyncTimes(group.self().name(), listener::synced);
     RatisStateMachine machine = new RatisStateMachine(settings, state, listener);
     RaftServer server =
         RaftServer.newBuilder()

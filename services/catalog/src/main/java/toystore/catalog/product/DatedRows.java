@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.node.http.DateFilter;
+import toystore.node.http.EveningFilter;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.PoolUse;
 
@@ -17,13 +17,13 @@ public final class DatedRows {
       Comparator.<ProductRow>comparingLong(row -> requireNonNull(startOf(row)))
           .thenComparingInt(ProductRow::place);
 
-  private final DateFilter dates;
+  private final EveningFilter dates;
   private final List<ProductRow> evenings;
 
   /** The beginnings of the selected evenings, by their names and those of their shares. */
   private final Map<String, Long> starts = new HashMap<>();
 
-  public DatedRows(DateFilter dates, RowFilter.Rows pools) {
+  public DatedRows(EveningFilter dates, RowFilter.Rows pools) {
     this.dates = dates;
     List<ProductRow> all = pools.after(-1, Integer.MAX_VALUE);
     evenings =

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import toystore.node.http.DateFilter;
+import toystore.node.http.EveningFilter;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
@@ -58,12 +58,12 @@ public record RowFilter(
           Map.entry("–", "-"));
 
   public static RowFilter of(ServerRequest request, Rows pools) {
-    DateFilter dates = DateFilter.of(request);
+    EveningFilter dates = EveningFilter.of(request);
     return of(
         RequestParameters.text(request, "search"),
         RequestParameters.text(request, "pool"),
         RequestParameters.text(request, "group"),
-        dates.equals(DateFilter.NONE) ? null : new DatedRows(dates, pools));
+        dates.equals(EveningFilter.NONE) ? null : new DatedRows(dates, pools));
   }
 
   static RowFilter of(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.catalog.product.DatedRows;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.product.RowFilter;
-import toystore.node.http.DateFilter;
+import toystore.node.http.EveningFilter;
 import toystore.protocol.api.Availability;
 import toystore.protocol.pool.Description;
 
@@ -94,12 +94,12 @@ class DescribedRowsTest {
     assertThat(availability()).isEqualTo(Availability.CLOSED);
   }
 
-  private RowFilter filter(DateFilter dates) {
+  private RowFilter filter(EveningFilter dates) {
     return new RowFilter(
         List.of(), null, null, new DatedRows(dates, catalog.state.products()::poolsAfter));
   }
 
-  private List<String> twoPools(DateFilter dates, @Nullable String after) {
+  private List<String> twoPools(EveningFilter dates, @Nullable String after) {
     return filter(dates)
         .pools(catalog.state.products()::poolsAfter, after == null ? null : catalog.row(after), 2)
         .stream()
@@ -112,18 +112,18 @@ class DescribedRowsTest {
   void listsByDate() {
     catalog.edit(
         "add-pool Late 5 starts=900, add-pool Twin 5 starts=500, add-pool Early 5 starts=100, add-pool Box 5, add Seat 1 uses=Public:1, add Mug 1 uses=Box:1, add Old 1 uses=Early:1");
-    DateFilter coming = new DateFilter(null, 100L, null);
+    EveningFilter coming = new EveningFilter(null, 100L, null);
     assertThat(twoPools(coming, null)).containsExactly("Early", "Hall");
     assertThat(twoPools(coming, "Hall")).containsExactly("Twin", "Late");
-    DateFilter past = new DateFilter(null, null, 900L);
+    EveningFilter past = new EveningFilter(null, null, 900L);
     assertThat(twoPools(past, null)).containsExactly("Twin", "Hall");
     assertThat(twoPools(past, "Hall")).containsExactly("Early");
-    DateFilter undated = new DateFilter(false, null, null);
+    EveningFilter undated = new EveningFilter(false, null, null);
     assertThat(twoPools(undated, null)).containsExactly("Box");
 
     RowFilter.Rows rows = catalog.state.products()::after;
     assertThat(filter(undated).page(rows, -1, 9)).map(ProductRow::name).containsExactly("Mug");
-    assertThat(filter(new DateFilter(null, 500L, 501L)).page(rows, -1, 9))
+    assertThat(filter(new EveningFilter(null, 500L, 501L)).page(rows, -1, 9))
         .map(ProductRow::name)
         .containsExactly("Pair", "Seat");
     assertThat(filter(coming).page(rows, -1, 1)).map(ProductRow::name).containsExactly("Old");

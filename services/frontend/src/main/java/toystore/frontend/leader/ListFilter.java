@@ -2,7 +2,7 @@ package toystore.frontend.leader;
 
 import io.helidon.webserver.http.ServerRequest;
 import org.jspecify.annotations.Nullable;
-import toystore.node.http.DateFilter;
+import toystore.node.http.EveningFilter;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
@@ -12,8 +12,8 @@ import toystore.protocol.pool.SaleTimes;
 
 /** The parameters that narrow a list of products or pools. */
 public record ListFilter(
-    @Nullable String search, @Nullable String pool, @Nullable String group, DateFilter dates) {
-  public static final ListFilter NONE = new ListFilter(null, null, null, DateFilter.NONE);
+    @Nullable String search, @Nullable String pool, @Nullable String group, EveningFilter dates) {
+  public static final ListFilter NONE = new ListFilter(null, null, null, EveningFilter.NONE);
 
   /** Reads the filter of a request. An empty search or group finds everything. */
   public static ListFilter of(ServerRequest request) {
@@ -28,7 +28,7 @@ public record ListFilter(
         group == null || group.isBlank()
             ? null
             : Description.checkText("group", group, Description.MAX_GROUP),
-        DateFilter.of(request));
+        EveningFilter.of(request));
   }
 
   /** Adds the filter to the path of a page. */

@@ -56,7 +56,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   private final NodeClient client;
   private final Cluster cluster;
   private final LocalNodes nodes;
-  private final OrderLeaderFinder leaderFinder;
+  private final LeaderWait leaderFinder;
   private final NodeLogCollector logCollector;
   private final @Nullable FaultyNetwork network;
   private final FaultyDisks disks;
@@ -85,7 +85,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
         new NodeLauncher(distribution, config, overrides(settings), data, distribution.aotCaches());
     this.cluster = new Cluster(config, data, () -> launcher, client);
     this.nodes = new LocalNodes(config, cluster);
-    this.leaderFinder = new OrderLeaderFinder(config, client);
+    this.leaderFinder = new LeaderWait(config, client);
     this.logCollector = new NodeLogCollector(config, cluster);
   }
 

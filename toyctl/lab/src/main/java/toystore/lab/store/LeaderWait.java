@@ -14,15 +14,15 @@ import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Asks all replicas of a group for their status to find its leader. */
-final class OrderLeaderFinder {
+/** Asks all replicas of a group for their status until one of them leads. */
+final class LeaderWait {
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final StoreConfig config;
   private final NodeClient client;
 
-  OrderLeaderFinder(StoreConfig config, NodeClient client) {
+  LeaderWait(StoreConfig config, NodeClient client) {
     this.config = config;
     this.client = client;
   }

@@ -18,12 +18,12 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Turns off the metrics of Ratis, except for the times of its syncs, which no other class can
- * measure. Ratis measures each step of each entry with histograms that keep their samples in skip
- * lists, which took 5 % of a leader's CPU time. Ratis finds this class through {@code
- * META-INF/services}.
+ * Uses the timers of Ratis as hooks: they tell the times of its syncs, and when a task of its log
+ * has ended. All other metrics are off, because Ratis measures each step of each entry with
+ * histograms that keep their samples in skip lists, which took 5 % of a leader's CPU time. Ratis
+ * finds this class through {@code META-INF/services}.
  */
-public final class NoRatisMetrics extends MetricRegistries {
+public final class RatisTimers extends MetricRegistries {
   private static final Timekeeper TIMEKEEPER = () -> () -> 0L;
 
   /** The name of Ratis for the time of an fsync of its log. */

@@ -12,16 +12,17 @@ import toystore.protocol.pool.SaleTimes;
  * @param fromMs the earliest beginning, in milliseconds since 1970
  * @param beforeMs the first beginning that is too late
  */
-public record DateFilter(@Nullable Boolean dated, @Nullable Long fromMs, @Nullable Long beforeMs) {
-  public static final DateFilter NONE = new DateFilter(null, null, null);
+public record EveningFilter(
+    @Nullable Boolean dated, @Nullable Long fromMs, @Nullable Long beforeMs) {
+  public static final EveningFilter NONE = new EveningFilter(null, null, null);
 
-  public static DateFilter of(ServerRequest request) {
+  public static EveningFilter of(ServerRequest request) {
     String dated = RequestParameters.text(request, "dated");
     if (dated != null && !dated.equals("true") && !dated.equals("false")) {
       throw ApiException.badRequest("dated must be true or false");
     }
-    DateFilter filter =
-        new DateFilter(
+    EveningFilter filter =
+        new EveningFilter(
             dated == null ? null : Boolean.valueOf(dated),
             time(request, "starts_from"),
             time(request, "starts_before"));
