@@ -18,7 +18,7 @@ import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.runtime.cluster.StatusClient;
 import toystore.runtime.notes.BackupState;
-import toystore.runtime.notes.FollowerNote;
+import toystore.runtime.notes.CopyNote;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
@@ -73,7 +73,7 @@ public record Archiver(
       return new Result(null, first, 0);
     }
     requireSpace();
-    awaitFollowers(end);
+    awaitCopies(end);
     BackupFiles archive =
         new BackupCreator(config, client, timeout, BackupCreator.ORDERS_PER_FILE, progress)
             .create(directory, directory);
@@ -104,8 +104,8 @@ public record Archiver(
     return new Result(archive.directory().toString(), end, end - first);
   }
 
-  /** A follower cannot copy an order that the store has dropped. */
-  private void awaitFollowers(long orders) throws InterruptedException {
+  /** An updater cannot copy an order that the store has dropped. */
+  private void awaitCopies(long orders) throws InterruptedException {
     StatusClient hosts = new StatusClient(config);
     Deadline deadline = Deadline.in(timeout);
     while (true) {
@@ -113,7 +113,7 @@ public record Archiver(
       ParallelTasks.forEach(config.nodes(Role.ORDER), node -> hosts.backups(node, PROBE_TIME))
           .values()
           .forEach(answer -> answer.ifPresent(states::add));
-      Optional<FollowerNote> behind =
+      Optional<CopyNote> behind =
           BackupState.copies(states, System.currentTimeMillis()).stream()
               .filter(copy -> copy.orders() < orders)
               .findFirst();

@@ -27,7 +27,7 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.OrderHead;
 import toystore.runtime.notes.BackupState;
 import toystore.runtime.notes.BackupState.Job;
-import toystore.runtime.notes.FollowerNote;
+import toystore.runtime.notes.CopyNote;
 import toystore.runtime.notes.LossNote;
 import toystore.settings.RecordedSettings;
 import toystore.toyctl.cluster.ExitCode;
@@ -148,15 +148,15 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /** What this host has noted about a copy, or the note of one that is yet to begin. */
-  public FollowerNote follower(String place) {
+  public CopyNote copy(String place) {
     return BackupState.read(data).followers().stream()
         .filter(note -> note.place().equals(place))
         .findFirst()
-        .orElse(new FollowerNote(place, 1_000, null, 0, null));
+        .orElse(new CopyNote(place, 1_000, null, 0, null));
   }
 
-  /** Notes a round of the follower. It syncs nothing, so that it delays no sync of a sale. */
-  public void note(FollowerNote note) {
+  /** Notes a round of the updater. It syncs nothing, so that it delays no sync of a sale. */
+  public void note(CopyNote note) {
     write(data.resolve(note.fileName()), note, false);
   }
 

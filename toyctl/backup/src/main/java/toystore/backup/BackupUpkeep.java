@@ -16,7 +16,7 @@ import toystore.protocol.backup.BackupFiles;
 
 /**
  * Compares the store with the other backups, reads the followed one back, and joins its pieces. All
- * this takes far longer than a round of the follower, so it has a thread of its own. Not
+ * this takes far longer than a round of the updater, so it has a thread of its own. Not
  * thread-safe.
  */
 final class BackupUpkeep implements AutoCloseable {
@@ -25,8 +25,8 @@ final class BackupUpkeep implements AutoCloseable {
   /** A host that was given up can return, and add its sales to its old backup. */
   private static final Duration BETWEEN_COMPARISONS = Duration.ofHours(1);
 
-  private final BackupFollower.Surroundings surroundings;
-  private final BackupFollower.Limits limits;
+  private final BackupUpdater.Surroundings surroundings;
+  private final BackupUpdater.Limits limits;
   private final BiConsumer<String, String> onDamage;
   private final Runnable onJoined;
   private final ExecutorService background =
@@ -44,8 +44,8 @@ final class BackupUpkeep implements AutoCloseable {
    * @param onDamage gets the name of a backup, and what is wrong with it
    */
   BackupUpkeep(
-      BackupFollower.Surroundings surroundings,
-      BackupFollower.Limits limits,
+      BackupUpdater.Surroundings surroundings,
+      BackupUpdater.Limits limits,
       BiConsumer<String, String> onDamage,
       Runnable onJoined) {
     this.surroundings = surroundings;

@@ -181,7 +181,7 @@ public record MomentChoice(BackupDirectory directory) {
     Moment newest = latest(others);
     for (Moment end : others) {
       Pieces.GapException gap = gaps.get(end.backup());
-      // A later backup has what an earlier one has lost, if the follower has moved on to it.
+      // A later backup has what an earlier one has lost, if the updater has moved on to it.
       if (gap != null
           && backups.indexOf(end.backup())
               >= backups.indexOf(newest.backup()) - (newest.piece() == 0 ? 1 : 0)) {

@@ -24,7 +24,7 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
 
 /**
- * Finds the store of a time between two moments, such as one in a pause of the follower. It keeps
+ * Finds the store of a time between two moments, such as one in a pause of the updater. It keeps
  * the orders and records of whole log entries, so an exchange stays whole.
  *
  * <p>The backups have each product only as it was in both moments. If people have changed one both

@@ -33,7 +33,7 @@ record PieceWriter(StoreConfig config, NodeClient client, Duration timeout, Mome
     }
   }
 
-  /** Returns the new moment, or null if another follower has added the piece. */
+  /** Returns the new moment, or null if another updater has added the piece. */
   @Nullable Moment append(BackupDirectory directory, Moment last, boolean withSettings)
       throws IOException, InterruptedException {
     MomentReader.Found now = store.read(last.mark());

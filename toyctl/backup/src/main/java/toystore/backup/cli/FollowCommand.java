@@ -13,14 +13,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
-import toystore.backup.BackupFollower;
 import toystore.backup.BackupNotes;
+import toystore.backup.BackupUpdater;
 import toystore.backup.Moment;
 import toystore.client.Deadline;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.runtime.heap.HeapGrowthLimit;
-import toystore.runtime.notes.FollowerNote;
+import toystore.runtime.notes.CopyNote;
 import toystore.settings.ConfigException;
 import toystore.settings.RecordedSettings;
 import toystore.settings.StoreConfig;
@@ -41,7 +41,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
           + " for it. If the store or the directory does not answer, it warns and tries again. When it is stopped, it copies once more, and the exit code is 1 if that fails.",
       "Keep the backups secret, because the codes of all tickets can be computed from them."
     })
-public final class FollowCommand implements Callable<Integer>, BackupFollower.Surroundings {
+public final class FollowCommand implements Callable<Integer>, BackupUpdater.Surroundings {
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -81,30 +81,30 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
     context.output().endProgress();
     context.interruption().interruptThisThread();
     try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
-        BackupFollower follower =
-            new BackupFollower(this, context.timeout(), BackupFollower.Limits.USUAL)) {
-      follow(follower, notes().follower(place));
+        BackupUpdater updater =
+            new BackupUpdater(this, context.timeout(), BackupUpdater.Limits.USUAL)) {
+      follow(updater, notes().copy(place));
     }
     return ExitCode.OK;
   }
 
-  private void follow(BackupFollower follower, FollowerNote first) throws InterruptedException {
-    FollowerNote known = first;
+  private void follow(BackupUpdater updater, CopyNote first) throws InterruptedException {
+    CopyNote known = first;
     try {
       while (!context.interruption().isRequested()) {
         Deadline next = Deadline.in(every);
-        watchNodes(follower);
-        known = round(follower::copy, known);
+        watchNodes(updater);
+        known = round(updater::copy, known);
         Thread.sleep(known.failure() == null ? next.left() : RETRY);
       }
     } catch (InterruptedException _) {
       // This is how the command ends.
     }
-    // Whoever stops the follower after the last sale expects that sale in the copy.
+    // Whoever stops the updater after the last sale expects that sale in the copy.
     var _ = Thread.interrupted();
     context.interruption().endWith(ExitCode.FAILED);
-    watchNodes(follower);
-    known = round(follower::copyLast, known);
+    watchNodes(updater);
+    known = round(updater::copyLast, known);
     if (known.failure() != null) {
       throw new ToyctlException(
           ExitCode.FAILED,
@@ -118,13 +118,13 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
     context.interruption().endWith(null);
   }
 
-  /** Without this, a restore would bring back a host that was replaced beside the follower. */
-  private void watchNodes(BackupFollower follower) {
+  /** Without this, a restore would bring back a host that was replaced beside the updater. */
+  private void watchNodes(BackupUpdater updater) {
     try {
       RecordedSettings recorded = RecordedSettings.read(context.dataDirectory());
       if (recorded != null && !recorded.nodes().equals(nodes)) {
         if (!nodes.isEmpty()) {
-          follower.nodesChanged();
+          updater.nodesChanged();
         }
         nodes = recorded.nodes();
       }
@@ -139,9 +139,9 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
     return place.target().address();
   }
 
-  private FollowerNote round(BackupNotes.Work<Moment> copy, FollowerNote before)
+  private CopyNote round(BackupNotes.Work<Moment> copy, CopyNote before)
       throws InterruptedException {
-    FollowerNote after;
+    CopyNote after;
     long begunMs = System.currentTimeMillis();
     try {
       long orders = copy.run().head().orders();
@@ -149,7 +149,7 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
         context.output().progress("the copy is up to date again");
         warned.clear();
       }
-      after = new FollowerNote(before.place(), every.toMillis(), begunMs, orders, null);
+      after = new CopyNote(before.place(), every.toMillis(), begunMs, orders, null);
     } catch (IOException | RuntimeException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -161,8 +161,7 @@ public final class FollowCommand implements Callable<Integer>, BackupFollower.Su
       warn("the copy falls behind: " + why);
       tidyIfFull();
       after =
-          new FollowerNote(
-              before.place(), every.toMillis(), before.currentMs(), before.orders(), why);
+          new CopyNote(before.place(), every.toMillis(), before.currentMs(), before.orders(), why);
     }
     notes().note(after);
     return after;

@@ -117,7 +117,7 @@ final class HealBackup {
           .output()
           .warn(
               "the backup has changes of products that the catalog has lost. Restore the catalog alone, which keeps all orders");
-      // A follower soon saves the healed catalog, so the newest moment would lack the changes too.
+      // An updater soon saves the healed catalog, so the newest moment would lack the changes too.
       context
           .output()
           .hint(

@@ -118,7 +118,7 @@ public final class BucketAccess {
         : AwsSessionCredentials.create(id, secret, token);
   }
 
-  /** Whether the user promises that one follower writes, so that no write needs a condition. */
+  /** Whether the user promises that one updater writes, so that no write needs a condition. */
   boolean hasSingleWriter() {
     String value = values.getOrDefault(SINGLE_WRITER, "false");
     if (!value.matches("true|false")) {

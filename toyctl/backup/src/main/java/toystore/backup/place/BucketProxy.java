@@ -26,7 +26,7 @@ final class BucketProxy {
    * @param server the address of the bucket's server
    */
   static ProxyConfiguration of(Map<String, String> values, URI server) {
-    // The JDK reads this once, but a follower can find a password when it reads its file again.
+    // The JDK reads this once, but an updater can find a password when it reads its file again.
     System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
     var proxy = ProxyConfiguration.builder().useEnvironmentVariablesValues(false);
     boolean encrypted = "https".equals(server.getScheme());

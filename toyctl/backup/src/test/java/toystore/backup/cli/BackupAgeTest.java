@@ -20,7 +20,7 @@ import toystore.backup.BackupNotes;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.runtime.notes.BackupState;
-import toystore.runtime.notes.FollowerNote;
+import toystore.runtime.notes.CopyNote;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
@@ -169,11 +169,11 @@ class BackupAgeTest extends FakeBackupSource {
   void followers() {
     place(5, "a");
     BackupNotes notes = BackupNotes.ofCreate(cli.data, _ -> {});
-    notes.note(new FollowerNote("s3://near", 3_600_000, System.currentTimeMillis(), 99, null));
+    notes.note(new CopyNote("s3://near", 3_600_000, System.currentTimeMillis(), 99, null));
     assertThat(cli.run("status").out()).containsPattern("the copy in s3://near is \\d+ s behind");
     assertThat(status().get("overdue").asBoolean()).isFalse();
 
-    FollowerNote late = new FollowerNote("/far", 1_000, hoursAgo(1), 2, null);
+    CopyNote late = new CopyNote("/far", 1_000, hoursAgo(1), 2, null);
     notes.note(late);
 
     assertThat(status().get("overdue").asBoolean()).isTrue();

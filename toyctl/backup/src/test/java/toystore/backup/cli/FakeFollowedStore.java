@@ -20,8 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import toystore.backup.BackupCreator;
 import toystore.backup.BackupDirectory;
-import toystore.backup.BackupFollower;
 import toystore.backup.BackupNotes;
+import toystore.backup.BackupUpdater;
 import toystore.backup.Moment;
 import toystore.client.ApiHttpClient;
 import toystore.db.log.files.DurableFiles;
@@ -40,7 +40,7 @@ import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Fake replicas that a follower can follow, one round at a time. */
+/** Fake replicas that an updater can follow, one round at a time. */
 abstract class FakeFollowedStore extends FakeBackupSource {
   final List<AutoCloseable> opened = new ArrayList<>();
   final List<Long> prices = new ArrayList<>();
@@ -162,16 +162,16 @@ abstract class FakeFollowedStore extends FakeBackupSource {
     return BackupDirectory.at(address(), credentials(), directory, told::add);
   }
 
-  BackupFollower follower() {
-    return follower(1_000);
+  BackupUpdater updater() {
+    return updater(1_000);
   }
 
-  BackupFollower follower(int pieces) {
+  BackupUpdater updater(int pieces) {
     ApiHttpClient http = new ApiHttpClient();
     Duration timeout = Duration.ofSeconds(5);
-    var follower =
-        new BackupFollower(
-            new BackupFollower.Surroundings() {
+    var updater =
+        new BackupUpdater(
+            new BackupUpdater.Surroundings() {
               @Override
               public StoreConfig connect() {
                 return cli.config();
@@ -214,14 +214,14 @@ abstract class FakeFollowedStore extends FakeBackupSource {
               }
             },
             timeout,
-            new BackupFollower.Limits(pieces, Duration.ofDays(1), Duration.ZERO, ORDERS_PER_FILE));
-    opened.addAll(List.of(http, follower));
-    return follower;
+            new BackupUpdater.Limits(pieces, Duration.ofDays(1), Duration.ZERO, ORDERS_PER_FILE));
+    opened.addAll(List.of(http, updater));
+    return updater;
   }
 
-  Moment sell(BackupFollower follower, int count) throws Exception {
+  Moment sell(BackupUpdater updater, int count) throws Exception {
     place(count, "a");
-    Moment moment = follower.copy();
+    Moment moment = updater.copy();
     while (System.currentTimeMillis() <= moment.state().timeMs()) {
       Thread.onSpinWait();
     }
@@ -254,10 +254,10 @@ abstract class FakeFollowedStore extends FakeBackupSource {
     return base(moment) + "/pieces/000000/00000000" + moment.piece() + ".jsonl.gz";
   }
 
-  static Moment awaitNewBase(BackupFollower follower, Moment old) {
+  static Moment awaitNewBase(BackupUpdater updater, Moment old) {
     return Awaitility.await()
         .pollInSameThread()
         .ignoreExceptions()
-        .until(follower::copy, moment -> !base(moment).equals(base(old)));
+        .until(updater::copy, moment -> !base(moment).equals(base(old)));
   }
 }

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.backup.BackupDirectory;
-import toystore.backup.BackupFollower;
 import toystore.backup.BackupNotes;
+import toystore.backup.BackupUpdater;
 import toystore.backup.Moment;
 import toystore.backup.MomentChoice;
 import toystore.protocol.backup.BackupFiles;
@@ -84,10 +84,10 @@ class LostSalesTest extends FakeFollowedStore {
   @Test
   @DisplayName("A store that has gone back says what it lacks, until the operator accepts the loss")
   void wentBack() throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 2);
+    BackupUpdater updater = updater();
+    sell(updater, 2);
     restore();
-    Moment lost = sell(follower, 3);
+    Moment lost = sell(updater, 3);
     Instant lastSale = Instant.ofEpochMilli(orders.getLast().placedAtMs());
     goBack(2, 1);
     place(4, "again");
@@ -112,10 +112,10 @@ class LostSalesTest extends FakeFollowedStore {
 
   /** A store that has gone back, and has said so. */
   private void warnOfLoss() throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 2);
+    BackupUpdater updater = updater();
+    sell(updater, 2);
     restore();
-    sell(follower, 3);
+    sell(updater, 3);
     goBack(2, 1);
     assertThat(backup("compare").exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
   }
@@ -174,12 +174,12 @@ class LostSalesTest extends FakeFollowedStore {
   @ValueSource(strings = {"restore", "accept"})
   @DisplayName("Sales that an operator has got on a list are no news in a second place")
   void secondPlace(String listedBy) throws Exception {
-    BackupFollower follower = follower();
-    Moment kept = sell(follower, 2);
+    BackupUpdater updater = updater();
+    Moment kept = sell(updater, 2);
     restore();
-    sell(follower, 1);
+    sell(updater, 1);
     createElsewhere();
-    sell(follower, 2);
+    sell(updater, 2);
     // The second place also has a backup that ends later, with a record that is no sale.
     append(new JournalEntry.Begun());
     createElsewhere();
@@ -198,9 +198,9 @@ class LostSalesTest extends FakeFollowedStore {
   @Test
   @DisplayName("A sale that only a second place has is news after a restore")
   void secondPlaceHasMore() throws Exception {
-    BackupFollower follower = follower();
-    Moment kept = sell(follower, 2);
-    sell(follower, 1);
+    BackupUpdater updater = updater();
+    Moment kept = sell(updater, 2);
+    sell(updater, 1);
     place(1, "a");
     createElsewhere();
     assertThat(dropped(restore(kept.name()), "order")).containsExactly("2");
@@ -235,7 +235,7 @@ class LostSalesTest extends FakeFollowedStore {
       old.add(create().directory());
     }
     restore();
-    // After this record, the follower makes a new backup, and would then delete.
+    // After this record, the updater makes a new backup, and would then delete.
     append(new JournalEntry.Restored());
 
     assertThat(following("--keep-for=0d", () -> place(1, "a")).err()).contains("for ever");
@@ -248,7 +248,7 @@ class LostSalesTest extends FakeFollowedStore {
   @ValueSource(booleans = {true, false})
   @DisplayName("A restored store has the nodes that have replaced others beside a follower")
   void replacedNodes(boolean meanwhile) throws Throwable {
-    sell(follower(), 1);
+    sell(updater(), 1);
     restore();
     Node old = cli.config().node("frontend");
     Node successor = cli.config().topology().successor(old, "127.0.0.4");
@@ -269,7 +269,7 @@ class LostSalesTest extends FakeFollowedStore {
   @Test
   @DisplayName("A restore says if its settings can be from before the replacement of a host")
   void outdatedHosts() throws Exception {
-    sell(follower(), 1);
+    sell(updater(), 1);
     restore();
     Node old = cli.config().node("frontend");
     NodeChanges.adding(cli.config().topology().successor(old, "127.0.0.4")).recordIn(cli.data);
@@ -302,7 +302,7 @@ class LostSalesTest extends FakeFollowedStore {
   @DisplayName(
       "Each restore lists the sales of the store as it last ran, and a trial changes nothing")
   void secondRestore() throws Exception {
-    BackupFollower first = follower();
+    BackupUpdater first = updater();
     Moment early = sell(first, 1);
     Moment tooLate = sell(first, 1);
     Moment abandoned = sell(first, 6);
@@ -316,7 +316,7 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(abandoned.backup().directory().resolve("dropped")).doesNotExist();
     assertThat(backup("create").err()).as("a listed loss is no news").doesNotContain("gone back");
     place(2, "since");
-    Moment since = follower().copy();
+    Moment since = updater().copy();
 
     assertThat(find(null).manifest().head().hasSameRows(since.head()))
         .as("the history that ran last")
@@ -335,7 +335,7 @@ class LostSalesTest extends FakeFollowedStore {
   @ValueSource(ints = {0, 3})
   @DisplayName("A time after a restore means the restored store, also before its first backup")
   void timeAfterRestore(int mistakenSales) throws Exception {
-    BackupFollower first = follower();
+    BackupUpdater first = updater();
     sell(first, 2);
     price(1);
     Moment abandoned = sell(first, mistakenSales);
@@ -350,7 +350,7 @@ class LostSalesTest extends FakeFollowedStore {
     String time = pause();
     pause();
     place(1, "since");
-    var _ = follower().copy();
+    var _ = updater().copy();
 
     BackupFiles files = at(time);
     assertThat(read(files)).isEqualTo(orders.subList(0, 4));
@@ -363,7 +363,7 @@ class LostSalesTest extends FakeFollowedStore {
   @Test
   @DisplayName("A history whose loss was accepted is restored only by its name")
   void acceptedLoss() throws Exception {
-    Moment lost = sell(follower(), 2);
+    Moment lost = sell(updater(), 2);
     goBack(1, 1);
     assertThat(backup("compare", "--accept").err()).contains("backup create");
 
@@ -374,7 +374,7 @@ class LostSalesTest extends FakeFollowedStore {
   @Test
   @DisplayName("A host that sells on after its history was given up is noticed")
   void oldHostReturns() throws Exception {
-    BackupFollower oldHost = follower();
+    BackupUpdater oldHost = updater();
     Moment kept = sell(oldHost, 1);
     sell(oldHost, 1);
     restore(kept.name());
@@ -389,7 +389,7 @@ class LostSalesTest extends FakeFollowedStore {
   @ValueSource(booleans = {true, false})
   @DisplayName("A follower that is stopped after a failed round copies once more, or else fails")
   void lastCopy(boolean recovers) throws Exception {
-    sell(follower(), 1);
+    sell(updater(), 1);
     restore();
     place(3, "a");
     damaged.putAll(Map.of("order-1", 2, "order-2", 2, "order-3", 2));
@@ -415,15 +415,15 @@ class LostSalesTest extends FakeFollowedStore {
   @ValueSource(booleans = {true, false})
   @DisplayName("A time within a piece, or between two backups, keeps all that came before it")
   void withinPause(boolean followed) throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 1);
+    BackupUpdater updater = updater();
+    sell(updater, 1);
     place(5, "a");
     String time = pause();
     pause();
     price(1);
     place(2, "a");
     if (followed) {
-      var _ = follower.copy();
+      var _ = updater.copy();
     } else {
       assertThat(backup("create").exitCode()).isZero();
     }
@@ -442,8 +442,8 @@ class LostSalesTest extends FakeFollowedStore {
   @DisplayName(
       "If a product changed on both sides of a time, the restore says that it drops earlier sales")
   void changedTwice() throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 1);
+    BackupUpdater updater = updater();
+    sell(updater, 1);
     place(1, "a");
     pause();
     price(1);
@@ -451,7 +451,7 @@ class LostSalesTest extends FakeFollowedStore {
     String time = pause();
     pause();
     price(2);
-    var _ = follower.copy();
+    var _ = updater.copy();
 
     assertThat(at(time).products().getFirst().priceCents()).isEqualTo(1599);
     CliHarness.Result result = restore("--at", time);
@@ -486,12 +486,12 @@ class LostSalesTest extends FakeFollowedStore {
   @DisplayName(
       "No flipped bit in the files of a backup costs its pieces while the one before it has the rows")
   void flippedBit() throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 3);
+    BackupUpdater updater = updater();
+    sell(updater, 3);
     price(1);
-    Moment old = sell(follower, 4);
+    Moment old = sell(updater, 4);
     assertThat(backup("create").exitCode()).isZero();
-    Moment nightly = sell(follower, 1);
+    Moment nightly = sell(updater, 1);
     assertThat(base(nightly)).isNotEqualTo(base(old));
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);

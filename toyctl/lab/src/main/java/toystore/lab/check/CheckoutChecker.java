@@ -40,7 +40,7 @@ public final class CheckoutChecker implements AutoCloseable {
   private final String start;
   private final List<Integer> sequence = new ArrayList<>();
   private final List<Thread> shoppers = new ArrayList<>();
-  private final Thread follower;
+  private final Thread feedThread;
   private String lastRead;
   private volatile boolean shopping = true;
   private volatile boolean following = true;
@@ -84,7 +84,7 @@ public final class CheckoutChecker implements AutoCloseable {
                 .collect(Collectors.toMap(FullProduct::name, FullProduct::limit)));
     this.start = sales(0).endOfFeed();
     this.lastRead = start;
-    this.follower = thread(0, _ -> follow());
+    this.feedThread = thread(0, _ -> follow());
   }
 
   /** A client that prefers one of the front ends. */
@@ -202,7 +202,7 @@ public final class CheckoutChecker implements AutoCloseable {
     shopping = false;
     awaitShoppers();
     following = false;
-    follower.join();
+    feedThread.join();
     ledger.finish();
     for (int i = 0; i < frontEnds.size(); i++) {
       String frontEnd = frontEnds.get(i);
@@ -237,7 +237,7 @@ public final class CheckoutChecker implements AutoCloseable {
   @Override
   public void close() {
     shoppers.forEach(Thread::interrupt);
-    follower.interrupt();
+    feedThread.interrupt();
     http.close();
   }
 }

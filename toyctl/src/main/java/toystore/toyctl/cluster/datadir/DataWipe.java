@@ -92,7 +92,7 @@ public final class DataWipe {
     // The cluster file is deleted after the data. If the deletion is interrupted, this file still
     // shows to which cluster the remaining files belong.
     Files.deleteIfExists(RecordedSettings.file(data));
-    // A running follower writes its note again as long as the cluster file exists.
+    // A running updater writes its note again as long as the cluster file exists.
     deleteEntries(data, MADE_BY_BACKUPS);
     // Delete the lock file last: as soon as it is gone, another process can take the lock.
     Files.deleteIfExists(runs.lockPath());

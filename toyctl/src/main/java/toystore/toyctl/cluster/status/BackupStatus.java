@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.runtime.notes.BackupState;
-import toystore.runtime.notes.FollowerNote;
+import toystore.runtime.notes.CopyNote;
 import toystore.runtime.notes.LossNote;
 
 /**
@@ -25,7 +25,7 @@ import toystore.runtime.notes.LossNote;
  *     copy that is late
  * @param losses a sentence for each host that has found sales in the backups which the store lacks.
  *     They are also among the failures
- * @param following the places that a follower keeps up to date
+ * @param following the places that an updater keeps up to date
  */
 public record BackupStatus(
     @Nullable String directory,
@@ -65,7 +65,7 @@ public record BackupStatus(
       }
     }
     List<String> following = new ArrayList<>();
-    for (FollowerNote copy : BackupState.copies(hosts, nowMs)) {
+    for (CopyNote copy : BackupState.copies(hosts, nowMs)) {
       overdue |= copy.isOverdue(nowMs);
       if (copy.failure() != null || copy.isOverdue(nowMs)) {
         failures.add("the copy in " + copy.place() + " is not up to date: " + copy.advice());

@@ -25,11 +25,11 @@ final class OrderFeed implements AutoCloseable {
   /** The largest number of orders that this feed requests at once. */
   static final int PAGE = 1_000;
 
-  private static final class Follower {
+  private static final class Subscriber {
     final EventQueue queue;
     long last;
 
-    Follower(EventQueue queue, long last) {
+    Subscriber(EventQueue queue, long last) {
       this.queue = queue;
       this.last = last;
     }
@@ -38,7 +38,7 @@ final class OrderFeed implements AutoCloseable {
   private final EventMemory memory;
   private final OrderSource source;
   private final Poller poller;
-  private final List<Follower> followers = new ArrayList<>();
+  private final List<Subscriber> subscribers = new ArrayList<>();
 
   /** The number of the last order that this feed has read. */
   private long last;
@@ -50,7 +50,7 @@ final class OrderFeed implements AutoCloseable {
   }
 
   private synchronized boolean isNeeded() {
-    return !followers.isEmpty();
+    return !subscribers.isEmpty();
   }
 
   /**
@@ -64,19 +64,19 @@ final class OrderFeed implements AutoCloseable {
     long from;
     synchronized (this) {
       // The position of an ended stream can be from before a restore.
-      if (followers.stream().allMatch(follower -> follower.queue.ended() != null)) {
-        followers.clear();
+      if (subscribers.stream().allMatch(subscriber -> subscriber.queue.ended() != null)) {
+        subscribers.clear();
         last = position;
       }
       from = Math.max(position, last);
-      followers.add(new Follower(queue, from));
+      subscribers.add(new Subscriber(queue, from));
     }
     poller.wake();
     return from;
   }
 
   synchronized void leave(EventQueue queue) {
-    followers.removeIf(follower -> follower.queue.equals(queue));
+    subscribers.removeIf(subscriber -> subscriber.queue.equals(queue));
   }
 
   private boolean poll() throws Exception {
@@ -91,7 +91,7 @@ final class OrderFeed implements AutoCloseable {
       if (e.status() != 410) {
         throw e;
       }
-      endFollowersUpTo(after);
+      endSubscribersUpTo(after);
       return true;
     }
     synchronized (this) {
@@ -101,12 +101,12 @@ final class OrderFeed implements AutoCloseable {
       }
       last = orders.last();
       EventMemory.Events all = memory.events(orders.bytes());
-      for (Follower follower : followers) {
+      for (Subscriber subscriber : subscribers) {
         // A client can be ahead of this feed, because it has read orders itself.
-        if (follower.last < last) {
-          follower.queue.offer(
-              follower.last == after ? all : memory.events(orders.after(follower.last)));
-          follower.last = last;
+        if (subscriber.last < last) {
+          subscriber.queue.offer(
+              subscriber.last == after ? all : memory.events(orders.after(subscriber.last)));
+          subscriber.last = last;
         }
       }
     }
@@ -114,14 +114,14 @@ final class OrderFeed implements AutoCloseable {
   }
 
   /** Ends the streams whose next order is archived, and continues with the other streams. */
-  private synchronized void endFollowersUpTo(long position) {
-    for (Follower follower : followers) {
-      if (follower.last <= position) {
-        follower.queue.end(EventQueue.End.ARCHIVED);
+  private synchronized void endSubscribersUpTo(long position) {
+    for (Subscriber subscriber : subscribers) {
+      if (subscriber.last <= position) {
+        subscriber.queue.end(EventQueue.End.ARCHIVED);
       }
     }
-    followers.removeIf(follower -> follower.last <= position);
-    last = followers.stream().mapToLong(follower -> follower.last).min().orElse(last);
+    subscribers.removeIf(subscriber -> subscriber.last <= position);
+    last = subscribers.stream().mapToLong(subscriber -> subscriber.last).min().orElse(last);
   }
 
   @Override

@@ -21,7 +21,7 @@ import toystore.protocol.codec.Json;
  * both can run at once.
  */
 public record BackupState(
-    Job create, Job check, List<FollowerNote> followers, @Added @Nullable LossNote loss) {
+    Job create, Job check, List<CopyNote> followers, @Added @Nullable LossNote loss) {
   /** The route on the observe port of an order replica. */
   public static final String PATH = "/backups";
 
@@ -72,13 +72,13 @@ public record BackupState(
     return new BackupState(
         Job.read(createFile(data)),
         Job.read(checkFile(data)),
-        FollowerNote.read(data),
+        CopyNote.read(data),
         LossNote.read(data));
   }
 
   /** For each copy, the note of the host that is least behind. */
-  public static List<FollowerNote> copies(List<BackupState> hosts, long nowMs) {
-    Map<String, FollowerNote> best = new TreeMap<>();
+  public static List<CopyNote> copies(List<BackupState> hosts, long nowMs) {
+    Map<String, CopyNote> best = new TreeMap<>();
     hosts.stream()
         .flatMap(host -> host.followers.stream())
         .sorted(Comparator.comparingDouble(note -> note.behindSeconds(nowMs)))
@@ -88,8 +88,7 @@ public record BackupState(
 
   /** The newest moment that this host knows to be saved, or null. */
   public @Nullable Long savedMs(long nowMs) {
-    return Stream.concat(
-            Stream.of(create.goodMs()), followers.stream().map(FollowerNote::currentMs))
+    return Stream.concat(Stream.of(create.goodMs()), followers.stream().map(CopyNote::currentMs))
         .filter(Objects::nonNull)
         .min(Comparator.comparingLong(time -> Math.abs(nowMs - time)))
         .orElse(null);

@@ -102,7 +102,7 @@ class FileFaultMatrixTest {
 
   private @Nullable DamagedStore shared;
   private boolean sharedIsOneServer;
-  private @Nullable HintFollower operator;
+  private @Nullable ObedientOperator operator;
 
   Stream<Case> cases() {
     List<Case> cases = new ArrayList<>();
@@ -191,7 +191,7 @@ class FileFaultMatrixTest {
         shared = new DamagedStore(sharedIsOneServer);
         shared.start();
       }
-      operator = new HintFollower(store().store());
+      operator = new ObedientOperator(store().store());
       long order = store().sell();
       tested.prepare().run();
       store().run("order cancel " + order + " 4 --restock");
@@ -393,7 +393,7 @@ class FileFaultMatrixTest {
     return requireNonNull(shared);
   }
 
-  private HintFollower operator() {
+  private ObedientOperator operator() {
     return requireNonNull(operator);
   }
 

@@ -35,7 +35,7 @@ class LostFilesTest {
   void storeIsSaved(String engine, boolean oneProcess) throws Throwable {
     String settings = TestStore.engineSetting(engine) + "jvm: {one-process: " + oneProcess + "}\n";
     try (TestStore store = TestStore.startWithSettings(settings, "Tux")) {
-      HintFollower operator = new HintFollower(store);
+      ObedientOperator operator = new ObedientOperator(store);
       Path data = store.data();
 
       // An election would halt the replicas while their files are away.
@@ -79,7 +79,7 @@ class LostFilesTest {
     }
   }
 
-  private static String awaitStatus(HintFollower operator, String line) {
+  private static String awaitStatus(ObedientOperator operator, String line) {
     return Awaitility.await()
         .until(
             () -> operator.type("status").out(),

@@ -197,10 +197,10 @@ public final class ServiceCommand {
           notes.expect(target.place());
         }
         if (before != null && !before.place().equals(target.place())) {
-          Files.deleteIfExists(data.resolve(notes.follower(before.place()).fileName()));
+          Files.deleteIfExists(data.resolve(notes.copy(before.place()).fileName()));
         }
-        // A follower that never starts must be missed.
-        notes.note(notes.follower(target.place()));
+        // An updater that never starts must be missed.
+        notes.note(notes.copy(target.place()));
       }
       context
           .output()

@@ -86,8 +86,7 @@ record SystemdUnit(
       String create = toyctl() + " --timeout 60 backup create --keep-for 30d" + directory;
       String check = toyctl() + " --timeout 600 backup check" + directory;
       files.put(
-          FOLLOWER,
-          follower(mounted + job(toyctl() + " backup follow --keep-for 30d" + directory)));
+          FOLLOWER, updater(mounted + job(toyctl() + " backup follow --keep-for 30d" + directory)));
       jobs.put(
           SystemdTimer.BACKUP,
           SystemdTimer.BACKUP.serviceText(needs, mounted + job(FIVE_TRIES + create)));
@@ -115,7 +114,7 @@ record SystemdUnit(
   /**
    * It does not require its mount, because systemd restarts no unit whose requirement has failed.
    */
-  private static String follower(String commands) {
+  private static String updater(String commands) {
     return """
         # Written by 'toyctl service install'. The service of the store starts and stops the follower. It
         # runs as root, so the nodes cannot change the backups.
@@ -260,7 +259,7 @@ record SystemdUnit(
     return words(Stream.concat(Stream.of(home.resolve("bin/toyctl")), options.stream()));
   }
 
-  /** The follower's notes are left out, because chown fails if one is renamed meanwhile. */
+  /** The updater's notes are left out, because chown fails if one is renamed meanwhile. */
   private String ownership() {
     return "/usr/bin/find "
         + words(owned.stream())

@@ -65,8 +65,8 @@ public final class CallOffService {
 
   /** Returns once the catalog has followed the whole journal. */
   @FunctionalInterface
-  public interface Follower {
-    void update(Deadline deadline) throws Exception;
+  public interface CatalogUpdate {
+    void await(Deadline deadline) throws Exception;
   }
 
   /** What the requests for one pool share. They take turns. */
@@ -92,7 +92,7 @@ public final class CallOffService {
   private final OrderLog log;
   private final OrderProposer proposer;
   private final Rows catalog;
-  private final Follower follower;
+  private final CatalogUpdate catalogUpdate;
   private final ToIntFunction<String> queueLength;
   private final Map<String, Progress> pools = new HashMap<>();
 
@@ -100,12 +100,12 @@ public final class CallOffService {
       OrderLog log,
       OrderProposer proposer,
       Rows catalog,
-      Follower follower,
+      CatalogUpdate catalogUpdate,
       ToIntFunction<String> queueLength) {
     this.log = log;
     this.proposer = proposer;
     this.catalog = catalog;
-    this.follower = follower;
+    this.catalogUpdate = catalogUpdate;
     this.queueLength = queueLength;
   }
 
@@ -148,7 +148,7 @@ public final class CallOffService {
       throws Exception {
     long term = proposer.term();
     PoolCalledOff before = log.journal().callOffOf(request.pool());
-    follower.update(deadline);
+    catalogUpdate.await(deadline);
     rows.refresh(catalog, !request.dryRun() && rows.held() > 0, deadline);
     // From here on, the journal has each order and reservation that the rows no longer call held.
     proposer.confirmReads(term, deadline.timeLimit());
@@ -199,7 +199,7 @@ public final class CallOffService {
       case FINISH ->
           done = propose(plan, next.with(CallOffState.DONE, next.choices()), List.of(), deadline);
     }
-    follower.update(deadline);
+    catalogUpdate.await(deadline);
     return plan.report(survey).answer(number, done, Map.of());
   }
 

@@ -24,10 +24,10 @@ import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
-/** One follower beside a store of three hosts with certificates, which are loopback addresses. */
+/** One updater beside a store of three hosts with certificates, which are loopback addresses. */
 @LongSuite.Backups
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-class FollowerOutagesTest {
+class UpdaterOutagesTest {
   @TempDir private Path temp = Path.of("");
   private ToyctlProcess toyctl = new ToyctlProcess();
 
@@ -67,10 +67,10 @@ class FollowerOutagesTest {
       Files.writeString(
           Path.of(settings), "\njvm: {one-process: true}\n", StandardOpenOption.APPEND);
       run("certs init --config " + settings);
-      Process follower = null;
+      Process updater = null;
       try {
         run("up --skip-cache --config " + settings);
-        follower = toyctl.start(log, "backup", "follow", "--dir=" + S3Server.BUCKET);
+        updater = toyctl.start(log, "backup", "follow", "--dir=" + S3Server.BUCKET);
         sellAndAwaitTheCopy();
         assertThat(toyctl.run("status").out())
             .containsPattern("the copy in s3://backups is \\d+ s behind");
@@ -98,14 +98,14 @@ class FollowerOutagesTest {
         sellAndAwaitTheCopy();
         String beforeRefund = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         run("order cancel 5 1 --restock");
-        follower.destroyForcibly().waitFor();
+        updater.destroyForcibly().waitFor();
         long killedMs = System.currentTimeMillis();
-        follower = toyctl.start(log, "backup", "follow", "--every=1h", "--dir=" + S3Server.BUCKET);
+        updater = toyctl.start(log, "backup", "follow", "--every=1h", "--dir=" + S3Server.BUCKET);
         Awaitility.await().until(() -> LostServerTest.reportedMs(temp.resolve("data")) > killedMs);
         // Only the last round, at the signal, can copy this sale.
         run("buy Tux 1");
-        follower.destroy();
-        assertThat(follower.waitFor()).isEqualTo(143);
+        updater.destroy();
+        assertThat(updater.waitFor()).isEqualTo(143);
 
         run("down --wipe --yes");
         assertThat(run("backup list -o json --dir " + S3Server.BUCKET).json()).hasSize(1);
@@ -114,8 +114,8 @@ class FollowerOutagesTest {
         assertThat(run("backup restore --dir " + S3Server.BUCKET + " --at " + beforeRefund).err())
             .containsPattern("drops 1 sale for ([0-9.]+) and 1 refund for \\1");
       } finally {
-        if (follower != null) {
-          follower.destroyForcibly();
+        if (updater != null) {
+          updater.destroyForcibly();
           System.out.print(Files.readString(log));
         }
         toyctl.run("down");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.backup.BackupFollower;
+import toystore.backup.BackupUpdater;
 import toystore.backup.Moment;
 import toystore.protocol.api.CallOffState;
 import toystore.protocol.backup.BackupManifest.OrderFile;
@@ -32,23 +32,23 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.DataWipe;
 
 /** Follows fake replicas into a directory, one round at a time. */
-class BackupFollowerTest extends FakeFollowedStore {
+class BackupUpdaterTest extends FakeFollowedStore {
   @Test
   @DisplayName(
       "Each round adds what is new; an idle one writes nothing, and only glances at the store")
   void follows() throws Exception {
     product = "\"}\u2028{,🎫";
     price(1);
-    BackupFollower follower = follower();
-    sell(follower, 7);
+    BackupUpdater updater = updater();
+    sell(updater, 7);
     LongStream.range(2, 7).forEach(this::price);
     append(new JournalEntry.Begun());
-    Moment last = sell(follower, 4);
+    Moment last = sell(updater, 4);
     paths.clear();
 
-    assertThat(follower.copy().name()).isEqualTo(last.name());
+    assertThat(updater.copy().name()).isEqualTo(last.name());
     assertThat(paths).containsExactly("GET /head?glance", "GET /edits?glance");
-    assertThat(follower().copy().name()).as("after a crash").isEqualTo(last.name());
+    assertThat(updater().copy().name()).as("after a crash").isEqualTo(last.name());
     assertHasAll(null);
     assertThat(read(find(base(last)))).hasSize(7);
     assertThat(backup("list").out()).contains(last.name(), last.time());
@@ -58,8 +58,8 @@ class BackupFollowerTest extends FakeFollowedStore {
   @Test
   @DisplayName("A moment has each order from before its prices, and endless edits do not stop it")
   void consistent() throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 1);
+    BackupUpdater updater = updater();
+    sell(updater, 1);
     afterHead =
         () -> {
           if (prices.size() < 2) {
@@ -67,7 +67,7 @@ class BackupFollowerTest extends FakeFollowedStore {
             price(prices.size() + 1L);
           }
         };
-    sell(follower, 1);
+    sell(updater, 1);
     assertHasAll(null);
 
     TestClock clock = requireNonNull(TestClock.current());
@@ -76,31 +76,31 @@ class BackupFollowerTest extends FakeFollowedStore {
           price(9);
           clock.advance(Duration.ofMillis(200));
         };
-    sell(follower, 1);
+    sell(updater, 1);
     assertHasAll(null);
   }
 
   @Test
   @DisplayName("The follower outlasts a failover, and copies no damaged row")
   void failures() throws Exception {
-    BackupFollower follower = follower();
-    Moment first = sell(follower, 3);
+    BackupUpdater updater = updater();
+    Moment first = sell(updater, 3);
     leader = "none";
-    assertThatThrownBy(() -> sell(follower, 2)).hasMessageContaining("no leader answers");
+    assertThatThrownBy(() -> sell(updater, 2)).hasMessageContaining("no leader answers");
     leader = "order-1";
     process = new UUID(2, 2);
     damaged.putAll(Map.of("order-1", 4, "order-2", 4, "order-3", 4));
-    assertThatThrownBy(follower::copy).hasMessageContaining("no intact copy of order 4");
+    assertThatThrownBy(updater::copy).hasMessageContaining("no intact copy of order 4");
     damaged.remove("order-2");
 
-    assertThat(follower.copy().name()).isEqualTo(base(first) + "+2");
+    assertThat(updater.copy().name()).isEqualTo(base(first) + "+2");
     assertHasAll(null);
   }
 
   @Test
   @DisplayName("Two followers write one history, and overwrite nothing")
   void twoFollowers() throws Exception {
-    List<BackupFollower> both = List.of(follower(), follower());
+    List<BackupUpdater> both = List.of(updater(), updater());
     Map<String, byte[]> written = new HashMap<>();
     for (int round = 0; round < 6; round++) {
       price(round + 1L);
@@ -118,13 +118,13 @@ class BackupFollowerTest extends FakeFollowedStore {
   @Test
   @DisplayName("A restored store and the old host keep their histories apart, and a restore asks")
   void forks() throws Exception {
-    BackupFollower oldHost = follower();
+    BackupUpdater oldHost = updater();
     sell(oldHost, 1);
     Moment lost = sell(oldHost, 2);
     append(new JournalEntry.Restored());
     place(2, "restored");
     process = new UUID(2, 2);
-    Moment restored = follower().copy();
+    Moment restored = updater().copy();
     assertThat(base(restored)).isNotEqualTo(base(lost));
     assertHasAll(null);
     List<LoggedOrder> ofRestored = List.copyOf(orders);
@@ -146,34 +146,34 @@ class BackupFollowerTest extends FakeFollowedStore {
   @DisplayName(
       "A catalog that has gone back gets a new base, although it has as many changes again")
   void restoredCatalog() throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 1);
+    BackupUpdater updater = updater();
+    sell(updater, 1);
     price(1);
-    Moment before = sell(follower, 1);
+    Moment before = sell(updater, 1);
     prices.clear();
     changedMs++;
     price(2);
     process = new UUID(2, 2);
 
-    assertThat(base(sell(follower, 1))).isNotEqualTo(base(before));
+    assertThat(base(sell(updater, 1))).isNotEqualTo(base(before));
     assertHasAll(null);
   }
 
   @Test
   @DisplayName("A restore of an earlier time lists what it drops, also from a later backup")
   void earlierTime() throws Exception {
-    BackupFollower follower = follower();
-    sell(follower, 1);
-    Moment wanted = sell(follower, 2);
+    BackupUpdater updater = updater();
+    sell(updater, 1);
+    Moment wanted = sell(updater, 2);
     var start = new PoolCalledOff.Start(1, true, 0, 0);
     append(
         new PoolCalledOff(
             "Hall", journal.size(), CallOffState.RUNNING, start, CallOffChoices.NONE, false));
     append(new PaidOut(new RequestKey(process, process), 0, 250, "cash", null));
     price(1);
-    sell(follower, 1);
+    sell(updater, 1);
     assertThat(backup("create").exitCode()).isZero();
-    assertThat(base(sell(follower, 2))).isNotEqualTo(base(wanted));
+    assertThat(base(sell(updater, 2))).isNotEqualTo(base(wanted));
 
     for (String wrong :
         List.of("2001-01-01T00:00Z", "2999-01-01T00:00Z", "none", "2020-02-30T00:00")) {
@@ -199,13 +199,13 @@ class BackupFollowerTest extends FakeFollowedStore {
   @DisplayName(
       "A bad piece stops a restore, which names it, and the next follower begins a new base")
   void badPiece(String fault) throws Exception {
-    BackupFollower follower = follower();
-    Moment intact = sell(follower, 1);
-    String bad = file(sell(follower, 1));
+    BackupUpdater updater = updater();
+    Moment intact = sell(updater, 1);
+    String bad = file(sell(updater, 1));
     if (!fault.equals("last")) {
-      sell(follower, 1);
+      sell(updater, 1);
     }
-    follower.close();
+    updater.close();
     byte[] content = load(bad);
     switch (fault) {
       case "missing" -> delete(bad);
@@ -223,7 +223,7 @@ class BackupFollowerTest extends FakeFollowedStore {
     assertThat(refused.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(cli.data).doesNotExist();
     assertThat(read(find(intact.name()))).hasSize(1);
-    awaitNewBase(follower(), intact);
+    awaitNewBase(updater(), intact);
     assertHasAll(null);
   }
 
@@ -231,13 +231,13 @@ class BackupFollowerTest extends FakeFollowedStore {
   @ValueSource(strings = {"", "/products.csv", "/pieces", "/pieces/000000/000000001.jsonl.gz"})
   @DisplayName("A running follower notices that files of its backup are gone, and makes a new one")
   void deleted(String part) throws Exception {
-    BackupFollower follower = follower();
-    Moment first = sell(follower, 2);
-    sell(follower, 1);
+    BackupUpdater updater = updater();
+    Moment first = sell(updater, 2);
+    sell(updater, 1);
     delete(base(first) + part);
     place(1, "a");
 
-    awaitNewBase(follower, first);
+    awaitNewBase(updater, first);
     assertHasAll(null);
   }
 
@@ -245,14 +245,14 @@ class BackupFollowerTest extends FakeFollowedStore {
   @DisplayName(
       "Pieces are joined without the store, and only backups without a kept moment are deleted")
   void joins() throws Exception {
-    BackupFollower follower = follower(3);
-    sell(follower, 6);
+    BackupUpdater updater = updater(3);
+    sell(updater, 6);
     price(3);
-    sell(follower, 6);
-    Moment third = sell(follower, 1);
+    sell(updater, 6);
+    Moment third = sell(updater, 1);
     requested.clear();
 
-    Moment joined = awaitNewBase(follower, third);
+    Moment joined = awaitNewBase(updater, third);
 
     assertThat(requested).allMatch(after -> after == 11 || after == -1);
     assertThat(joined.backup().manifest().orders().files())
@@ -264,14 +264,14 @@ class BackupFollowerTest extends FakeFollowedStore {
     assertThat(backup("create", "--keep-for=1ms").out())
         .contains("old backup " + base(third), "old backup " + base(joined));
     assertThat(backup("list", "-o", "json").json()).hasSize(2);
-    sell(follower, 1);
+    sell(updater, 1);
     assertHasAll(null);
   }
 
   @Test
   @DisplayName("An old backup stays for its young pieces")
   void youngPieces() throws Exception {
-    String young = base(sell(follower(), 1));
+    String young = base(sell(updater(), 1));
     String old = "20010101-000000-000";
     Files.createDirectories(backups().resolve(old + "/pieces/000000"));
     for (String file : List.of("manifest.json", "pieces/000000/000000001.jsonl.gz")) {

@@ -22,7 +22,7 @@ import toystore.protocol.codec.Json;
  * @param orders the number of orders in the copy
  * @param failure why the last round has failed, or null
  */
-public record FollowerNote(
+public record CopyNote(
     String place, long everyMs, @Nullable Long currentMs, long orders, @Nullable String failure) {
   /** By so much a copy may be later than its next round. The alert {@code BackupBehind} agrees. */
   private static final long GRACE_MS = 60_000;
@@ -45,14 +45,14 @@ public record FollowerNote(
     }
   }
 
-  static List<FollowerNote> read(Path data) {
-    List<FollowerNote> notes = new ArrayList<>();
+  static List<CopyNote> read(Path data) {
+    List<CopyNote> notes = new ArrayList<>();
     for (Path file : files(data)) {
       try {
-        notes.add(Json.fromJson(Files.readAllBytes(file), FollowerNote.class));
+        notes.add(Json.fromJson(Files.readAllBytes(file), CopyNote.class));
       } catch (IOException _) {
         // A power loss can empty a note. Its copy must not be forgotten.
-        notes.add(new FollowerNote("an unknown place", 1_000, null, 0, file + " cannot be read"));
+        notes.add(new CopyNote("an unknown place", 1_000, null, 0, file + " cannot be read"));
       }
     }
     return notes;

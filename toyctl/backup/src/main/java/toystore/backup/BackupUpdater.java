@@ -16,18 +16,19 @@ import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Keeps a backup up to date (docs/internals/design/backups.md). It stores nothing of its own: after
- * each failure, it finds its place again in the directory. Not thread-safe.
+ * Does the work of {@code backup follow}: keeps a backup up to date
+ * (docs/internals/design/backups.md). It stores nothing of its own: after each failure, it finds
+ * its place again in the directory. Not thread-safe.
  */
-public final class BackupFollower implements Closeable {
-  /** What the follower needs from its command. */
+public final class BackupUpdater implements Closeable {
+  /** What the updater needs from its command. */
   public interface Surroundings {
     /** Reads the settings and the certificate anew. */
     StoreConfig connect();
 
     NodeClient client(StoreConfig config);
 
-    /** Opens the directory of the backups, which the follower closes. */
+    /** Opens the directory of the backups, which the updater closes. */
     BackupDirectory open() throws IOException;
 
     /** Makes a backup of the running store. */
@@ -38,7 +39,7 @@ public final class BackupFollower implements Closeable {
     void join(BackupDirectory directory, BackupNotes.Work<BackupFiles> join)
         throws IOException, InterruptedException;
 
-    /** The follower continues a backup from now on. */
+    /** The updater continues a backup from now on. */
     void following(BackupDirectory directory, Moment moment);
 
     /** Looks whether the store lacks sales of the backups, and returns whether all is well. */
@@ -48,7 +49,7 @@ public final class BackupFollower implements Closeable {
   }
 
   /**
-   * When the follower looks after the directory.
+   * When the updater looks after the directory.
    *
    * @param pieces after so many pieces it joins them, which limits the time of a restore
    * @param age it also joins those of a backup of this age, which a nightly backup never reaches
@@ -108,7 +109,7 @@ public final class BackupFollower implements Closeable {
   /**
    * @param timeout the time limit of each step
    */
-  public BackupFollower(Surroundings surroundings, Duration timeout, Limits limits) {
+  public BackupUpdater(Surroundings surroundings, Duration timeout, Limits limits) {
     this.surroundings = surroundings;
     this.timeout = timeout;
     this.limits = limits;
@@ -124,7 +125,7 @@ public final class BackupFollower implements Closeable {
     return reached;
   }
 
-  /** Like {@link #copy}, before the follower ends. It sits out no pause, and begins no upkeep. */
+  /** Like {@link #copy}, before the updater ends. It sits out no pause, and begins no upkeep. */
   public Moment copyLast() throws IOException, InterruptedException {
     nextBase = Deadline.in(Duration.ZERO);
     return copyNow();
@@ -190,7 +191,7 @@ public final class BackupFollower implements Closeable {
     return now;
   }
 
-  /** Returns null if another follower was faster, or if the store does not continue the backup. */
+  /** Returns null if another updater was faster, or if the store does not continue the backup. */
   private @Nullable Moment append(Following now, int conflicts)
       throws IOException, InterruptedException {
     Moment before = now.last();
@@ -204,7 +205,7 @@ public final class BackupFollower implements Closeable {
     }
     Moment end = added;
     if (end == null) {
-      // Mostly the other follower is one piece ahead, which spares the listings.
+      // Mostly the other updater is one piece ahead, which spares the listings.
       end =
           conflicts == 0
               ? new Pieces(now.place(), before.backup()).newestUpTo(before.piece() + 1)

@@ -22,7 +22,7 @@ import toystore.toyctl.cli.CliHarness;
 
 /** The same rules in a bucket of a real server, and what only a bucket can get wrong. */
 @Tag("slow")
-class BucketFollowerTest extends BackupFollowerTest {
+class BucketUpdaterTest extends BackupUpdaterTest {
   private static @Nullable S3Server server;
 
   private final String prefix = "shop/" + UUID.randomUUID();

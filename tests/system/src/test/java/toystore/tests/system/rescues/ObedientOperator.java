@@ -16,7 +16,7 @@ import toystore.tests.system.ToyctlProcess;
  * An operator who knows only {@code up} and {@code verify}, and pastes the commands that they
  * print.
  */
-final class HintFollower {
+final class ObedientOperator {
   private static final Pattern IN_TEXT = Pattern.compile("'((?:toyctl|mv|rm) [^']+)'");
   private static final Pattern BELOW_TEXT = Pattern.compile("try: (.+)");
   private static final Pattern HALTED_MEANWHILE =
@@ -26,7 +26,7 @@ final class HintFollower {
   private final TestStore store;
   private final StringBuilder terminal = new StringBuilder();
 
-  HintFollower(TestStore store) {
+  ObedientOperator(TestStore store) {
     this.store = store;
   }
 
