@@ -3,8 +3,8 @@ package toystore.frontend;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import toystore.node.admission.Entrance;
 import toystore.node.metrics.Meters;
+import toystore.node.overload.Entrance;
 import toystore.protocol.message.NodeDetails;
 
 /**

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.node.admission.Entrance;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestBody;
+import toystore.node.overload.Entrance;
 import toystore.protocol.message.NodeDetails;
 
 class BusyStateTest {

@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.node.admission.Visit;
+import toystore.node.overload.Visit;
 import toystore.protocol.api.ApiException;
 
 /**

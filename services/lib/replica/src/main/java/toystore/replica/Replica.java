@@ -30,7 +30,7 @@ import toystore.node.SharedProcess;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
-import toystore.node.rpc.CallAdmission;
+import toystore.node.rpc.StampGuard;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.NodeStatus;
@@ -62,7 +62,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   private final S state;
   private final long logEnd;
   private final ReplicaEvents events;
-  private final CallAdmission log;
+  private final StampGuard log;
   private final Database database;
   private final ReplicaMetrics metrics;
   private final ReadGuard readGuard;
@@ -101,7 +101,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     ChangeGate gate =
         new ChangeGate(metrics.measured(started), () -> fileLoss.loss() != null, state::isFence);
     events.add(gate);
-    this.log = new CallAdmission(node.name(), gate, System::nanoTime, node.metrics());
+    this.log = new StampGuard(node.name(), gate, System::nanoTime, node.metrics());
     this.catchUp = new CatchUpMonitor(log);
     this.founding = Founding.read(node.directory());
     this.groupId = Objects.requireNonNull(LogDirectory.groupIn(node.directory()));
@@ -246,7 +246,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   public NodeRoutes withMemberRoutes(NodeRoutes routes) {
     MemberRoutes members = new MemberRoutes(node, log);
     return routes
-        .admitBy(log)
+        .guardBy(log)
         .get(ApiPaths.NODES, members::listNodeChanges)
         .post(ApiPaths.NODES, members::learnNodeChanges)
         .post(ApiPaths.MEMBERS, members::change)

@@ -15,8 +15,8 @@ import toystore.client.Deadline;
 import toystore.frontend.http.PagedStreams.Event;
 import toystore.frontend.http.PagedStreams.Page;
 import toystore.frontend.http.PagedStreams.Source;
-import toystore.node.admission.Bulkhead;
-import toystore.node.admission.Cost;
+import toystore.node.overload.Bulkhead;
+import toystore.node.overload.Cost;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.ByteBudget;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.frontend.http.PagedStreams;
-import toystore.node.admission.Bulkhead;
+import toystore.node.overload.Bulkhead;
 
 @Timeout(60)
 class PagedStreamTest {

@@ -16,7 +16,7 @@ import javax.net.ssl.TrustManager;
 import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.tls.ProcessCertificate;
-import toystore.node.admission.PacedEngine;
+import toystore.node.overload.PacedEngine;
 import toystore.protocol.api.FailureText;
 
 /**

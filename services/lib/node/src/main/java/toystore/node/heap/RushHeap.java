@@ -3,7 +3,7 @@ package toystore.node.heap;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.function.BooleanSupplier;
-import toystore.node.admission.Entrance;
+import toystore.node.overload.Entrance;
 import toystore.runtime.heap.HeapGrowthLimit;
 
 /**

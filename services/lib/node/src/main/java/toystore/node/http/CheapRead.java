@@ -3,7 +3,7 @@ package toystore.node.http;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.util.function.IntSupplier;
-import toystore.node.admission.Bulkhead;
+import toystore.node.overload.Bulkhead;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;

@@ -26,15 +26,15 @@ import toystore.db.log.tls.PeerRole;
 import toystore.node.access.Access;
 import toystore.node.access.AccessControl;
 import toystore.node.access.TokenRegistry;
-import toystore.node.admission.Entrance;
-import toystore.node.admission.Visit;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
 import toystore.node.failure.OverloadedException;
+import toystore.node.overload.Entrance;
+import toystore.node.overload.Visit;
 import toystore.node.requestlog.RequestLog;
-import toystore.node.rpc.CallAdmission;
 import toystore.node.rpc.MessageDispatcher;
 import toystore.node.rpc.MessageHandler;
+import toystore.node.rpc.StampGuard;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
@@ -192,9 +192,9 @@ public final class NodeRoutes {
     return this;
   }
 
-  /** See {@link MessageDispatcher#admitBy}. */
-  public NodeRoutes admitBy(CallAdmission calls) {
-    messages.admitBy(calls);
+  /** See {@link MessageDispatcher#guardBy}. */
+  public NodeRoutes guardBy(StampGuard calls) {
+    messages.guardBy(calls);
     return this;
   }
 

@@ -5,7 +5,7 @@ import io.helidon.webserver.http.FilterChain;
 import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
 import toystore.node.access.AccessControl;
-import toystore.node.admission.RequestRate;
+import toystore.node.overload.RequestRate;
 import toystore.protocol.api.ApiException;
 
 /** Refuses requests of a client that sends too many. Nodes and operators have no limit. */

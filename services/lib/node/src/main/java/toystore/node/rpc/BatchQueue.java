@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import toystore.node.admission.Cost;
-import toystore.node.admission.FairQueue;
+import toystore.node.overload.Cost;
+import toystore.node.overload.FairQueue;
 import toystore.protocol.checkout.ByteBudget;
 
 /**

@@ -10,8 +10,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import toystore.node.admission.Cost;
 import toystore.node.failure.OverloadedException;
+import toystore.node.overload.Cost;
 
 /**
  * Sends items in batches (group commit). Items that are submitted while a batch is in flight form
@@ -41,7 +41,7 @@ public final class Batcher<I, O> implements AutoCloseable {
 
     /**
      * What an item costs. Items with a cost are sent in the order of a {@link
-     * toystore.node.admission.FairQueue}, in batches that are bounded in bytes too.
+     * toystore.node.overload.FairQueue}, in batches that are bounded in bytes too.
      */
     default Cost cost(I item) {
       return Cost.NONE;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * Says when a message to a leader may still take effect (docs/internals/design/purchase.md). {@link
- * StampingCaller} puts the stamp before the body, and {@link CallAdmission} enforces it.
+ * StampingCaller} puts the stamp before the body, and {@link StampGuard} enforces it.
  *
  * <p>An operator's requests to change members or to archive have no stamp.
  *

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.tls.PeerIdentity;
 import toystore.db.log.tls.PeerRole;
 import toystore.node.access.AccessControl;
-import toystore.node.admission.EndableWait;
-import toystore.node.admission.MemoryBudget;
-import toystore.node.admission.SlowClientTimeout;
 import toystore.node.heap.ConsumedBuffers;
+import toystore.node.overload.EndableWait;
+import toystore.node.overload.MemoryBudget;
+import toystore.node.overload.SlowClientTimeout;
 import toystore.protocol.message.MessageFrames;
 
 /**

@@ -38,11 +38,11 @@ public final class MessageDispatcher {
 
   private final Map<String, Route<?>> byPath = new ConcurrentHashMap<>();
   private volatile List<String> lost = List.of();
-  private @Nullable CallAdmission admission;
+  private @Nullable StampGuard guard;
 
   /** Accepts messages with stamps, as every member of a group does. */
-  public void admitBy(CallAdmission calls) {
-    admission = calls;
+  public void guardBy(StampGuard calls) {
+    guard = calls;
   }
 
   /** Refuses all messages of the nodes that a recovery has left behind. */
@@ -53,7 +53,7 @@ public final class MessageDispatcher {
   /** Afterwards this object refers to no part of its node. */
   public void forgetHandlers() {
     byPath.clear();
-    admission = null;
+    guard = null;
   }
 
   boolean refuses(String node) {
@@ -78,7 +78,7 @@ public final class MessageDispatcher {
    * @param sender the role of the sender, or null if the connection is not encrypted
    */
   NodeReply answer(MessageFrames.Request request, @Nullable PeerRole sender) {
-    CallAdmission calls = admission;
+    StampGuard calls = guard;
     return calls == null
         ? execute(request, sender)
         : calls.answer(request, admitted -> execute(admitted, sender));

@@ -61,7 +61,7 @@ public final class RecentRefusals<R, A> {
 
   /** Answers the requests of the message that this thread has received. */
   public List<A> decide(List<R> requests, Decision<R, A> service) throws Exception {
-    CallAdmission.Receipt receipt = CallAdmission.receipt();
+    StampGuard.Receipt receipt = StampGuard.receipt();
     if (receipt == null || requests.stream().allMatch(request -> keys.apply(request) == null)) {
       return service.decide(requests);
     }
@@ -85,8 +85,7 @@ public final class RecentRefusals<R, A> {
   }
 
   /** Returns the answers that need no decision, and adds the other keyed requests to own. */
-  private synchronized Map<R, A> begin(
-      List<R> requests, CallAdmission.Receipt receipt, Set<R> own) {
+  private synchronized Map<R, A> begin(List<R> requests, StampGuard.Receipt receipt, Set<R> own) {
     Map<R, A> known = new HashMap<>();
     for (R request : requests) {
       UUID key = keys.apply(request);
@@ -110,7 +109,7 @@ public final class RecentRefusals<R, A> {
 
   /** A request that a batch has twice is refused only if both answers say so. */
   private Map<R, Refused<A>> refusalsAmong(
-      List<R> requests, List<A> answers, CallAdmission.Receipt receipt) {
+      List<R> requests, List<A> answers, StampGuard.Receipt receipt) {
     Map<R, Refused<A>> refused = new HashMap<>();
     List<R> others = new ArrayList<>();
     for (int i = 0; i < requests.size(); i++) {

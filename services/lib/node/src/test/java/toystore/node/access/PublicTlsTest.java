@@ -39,7 +39,7 @@ import toystore.db.log.tls.CertificateFiles;
 import toystore.db.log.tls.EncryptedSockets;
 import toystore.db.log.tls.PeerRole;
 import toystore.db.log.tls.ProcessCertificate;
-import toystore.node.admission.PacedEngine;
+import toystore.node.overload.PacedEngine;
 import toystore.runtime.authority.CertificateAuthority;
 
 /** Handshakes with Conscrypt, and with the JDK that stands in for it. */

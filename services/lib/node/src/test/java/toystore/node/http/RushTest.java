@@ -18,8 +18,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.node.admission.Entrance;
-import toystore.node.admission.Visit;
+import toystore.node.overload.Entrance;
+import toystore.node.overload.Visit;
 import toystore.settings.StoreConfig;
 import toystore.tests.support.ports.TestPorts;
 

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.node.admission.Cost;
+import toystore.node.overload.Cost;
 
 /** Checks when a batch is due for a sender that prefers large batches. */
 class BatchQueueTest {

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.Deadline;
-import toystore.node.admission.Cost;
+import toystore.node.overload.Cost;
 
 /** The clients wait for an hour, and a batch takes as many minutes as a test says. */
 class SlowBatchesTest {

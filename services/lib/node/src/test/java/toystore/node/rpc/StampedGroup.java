@@ -34,7 +34,7 @@ final class StampedGroup implements NodeCaller {
   final List<String> entries = new ArrayList<>();
   final List<Message> withheld = new ArrayList<>();
   final List<String> paths = new ArrayList<>();
-  private final List<CallAdmission> members = List.of(member(0), member(1));
+  private final List<StampGuard> members = List.of(member(0), member(1));
 
   long term = 1;
   long nanos;
@@ -100,8 +100,8 @@ final class StampedGroup implements NodeCaller {
     return CompletableFuture.completedFuture(deliver(message, handler));
   }
 
-  private CallAdmission member(int id) {
-    return new CallAdmission("member-" + id, new MemberLog(id), () -> nanos, METRICS);
+  private StampGuard member(int id) {
+    return new StampGuard("member-" + id, new MemberLog(id), () -> nanos, METRICS);
   }
 
   private final class MemberLog implements ForwardingLog {

@@ -37,15 +37,15 @@ import toystore.protocol.message.OrdersSince;
 import toystore.sales.order.checkout.CheckoutAttempt;
 import toystore.sales.order.checkout.CheckoutBook;
 import toystore.sales.order.checkout.CheckoutRules;
-import toystore.sales.order.queue.Admission;
+import toystore.sales.order.queue.NewRequests;
 import toystore.sales.order.queue.Pace;
 import toystore.sales.order.queue.QueueRules;
 import toystore.sales.order.queue.RoundPlanner;
 import toystore.sales.order.queue.WaitingRoom;
 
 /**
- * One state of a pool with a queue. {@link RoundPlanner}, {@link Admission}, {@link QueueRules} and
- * the catalog's rules make every decision.
+ * One state of a pool with a queue. {@link RoundPlanner}, {@link NewRequests}, {@link QueueRules}
+ * and the catalog's rules make every decision.
  *
  * <p>A round is planned, gets its holds, and is logged. Any other step can come between these, also
  * those of another round, which stands for a new leader. A round that never continues has lost its
@@ -345,21 +345,21 @@ final class QueueModel extends SaleModel<QueueModel> {
             "pt".contains(customer) ? null : true);
     CheckoutAttempt attempt = new CheckoutAttempt(create);
     attempt.want(wanted(steps.size(), create.keyId(), create.lines()), customer);
-    switch (new Admission(plan).decide(attempt)) {
-      case Admission.Serve serve ->
+    switch (new NewRequests(plan).decide(attempt)) {
+      case NewRequests.Serve serve ->
           steps.add(
               new Planned(
                   "the basket of " + customer,
                   attempt.wanted(),
                   held ->
                       new QueueRound.Pass(new CheckoutStep(create, held, null), serve.entry())));
-      case Admission.Wait wait ->
+      case NewRequests.Wait wait ->
           steps.add(
               new Planned(
                   "the entry of " + customer + " as " + wait.entry(),
                   null,
                   _ -> new QueueRound.Enter(create, RANDOM, wait.prices(), wait.entry())));
-      case Admission.Refuse _ -> {}
+      case NewRequests.Refuse _ -> {}
     }
   }
 
@@ -370,7 +370,7 @@ final class QueueModel extends SaleModel<QueueModel> {
     CheckoutAttempt attempt = new CheckoutAttempt(swap);
     attempt.want(
         wanted(steps.size(), swap.keyId(), lines).bringing(TICKET.unitsOf(1)), TICKET.customer());
-    if (new Admission(plan).decide(attempt) instanceof Admission.Serve) {
+    if (new NewRequests(plan).decide(attempt) instanceof NewRequests.Serve) {
       steps.add(
           new Planned(
               "the exchange",

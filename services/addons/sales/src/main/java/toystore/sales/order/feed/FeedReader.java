@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.node.admission.Bulkhead;
+import toystore.node.overload.Bulkhead;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalTables;
 import toystore.order.log.FullOrders;

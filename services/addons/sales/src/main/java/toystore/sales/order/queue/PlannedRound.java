@@ -34,7 +34,7 @@ final class PlannedRound {
   private final RoundPlanner plan;
   private final BasketClient catalog;
   private final OrderProposer proposer;
-  private final Map<CheckoutAttempt, Admission.Verdict> verdicts = new LinkedHashMap<>();
+  private final Map<CheckoutAttempt, NewRequests.Verdict> verdicts = new LinkedHashMap<>();
 
   /** Decides the new requests behind the turns of a plan. */
   PlannedRound(
@@ -45,13 +45,13 @@ final class PlannedRound {
     this.plan = plan;
     this.catalog = catalog;
     this.proposer = proposer;
-    Admission admission = new Admission(plan);
-    attempts.forEach(attempt -> verdicts.put(attempt, admission.decide(attempt)));
+    NewRequests newRequests = new NewRequests(plan);
+    attempts.forEach(attempt -> verdicts.put(attempt, newRequests.decide(attempt)));
   }
 
   /** Whether a request waits for open holds. */
   boolean isContended() {
-    return plan.isContended() || verdicts.containsValue(Admission.CONTENDED);
+    return plan.isContended() || verdicts.containsValue(NewRequests.CONTENDED);
   }
 
   /**
@@ -78,10 +78,10 @@ final class PlannedRound {
     }
     int turns = steps.size();
     List<CheckoutAttempt> logged = new ArrayList<>();
-    for (Map.Entry<CheckoutAttempt, Admission.Verdict> each : verdicts.entrySet()) {
+    for (Map.Entry<CheckoutAttempt, NewRequests.Verdict> each : verdicts.entrySet()) {
       CheckoutAttempt attempt = each.getKey();
       attempt.answer(REPLAN);
-      if (each.getValue() instanceof Admission.Serve) {
+      if (each.getValue() instanceof NewRequests.Serve) {
         CheckoutStep.Held held = nextHold.next();
         complete &= held != null && hasPlannedPools(attempt, held);
         if (held != null) {
@@ -152,7 +152,7 @@ final class PlannedRound {
     }
     verdicts.forEach(
         (attempt, verdict) -> {
-          if (verdict instanceof Admission.Serve) {
+          if (verdict instanceof NewRequests.Serve) {
             wanted.add(requireNonNull(attempt.wanted()).withTurn());
           }
         });
@@ -170,17 +170,17 @@ final class PlannedRound {
 
   /** The step of a request, or null if the log need not decide it. */
   private static QueueRound.@Nullable Step step(
-      CheckoutAttempt attempt, Admission.Verdict verdict) {
+      CheckoutAttempt attempt, NewRequests.Verdict verdict) {
     return switch (verdict) {
-      case Admission.Serve serve ->
+      case NewRequests.Serve serve ->
           new QueueRound.Pass(requireNonNull(attempt.step()), serve.entry());
-      case Admission.Wait wait ->
+      case NewRequests.Wait wait ->
           new QueueRound.Enter(
               (CheckoutRequest.Create) attempt.request(),
               BasketClient.secret(),
               wait.prices(),
               wait.entry());
-      case Admission.Refuse refuse -> {
+      case NewRequests.Refuse refuse -> {
         attempt.deny(refuse.why());
         CheckoutStep closing = attempt.step();
         yield closing == null ? null : new QueueRound.Pass(closing, null);

@@ -28,7 +28,7 @@ import toystore.sales.order.checkout.CheckoutBook;
 
 /**
  * Plans who leaves the queues in one round, and whose turn it is, from one state of the catalog
- * (docs/internals/design/pools.md). {@link Admission} then decides the new requests. Neither uses
+ * (docs/internals/design/pools.md). {@link NewRequests} then decides the new requests. Neither uses
  * storage or network.
  *
  * <p>If a close ends a long queue and is then undone, the leader still ends the rest. It does not

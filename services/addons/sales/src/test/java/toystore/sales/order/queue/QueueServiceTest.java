@@ -394,8 +394,8 @@ class QueueServiceTest {
   @Test
   @DisplayName("A checkout can wait with 250 lines, and a longer one is told that limit")
   void longBasketCannotWait() throws Exception {
-    assertThat(done(waitsForSeats("ann", Admission.MAX_LINES, 2)).state()).isEqualTo(WAITING);
-    assertThat(decide(waitsForSeats("bob", Admission.MAX_LINES + 1, 2)))
+    assertThat(done(waitsForSeats("ann", NewRequests.MAX_LINES, 2)).state()).isEqualTo(WAITING);
+    assertThat(decide(waitsForSeats("bob", NewRequests.MAX_LINES + 1, 2)))
         .singleElement()
         .isInstanceOfSatisfying(
             CheckoutAnswer.Failed.class,
@@ -621,8 +621,8 @@ class QueueServiceTest {
     catalog.hall.pace = 1;
     RoundPlanner plan = plan(0);
     done(new CheckoutRequest.Release(leaving.id()));
-    assertThat(new Admission(plan).decide(attempt(buys("cy", "Adult", 1))))
-        .isInstanceOf(Admission.Refuse.class);
+    assertThat(new NewRequests(plan).decide(attempt(buys("cy", "Adult", 1))))
+        .isInstanceOf(NewRequests.Refuse.class);
   }
 
   @Test
@@ -658,9 +658,9 @@ class QueueServiceTest {
     catalog.hall.opensAtMs = 5L;
     long places =
         switch (bound) {
-          case "checkouts" -> Admission.MAX_WAITING;
-          case "queues" -> Admission.MAX_QUEUES;
-          default -> Admission.MAX_WEIGHT / 2 / Wish.weight(List.of(new Basket.Line("Adult", 1)));
+          case "checkouts" -> NewRequests.MAX_WAITING;
+          case "queues" -> NewRequests.MAX_QUEUES;
+          default -> NewRequests.MAX_WEIGHT / 2 / Wish.weight(List.of(new Basket.Line("Adult", 1)));
         };
     WaitingRoom full = new WaitingRoom();
     UUID random = Uuids.fresh();
@@ -700,22 +700,22 @@ class QueueServiceTest {
     var rows =
         new SharedRows(catalog)
             .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
-    Admission admission =
-        new Admission(new RoundPlanner(full, book, rows, rows, new Pace(book.journal()), 0));
+    NewRequests newRequests =
+        new NewRequests(new RoundPlanner(full, book, rows, rows, new Pace(book.journal()), 0));
 
-    assertThat(admission.decide(attempt(waits("ann", "Adult", 1))))
-        .isInstanceOf(Admission.Wait.class);
+    assertThat(newRequests.decide(attempt(waits("ann", "Adult", 1))))
+        .isInstanceOf(NewRequests.Wait.class);
     boolean own = bound.equals("baskets");
     assertThat(
-            admission.decide(attempt(own ? waits("bob", "Family", 1) : waits("bob", "Guest", 1))))
+            newRequests.decide(attempt(own ? waits("bob", "Family", 1) : waits("bob", "Guest", 1))))
         .isEqualTo(
-            new Admission.Refuse(
+            new NewRequests.Refuse(
                 new CheckoutAnswer.Barred(Refusal.Reason.QUEUE_FULL, own ? "Hall" : "Club", null)));
     if (own) {
       assertThat(List.of(waits("cy", "Guest", 1), waits("di", "Adult", 2)))
           .as("another queue, and a basket that waits already")
-          .map(request -> admission.decide(attempt(request)))
-          .hasOnlyElementsOfType(Admission.Wait.class);
+          .map(request -> newRequests.decide(attempt(request)))
+          .hasOnlyElementsOfType(NewRequests.Wait.class);
     }
   }
 
@@ -879,20 +879,20 @@ class QueueServiceTest {
   void paceKeepsOthersOut() throws Exception {
     catalog.hall.pace = 1;
     catalog.hall.onHand = 10;
-    Admission admission = new Admission(plan(1_000_000));
-    List<Admission.Verdict> verdicts =
+    NewRequests newRequests = new NewRequests(plan(1_000_000));
+    List<NewRequests.Verdict> verdicts =
         Stream.of(
                 waits("ann", "Adult", 1),
                 buys("bob", "Adult", 1),
                 waits("cy", "Adult", 1),
                 buys("di", "Adult", 1))
-            .map(request -> admission.decide(attempt(request)))
+            .map(request -> newRequests.decide(attempt(request)))
             .toList();
     assertThat(verdicts)
         .hasExactlyElementsOfTypes(
-            Admission.Serve.class,
-            Admission.Serve.class,
-            Admission.Wait.class,
-            Admission.Refuse.class);
+            NewRequests.Serve.class,
+            NewRequests.Serve.class,
+            NewRequests.Wait.class,
+            NewRequests.Refuse.class);
   }
 }

@@ -12,10 +12,10 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import toystore.node.admission.ClientConnections;
-import toystore.node.admission.EndableWait;
-import toystore.node.admission.SlowClientTimeout;
-import toystore.node.admission.Visit;
+import toystore.node.overload.ClientConnections;
+import toystore.node.overload.EndableWait;
+import toystore.node.overload.SlowClientTimeout;
+import toystore.node.overload.Visit;
 
 /** A connection whose requests are checked before Helidon parses and answers them. */
 final class CheckedConnection implements ServerConnection, InterruptableTask<Void>, EndableWait {

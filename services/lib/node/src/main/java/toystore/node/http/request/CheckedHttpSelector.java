@@ -7,7 +7,7 @@ import io.helidon.webserver.http1.Http1ConnectionSelector;
 import io.helidon.webserver.spi.ServerConnection;
 import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.util.Set;
-import toystore.node.admission.ClientConnections;
+import toystore.node.overload.ClientConnections;
 
 /**
  * Lets Helidon serve the HTTP connections of a listener, after a check of each request. By itself,

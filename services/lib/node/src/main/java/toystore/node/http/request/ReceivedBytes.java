@@ -2,8 +2,8 @@ package toystore.node.http.request;
 
 import io.helidon.common.buffers.DataReader;
 import java.util.Arrays;
-import toystore.node.admission.SlowClientTimeout;
 import toystore.node.heap.ConsumedBuffers;
+import toystore.node.overload.SlowClientTimeout;
 
 /** The bytes that a client has sent and that have not been passed on to Helidon. */
 final class ReceivedBytes {

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
-import toystore.node.admission.SlowClientTimeout;
-import toystore.node.admission.Visit;
+import toystore.node.overload.SlowClientTimeout;
+import toystore.node.overload.Visit;
 
 /**
  * Writes responses to a client. Writes a long response in parts, so that the {@link

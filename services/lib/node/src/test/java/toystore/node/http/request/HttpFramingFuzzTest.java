@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.node.admission.SlowClientTimeout;
+import toystore.node.overload.SlowClientTimeout;
 import toystore.tests.support.fuzz.FuzzTarget;
 
 /**

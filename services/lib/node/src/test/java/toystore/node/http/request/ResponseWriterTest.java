@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.node.admission.SlowClientTimeout;
+import toystore.node.overload.SlowClientTimeout;
 
 class ResponseWriterTest {
   private static final int LENGTH = 1_000_000;

@@ -1,0 +1,260 @@
+package toystore.sales.order.queue;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.Demand;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.pool.Article;
+import toystore.sales.order.checkout.CheckoutAttempt;
+
+/** Decides the new requests of a round, one after the other, behind everybody who already waits. */
+public final class NewRequests {
+
+  /** The most waiting checkouts in a store. */
+  static final int MAX_WAITING = 1_000_000;
+
+  /** The lengths of all queues fit into one message. */
+  static final int MAX_QUEUES = 2_000;
+
+  /**
+   * Keeps the different baskets within about 25 MB; see {@link Wish#weight}. A queue never takes
+   * more than it leaves free, so the others still find room.
+   */
+  static final long MAX_WEIGHT = 800_000;
+
+  /** A queue has this much room whatever the others take: 40 different baskets of one line. */
+  private static final long OWN_WEIGHT = 200;
+
+  /** With longer baskets, a few hundred entries would use up the room of their queue. */
+  static final int MAX_LINES = 250;
+
+  static final Verdict CONTENDED =
+      new Refuse(new CheckoutAnswer.Undecided("purchases in progress hold the last units"));
+
+  /** What becomes of a request. */
+  public sealed interface Verdict {}
+
+  /** It gets its units. It has an entry if it was willing to wait. */
+  public record Serve(@Nullable QueueEntry entry) implements Verdict {}
+
+  /** It waits. The prices of its lines are in cents. */
+  public record Wait(QueueEntry entry, List<Long> prices) implements Verdict {}
+
+  /** It gets nothing. */
+  public record Refuse(CheckoutAnswer why) implements Verdict {}
+
+  private final RoundPlanner plan;
+  private final PlannedStock stock;
+  private final WaitingRoom room;
+
+  /** The queues that a request of this round has entered, and the weight that it has added. */
+  private final Map<String, Integer> entered = new HashMap<>();
+
+  private final Set<String> behindOpenHolds = new HashSet<>();
+
+  /** A refusal can name every pool of its basket, and all answers must fit into one message. */
+  private final ByteBudget poolBytes = new ByteBudget();
+
+  private long length;
+  private long weight;
+  private int queues;
+
+  /** Continues a plan whose turns are given. */
+  public NewRequests(RoundPlanner plan) {
+    this.plan = plan;
+    this.stock = plan.stock();
+    this.room = plan.room();
+    this.length = room.length();
+    this.weight = room.queues().values().stream().mapToLong(PoolQueue::weight).sum();
+    this.queues = room.queues().size();
+  }
+
+  /** Decides a request that wants units. */
+  public Verdict decide(CheckoutAttempt attempt) {
+    BasketHold wanted = requireNonNull(attempt.wanted());
+    Demand demand = wanted.demand(stock::row);
+    CheckoutAnswer problem = demand.problem();
+    if (problem != null) {
+      return new Refuse(problem);
+    }
+    if (!poolBytes.admits(PoolShare.bytes(demand.shares()))) {
+      return new Refuse(new CheckoutAnswer.NoRoom());
+    }
+    return attempt.request() instanceof CheckoutRequest.Create create && create.waits() != null
+        ? enter(create, demand)
+        : pass(wanted, attempt.customer(), demand);
+  }
+
+  private Verdict pass(BasketHold wanted, @Nullable String customer, Demand demand) {
+    CheckoutAnswer time = demand.outOfTime();
+    if (time != null) {
+      return new Refuse(time);
+    }
+    List<Refusal.Line> shortage = stock.shortage(demand);
+    List<Article> busy =
+        queuesAhead(demand).stream()
+            .filter(
+                pool ->
+                    entered.containsKey(pool.name())
+                        || plan.remaining(pool) > 0
+                        || plan.obstacle(pool) != null)
+            .toList();
+    // The pace holds a request back only behind a checkout that can be filled.
+    for (Article pool : busy) {
+      if (!stock.mayFit(demand)
+          || (hasObstacle(pool) && !plan.isDue(pool))
+          || plan.obstacle(pool) == RoundPlanner.Obstacle.OTHERS_FIRST) {
+        return barred(Refusal.Reason.OTHERS_WAITING, pool);
+      }
+    }
+    if (busy.stream().anyMatch(this::hasObstacle)) {
+      return CONTENDED;
+    }
+    if (!shortage.isEmpty()) {
+      return stock.mayFit(demand) ? CONTENDED : new Refuse(new CheckoutAnswer.OutOfStock(shortage));
+    }
+    Verdict refused = byTerms(demand, wanted.expectedCents(), wanted.orLess() != null, customer);
+    if (refused != null) {
+      return refused;
+    }
+    stock.take(demand, customer);
+    return new Serve(null);
+  }
+
+  /**
+   * The queues that come before a request: those of its products. An exchange can keep its units of
+   * a queue's own pool, and still take a place of another evening. So it is spared a queue only for
+   * a product that needs no further unit of any pool, and has enough for those who wait.
+   */
+  private Set<Article> queuesAhead(Demand demand) {
+    Set<String> further =
+        demand.needs().stream()
+            .filter(need -> need.units() > 0)
+            .map(need -> need.article().name())
+            .collect(Collectors.toSet());
+    Set<Article> ahead = new LinkedHashSet<>();
+    for (Demand.Need need : demand.needs()) {
+      List<PoolUse> uses = need.article().saleTerms().uses();
+      boolean takesPlaces = uses.stream().anyMatch(use -> further.contains(use.name()));
+      for (PoolUse use : uses) {
+        Article pool = requireNonNull(stock.row(use.name()));
+        if (pool.saleTerms().queue()
+            && (takesPlaces || stock.leavesTooFew(need, room.queue(pool.name())))) {
+          ahead.add(pool);
+        }
+      }
+    }
+    return ahead;
+  }
+
+  private boolean hasObstacle(Article pool) {
+    return plan.obstacle(pool) != null || behindOpenHolds.contains(pool.name());
+  }
+
+  private @Nullable Verdict byTerms(
+      Demand demand, @Nullable Long expectedCents, boolean orLess, @Nullable String customer) {
+    if (demand.missesTotal(expectedCents, orLess)) {
+      return new Refuse(new CheckoutAnswer.PriceChanged(demand.totalCents()));
+    }
+    List<Refusal.Line> over = stock.overLimit(demand, customer);
+    return over.isEmpty() ? null : new Refuse(new CheckoutAnswer.OverLimit(over));
+  }
+
+  private Verdict enter(CheckoutRequest.Create create, Demand demand) {
+    if (demand.queues().size() != 1
+        || !plan.usesQueue(create.lines(), demand.queues().getFirst().name())) {
+      return invalid(
+          "a checkout can wait only if all its products use the same pool with a queue; buy the others without wait");
+    }
+    if (create.lines().size() > MAX_LINES) {
+      return invalid(
+          "a checkout with wait can have at most %d lines, and this one has %d; ask for fewer products, or buy without wait"
+              .formatted(MAX_LINES, create.lines().size()));
+    }
+    Article pool = demand.queues().getFirst();
+    String customer = requireNonNull(create.customer());
+    CheckoutAnswer.Barred time = demand.outOfTime();
+    if (time != null && !opensWith(pool, time)) {
+      return new Refuse(time);
+    }
+    if (stock.waits(customer, pool.name())) {
+      return barred(Refusal.Reason.ALREADY_WAITING, pool);
+    }
+    Verdict refused = byTerms(demand, create.expectedCents(), false, customer);
+    if (refused != null) {
+      return refused;
+    }
+    var entry = new QueueEntry(pool.name(), create.seconds(), create.expectedCents(), time != null);
+    if (time == null
+        && !hasObstacle(pool)
+        && plan.isDue(pool)
+        && stock.shortage(demand).isEmpty()) {
+      plan.countTurn(pool);
+      stock.take(demand, customer);
+      return new Serve(entry);
+    }
+    if (!makeRoom(pool, create.lines())) {
+      return barred(Refusal.Reason.QUEUE_FULL, pool);
+    }
+    if (time == null && stock.mayFit(demand)) {
+      behindOpenHolds.add(pool.name());
+    }
+    stock.addPlace(customer, pool.name(), create.lines(), 1);
+    return new Wait(
+        entry,
+        demand.needs().stream()
+            .limit(create.lines().size())
+            .map(need -> need.article().priceCents())
+            .toList());
+  }
+
+  /** Whether a basket that is not open will be when the pool of its queue opens. */
+  private static boolean opensWith(Article pool, CheckoutAnswer.Barred time) {
+    return time.reason() == Refusal.Reason.NOT_OPEN
+        && !pool.saleTerms().opened()
+        && Objects.equals(time.opensAtMs(), pool.saleTerms().opensAtMs());
+  }
+
+  private boolean makeRoom(Article pool, List<Basket.Line> lines) {
+    PoolQueue queue = room.queue(pool.name());
+    int newQueues = queue.length() == 0 && !entered.containsKey(pool.name()) ? 1 : 0;
+    int newWeight = queue.hasWish(lines) ? 0 : Wish.weight(lines);
+    long own = queue.weight() + entered.getOrDefault(pool.name(), 0) + newWeight;
+    if (length >= MAX_WAITING
+        || queues + newQueues > MAX_QUEUES
+        || (newWeight > 0 && own > Math.max(OWN_WEIGHT, MAX_WEIGHT - weight - newWeight))) {
+      return false;
+    }
+    length++;
+    queues += newQueues;
+    weight += newWeight;
+    entered.merge(pool.name(), newWeight, Integer::sum);
+    return true;
+  }
+
+  private static Verdict invalid(String message) {
+    return new Refuse(new CheckoutAnswer.Failed(new ApiProblem(400, message)));
+  }
+
+  private static Verdict barred(Refusal.Reason reason, Article pool) {
+    return new Refuse(new CheckoutAnswer.Barred(reason, pool.name(), null));
+  }
+}

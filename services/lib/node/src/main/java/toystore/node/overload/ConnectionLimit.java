@@ -1,0 +1,47 @@
+package toystore.node.overload;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+
+/**
+ * Computes the maximum number of connections that a node accepts. Without a limit, the connections
+ * could exhaust the heap of the node.
+ */
+public final class ConnectionLimit {
+  /** The maximum number of connections to the observe listener, which has few clients. */
+  public static final int OF_OBSERVE_LISTENER = 64;
+
+  /** A busy connection needs up to 30 kB of heap. The limit assumes twice as much. */
+  private static final long HEAP_PER_CONNECTION = 60 << 10;
+
+  /**
+   * Helidon 4.5.0 also allocates buffers of 83 kB for each encrypted connection, even before the
+   * client has sent a byte.
+   */
+  private static final long HEAP_PER_ENCRYPTED_CONNECTION = 240 << 10;
+
+  /** The heap, in bytes, that a node needs under load for everything except its connections. */
+  private static final long HEAP_WITHOUT_CONNECTIONS = 32 << 20;
+
+  private static final int LOWEST = 64;
+  private static final int HIGHEST = 1 << 20;
+
+  private ConnectionLimit() {}
+
+  /**
+   * Returns the maximum number of connections to the API listener of this process. A connection
+   * needs one file descriptor; the limit assumes two.
+   *
+   * @param encrypted whether the connections are encrypted
+   */
+  public static int ofThisProcess(boolean encrypted) {
+    long byHeap =
+        (HeapShare.ofClients() - HEAP_WITHOUT_CONNECTIONS)
+            / (encrypted ? HEAP_PER_ENCRYPTED_CONNECTION : HEAP_PER_CONNECTION);
+    long byFiles =
+        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+            ? system.getMaxFileDescriptorCount() / 2
+            : Long.MAX_VALUE;
+    return Math.clamp(Math.min(byHeap, byFiles), LOWEST, HIGHEST);
+  }
+}

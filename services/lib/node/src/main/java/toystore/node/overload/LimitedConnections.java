@@ -1,0 +1,195 @@
+package toystore.node.overload;
+
+import io.helidon.common.buffers.BufferData;
+import io.helidon.common.concurrency.limits.Limit;
+import io.helidon.common.task.InterruptableTask;
+import io.helidon.webserver.ConnectionContext;
+import io.helidon.webserver.spi.ServerConnection;
+import io.helidon.webserver.spi.ServerConnectionSelector;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits the number of connections of a listener. When the limit is exceeded, the listener closes
+ * the connection that has been waiting for its client for the longest time. Otherwise, clients that
+ * connect and send nothing would lock out all others until their time limit.
+ */
+public final class LimitedConnections implements ServerConnectionSelector {
+  /**
+   * The number of connections above the limit that Helidon may accept. Each of them waits for a
+   * moment until another connection has ended.
+   */
+  public static final int MARGIN = 32;
+
+  private static final Duration PAUSE = Duration.ofMillis(50);
+
+  /** A node that had to connect again would wait behind the crowd, so it may stay idle longer. */
+  private static final int PATIENCE_WITH_NODES = 30;
+
+  /** The room of the listeners that share a limit. Each connection takes a share of it. */
+  private static final long ROOM = 1L << 50;
+
+  private final long share;
+  private final AtomicLong taken;
+  private final long patienceNanos;
+  private final Entrance entrance;
+  private final AtomicInteger newcomers;
+  private final ServerConnectionSelector selector;
+  private final Set<LimitedConnection> open;
+
+  /**
+   * Creates a limit for one listener.
+   *
+   * @param patience a connection is not closed for a shorter wait, such as that in a handshake
+   * @param selector handles the connections, which must be instances of {@link EndableWait}
+   */
+  public LimitedConnections(
+      int limit, Duration patience, Entrance entrance, ServerConnectionSelector selector) {
+    this.patienceNanos = patience.toNanos();
+    this.entrance = entrance;
+    this.share = Math.ceilDiv(ROOM, limit);
+    this.selector = selector;
+    this.taken = new AtomicLong();
+    this.newcomers = new AtomicInteger();
+    this.open = ConcurrentHashMap.newKeySet();
+  }
+
+  /**
+   * Creates a limit for a second listener, whose connections use the same heap and files.
+   *
+   * @param limit the number of its connections while the first listener has none
+   */
+  public LimitedConnections(
+      LimitedConnections first, int limit, ServerConnectionSelector selector) {
+    this.patienceNanos = first.patienceNanos;
+    this.entrance = first.entrance;
+    this.share = Math.ceilDiv(ROOM, limit);
+    this.selector = selector;
+    this.taken = first.taken;
+    this.newcomers = first.newcomers;
+    this.open = first.open;
+  }
+
+  @Override
+  public int bytesToIdentifyConnection() {
+    return selector.bytesToIdentifyConnection();
+  }
+
+  @Override
+  public Support supports(BufferData data) {
+    return selector.supports(data);
+  }
+
+  @Override
+  public Set<String> supportedApplicationProtocols() {
+    return selector.supportedApplicationProtocols();
+  }
+
+  @Override
+  public ServerConnection connection(ConnectionContext context) {
+    return new LimitedConnection(selector.connection(context));
+  }
+
+  /**
+   * Closes connections until a new one has room, and waits while all are busy. Two new connections
+   * can choose the same victim, so one attempt is not enough.
+   */
+  private void makeRoom() throws InterruptedException {
+    // Any free room will do. Otherwise cheap connections would always take it before a costly one.
+    while (taken.get() >= ROOM) {
+      if (!closeLongestWait()) {
+        newcomers.incrementAndGet();
+        try {
+          Thread.sleep(PAUSE);
+        } finally {
+          newcomers.decrementAndGet();
+        }
+      }
+    }
+  }
+
+  /** Returns false if no connection has waited for its client for longer than it may. */
+  private boolean closeLongestWait() {
+    LimitedConnection longest = null;
+    long most = 0;
+    for (LimitedConnection connection : open) {
+      long overdue = connection.overdueNanos();
+      if (overdue > most) {
+        longest = connection;
+        most = overdue;
+      }
+    }
+    if (longest != null
+        && longest.giveUpRoom()
+        && longest.connection instanceof EndableWait slowest) {
+      slowest.endWait();
+    }
+    return longest != null;
+  }
+
+  private final class LimitedConnection implements ServerConnection, InterruptableTask<Void> {
+    private final ServerConnection connection;
+
+    private final Visit visit = new Visit(entrance, () -> newcomers.get() > 0);
+
+    LimitedConnection(ServerConnection connection) {
+      this.connection = connection;
+    }
+
+    long overdueNanos() {
+      boolean ofNode = connection instanceof EndableWait wait && wait.carriesMessages();
+      return visit.clientsPart(idleTime().toNanos())
+          - (ofNode ? PATIENCE_WITH_NODES : 1) * patienceNanos;
+    }
+
+    @Override
+    public void handle(Limit requests) throws InterruptedException {
+      makeRoom();
+      taken.addAndGet(share);
+      open.add(this);
+      try {
+        var _ =
+            ScopedValue.where(Visit.CURRENT, visit)
+                .call(
+                    () -> {
+                      connection.handle(requests);
+                      return visit;
+                    });
+      } finally {
+        var _ = giveUpRoom();
+      }
+    }
+
+    /** Returns false if it has already done so. */
+    boolean giveUpRoom() {
+      boolean wasOpen = open.remove(this);
+      if (wasOpen) {
+        taken.addAndGet(-share);
+      }
+      return wasOpen;
+    }
+
+    @Override
+    public boolean canInterrupt() {
+      return connection instanceof InterruptableTask<?> task && task.canInterrupt();
+    }
+
+    @Override
+    public Void call() {
+      throw new UnsupportedOperationException("Helidon calls handle(Limit) instead");
+    }
+
+    @Override
+    public Duration idleTime() {
+      return connection.idleTime();
+    }
+
+    @Override
+    public void close(boolean interrupt) {
+      connection.close(interrupt);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package toystore.node.overload;
+
+import java.util.concurrent.Callable;
+import toystore.node.failure.OverloadedException;
+
+/**
+ * Limits the memory for one kind of long data to a sixteenth of the heap. Without this limit, any
+ * client could announce long bodies on thousands of connections and never send them, or ask for
+ * long answers and never read them.
+ */
+public final class MemoryBudget {
+  /**
+   * The maximum length, in bytes, of a message or body that needs no reservation. The heap that
+   * {@code ConnectionLimit} plans for each connection is large enough for a message of this length.
+   */
+  public static final int SHORT_BYTES = 4 << 10;
+
+  /** Longer data leaves a quarter of the budget to the rest. */
+  private static final int MEDIUM_BYTES = 64 << 10;
+
+  private static final int HEAP_PART = 16;
+
+  /** For request bodies. */
+  public static final MemoryBudget RECEIVING = new MemoryBudget();
+
+  /**
+   * For messages of nodes. It is {@link #RECEIVING}, unless replicas share the heap with a front
+   * end, whose slow clients must not keep messages from them.
+   */
+  public static final MemoryBudget MESSAGES =
+      ofMessages(Runtime.getRuntime().maxMemory() - HeapShare.ofClients());
+
+  /** For answers to clients. */
+  public static final MemoryBudget SENDING = new MemoryBudget();
+
+  private final long maxBytes;
+  private long used;
+
+  public MemoryBudget() {
+    this(HeapShare.ofClients() / HEAP_PART);
+  }
+
+  MemoryBudget(long maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  private static MemoryBudget ofMessages(long heapOfReplicas) {
+    return heapOfReplicas > 0 ? new MemoryBudget(heapOfReplicas / HEAP_PART) : RECEIVING;
+  }
+
+  /**
+   * Reserves memory.
+   *
+   * @return whether the memory was reserved; false if too little memory is free
+   */
+  public boolean tryReserve(int bytes) {
+    return bytes <= SHORT_BYTES || add(bytes, bytes > MEDIUM_BYTES ? maxBytes / 4 * 3 : maxBytes);
+  }
+
+  /**
+   * What to reserve for data that is in memory already. A page of the widest products exceeds the
+   * budget of a small heap, and could never be sent. Two such reservations do not fit together.
+   */
+  public int capped(int bytes) {
+    return (int) Math.min(bytes, maxBytes / 2);
+  }
+
+  public void release(int bytes) {
+    var _ = bytes <= SHORT_BYTES || add(-bytes, Long.MAX_VALUE);
+  }
+
+  private synchronized boolean add(int bytes, long limit) {
+    boolean fits = used + bytes <= limit;
+    used += fits ? bytes : 0;
+    return fits;
+  }
+
+  /**
+   * Reserves memory until some work has ended.
+   *
+   * @throws OverloadedException with this message if too little memory is free
+   */
+  public <T> T during(int bytes, String refusal, Callable<T> work) throws Exception {
+    if (!tryReserve(bytes)) {
+      throw new OverloadedException(refusal);
+    }
+    try {
+      return work.call();
+    } finally {
+      release(bytes);
+    }
+  }
+}

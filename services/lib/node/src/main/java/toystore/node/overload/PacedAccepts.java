@@ -1,0 +1,38 @@
+package toystore.node.overload;
+
+import io.helidon.common.socket.SocketOptions;
+import java.lang.management.ManagementFactory;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import jdk.management.VirtualThreadSchedulerMXBean;
+
+/**
+ * Accepts new connections slowly while many threads wait for a core, so that the connections that
+ * have begun go first. The others wait in the kernel, where they cost nothing.
+ *
+ * <p>While more than 64 threads wait, about 1,000 connections pass in a second.
+ */
+public record PacedAccepts(LongSupplier waitingThreads, LongConsumer pause)
+    implements Consumer<SocketChannel> {
+  private static final int MANY_THREADS = 64;
+
+  /** However busy the node is, it accepts about 1,000 connections in a second. */
+  private static final long PAUSE_NANOS = 800_000;
+
+  public static SocketOptions of(SocketOptions options) {
+    VirtualThreadSchedulerMXBean scheduler =
+        ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+    return new AcceptHook(
+        options, new PacedAccepts(scheduler::getQueuedVirtualThreadCount, LockSupport::parkNanos));
+  }
+
+  @Override
+  public void accept(SocketChannel accepted) {
+    if (waitingThreads.getAsLong() > MANY_THREADS) {
+      pause.accept(PAUSE_NANOS);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package toystore.node.overload;
+
+import java.net.SocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits how many requests each client may send in a second. A client that was silent may send the
+ * requests of one second at once.
+ *
+ * <p>The state of a client is one time: when its requests so far would have ended if they had
+ * arrived at the permitted rate (the generic cell rate algorithm of ITU-T I.371).
+ */
+public final class RequestRate {
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  /** With more clients than this, the state of silent clients is removed. */
+  private static final int MANY_CLIENTS = 10_000;
+
+  private final long nanosPerRequest;
+  private final LongSupplier clock;
+  private final Map<String, Long> ends = new ConcurrentHashMap<>();
+
+  public RequestRate(int requestsPerSecond) {
+    this(requestsPerSecond, System::nanoTime);
+  }
+
+  /**
+   * @param clock the time in nanoseconds, as {@link System#nanoTime} returns it
+   */
+  RequestRate(int requestsPerSecond, LongSupplier clock) {
+    this.nanosPerRequest = SECOND / requestsPerSecond;
+    this.clock = clock;
+  }
+
+  /** Whether a client may send a request now. */
+  public boolean permits(SocketAddress client) {
+    long now = clock.getAsLong();
+    if (ends.size() > MANY_CLIENTS) {
+      ends.values().removeIf(end -> end - now <= 0);
+    }
+    boolean[] permitted = new boolean[1];
+    var _ =
+        ends.compute(
+            ClientAddress.of(client),
+            (key, end) -> {
+              long begin = end == null || end - now < 0 ? now : end;
+              permitted[0] = begin + nanosPerRequest - now <= SECOND;
+              return permitted[0] ? begin + nanosPerRequest : begin;
+            });
+    return permitted[0];
+  }
+}

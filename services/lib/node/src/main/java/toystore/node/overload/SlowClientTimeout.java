@@ -1,0 +1,117 @@
+package toystore.node.overload;
+
+import io.helidon.webserver.CloseConnectionException;
+import io.helidon.webserver.ConnectionContext;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how long a connection has been waiting for its client to send or to receive bytes, and
+ * ends waits that are too long. Helidon 4.5.0 itself limits only the wait between two requests. A
+ * client that stopped during a request or a response would therefore keep its connection and the
+ * reserved memory forever.
+ *
+ * <p>To end a wait, this class interrupts the waiting thread, which closes the connection. The
+ * thread that ends the wait must not close the connection itself: before it closes an encrypted
+ * connection, Helidon sends a last message, and would also wait for the client.
+ */
+public final class SlowClientTimeout {
+  private static final System.Logger LOG = System.getLogger(SlowClientTimeout.class.getName());
+
+  private final ConnectionContext connection;
+
+  /** The thread that waits for the client, or null. */
+  private @Nullable Thread waiting;
+
+  private long sinceNanos;
+  private boolean ended;
+
+  public SlowClientTimeout(ConnectionContext connection) {
+    this.connection = connection;
+  }
+
+  /** Runs an operation that might have to wait for the client. */
+  public void during(Runnable operation) {
+    during(System.nanoTime(), operation);
+  }
+
+  /**
+   * Runs an operation that continues an earlier wait.
+   *
+   * @param beginNanos when the earlier wait began, as {@link System#nanoTime} returned it
+   * @throws CloseConnectionException if another thread has ended the wait
+   */
+  public void during(long beginNanos, Runnable operation) {
+    begin(beginNanos);
+    try {
+      operation.run();
+    } finally {
+      finish();
+    }
+    requireTime();
+  }
+
+  private synchronized void begin(long beginNanos) {
+    requireTime();
+    sinceNanos = beginNanos;
+    waiting = Thread.currentThread();
+  }
+
+  private synchronized void finish() {
+    waiting = null;
+    if (ended) {
+      // This thread may use a file next, and an interrupted thread would close the file.
+      var _ = Thread.interrupted();
+    }
+  }
+
+  private synchronized void requireTime() {
+    if (ended) {
+      throw new CloseConnectionException("the client was too slow");
+    }
+  }
+
+  /** Returns the duration of the current wait, or zero if the connection does not wait. */
+  public synchronized Duration duration() {
+    return waiting == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - sinceNanos);
+  }
+
+  /** Ends the current wait if it is longer than the listener allows. */
+  public synchronized void endIfTooLong() {
+    if (duration().compareTo(connection.listenerContext().config().idleConnectionTimeout()) > 0) {
+      end();
+    }
+  }
+
+  /**
+   * Closes the connection, on the thread that serves it. Helidon would do so too, but its last
+   * message to the client has no time limit.
+   */
+  public void closeConnection() {
+    synchronized (this) {
+      sinceNanos = System.nanoTime();
+      waiting = Thread.currentThread();
+      if (ended) {
+        // Closes the connection without a last message.
+        waiting.interrupt();
+      }
+    }
+    try {
+      connection.serverSocket().close();
+    } catch (UncheckedIOException e) {
+      LOG.log(Level.DEBUG, "the connection has already ended", e);
+    } finally {
+      finish();
+    }
+  }
+
+  /** Ends the current wait, and refuses all later ones. Never waits for the client. */
+  public synchronized void end() {
+    ended = true;
+    if (waiting != null) {
+      waiting.interrupt();
+    }
+  }
+}

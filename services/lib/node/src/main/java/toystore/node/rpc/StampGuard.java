@@ -1,0 +1,195 @@
+package toystore.node.rpc;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.ForwardingLog;
+import toystore.db.log.NotLeaderException;
+import toystore.db.log.ReplicatedLog;
+import toystore.node.metrics.Meters;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.message.MessageFrames;
+import toystore.protocol.message.NodeReply;
+
+/**
+ * Enforces the {@link CallStamp}s of messages at a member of a group. A message is executed at most
+ * once. It can add entries to the log only in the term of its stamp, before its caller's deadline,
+ * and until a later message shows that the caller has given it up.
+ *
+ * <p>A handler can wait for seconds before it submits a command, so the check on arrival is not
+ * enough. The service therefore uses this object as its log, and a handler submits on its own
+ * thread.
+ */
+public final class StampGuard implements ForwardingLog {
+  /** In which term and when a message was received, and when its requests reached the sender. */
+  record Receipt(long term, long timeMs, Arrivals arrivals) {}
+
+  private static final ScopedValue<Receipt> RECEIPT = ScopedValue.newInstance();
+
+  private final String node;
+  private final ReplicatedLog log;
+  private final LongSupplier nanos;
+  private final Counter outdated;
+
+  /** The message that this thread answers. */
+  private final ScopedValue<Call> answering = ScopedValue.newInstance();
+
+  // The callers of one term. Guarded by this.
+  private final Map<Long, Caller> callers = new HashMap<>();
+  private long termOfCallers = -1;
+
+  /**
+   * @param nanos a monotonic clock
+   */
+  public StampGuard(String node, ReplicatedLog log, LongSupplier nanos, MeterRegistry metrics) {
+    this.node = node;
+    this.log = log;
+    this.nanos = nanos;
+    this.outdated =
+        Meters.counter(
+            metrics,
+            "toystore.calls.outdated",
+            "Messages of other nodes that arrived too late to be executed.");
+  }
+
+  @Override
+  public ReplicatedLog log() {
+    return log;
+  }
+
+  @Override
+  public CompletableFuture<Applied> submit(byte[] command, long term) {
+    return answering.isBound() ? answering.get().submit(command, term) : log.submit(command, term);
+  }
+
+  /**
+   * Answers a message. One without a stamp is always executed.
+   *
+   * @param execute answers a message without a stamp
+   */
+  NodeReply answer(
+      MessageFrames.Request request, Function<MessageFrames.Request, NodeReply> execute) {
+    if (request.path().equals(CallStamp.TERM_PATH)) {
+      return time();
+    }
+    if (!request.path().startsWith(CallStamp.PREFIX)) {
+      return execute.apply(request);
+    }
+    ByteBuffer in = ByteBuffer.wrap(request.body());
+    String path = request.path().substring(CallStamp.PREFIX.length());
+    Arrivals arrivals = Arrivals.NONE;
+    Call call;
+    try {
+      call = new Call(CallStamp.read(in));
+      if (path.startsWith(Arrivals.PREFIX)) {
+        path = path.substring(Arrivals.PREFIX.length());
+        arrivals = Arrivals.read(in);
+      }
+    } catch (BufferUnderflowException _) {
+      return MessageDispatcher.refusal(new ApiProblem(400, "the stamp is truncated"), null);
+    }
+    Caller caller = caller(call.stamp);
+    if (caller == null || !caller.admits(call) || call.hasExpired()) {
+      outdated.increment();
+      return MessageDispatcher.refusal(
+          new ApiProblem(CallStamp.OUTDATED, "the message is outdated"), null);
+    }
+    var inner =
+        new MessageFrames.Request(
+            path, Arrays.copyOfRange(request.body(), in.position(), in.limit()));
+    return ScopedValue.where(answering, call)
+        .where(RECEIPT, new Receipt(call.stamp.term(), nowMs(), arrivals))
+        .call(() -> execute.apply(inner));
+  }
+
+  /** That of the message that this thread answers, or null if it has no stamp. */
+  static @Nullable Receipt receipt() {
+    return RECEIPT.isBound() ? RECEIPT.get() : null;
+  }
+
+  private NodeReply time() {
+    // In the other sequence, the term could be one that this member has yet to win. A message with
+    // that term could take effect after a refusal by the present leader.
+    long term = log.status().term();
+    if (log.leads()) {
+      return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs()).encode(), null);
+    }
+    String leader = log.status().leader();
+    return MessageDispatcher.refusal(
+        new ApiProblem(421, node + " does not lead"), node.equals(leader) ? null : leader);
+  }
+
+  private long nowMs() {
+    return NANOSECONDS.toMillis(nanos.getAsLong());
+  }
+
+  /** Returns null if the stamp is for another term. */
+  private synchronized @Nullable Caller caller(CallStamp stamp) {
+    long term = log.status().term();
+    if (term != termOfCallers) {
+      termOfCallers = term;
+      callers.clear();
+    }
+    return stamp.term() == term ? callers.computeIfAbsent(stamp.caller(), _ -> new Caller()) : null;
+  }
+
+  /** What the newest message of one caller has said about its others. */
+  private static final class Caller {
+    private final Set<Long> awaited = new HashSet<>();
+    private final Map<Long, Call> admitted = new HashMap<>();
+    private long newest;
+
+    /** When this method returns, no message that the caller has given up can submit a command. */
+    synchronized boolean admits(Call call) {
+      long number = call.stamp.number();
+      if (number > newest) {
+        newest = number;
+        awaited.clear();
+        awaited.addAll(call.stamp.awaited());
+        awaited.add(number);
+        admitted.values().stream()
+            .filter(earlier -> !awaited.contains(earlier.stamp.number()))
+            .forEach(Call::revoke);
+        admitted.keySet().retainAll(awaited);
+      }
+      return awaited.contains(number) && admitted.putIfAbsent(number, call) == null;
+    }
+  }
+
+  /** A message that has arrived. */
+  private final class Call {
+    final CallStamp stamp;
+    private boolean revoked;
+
+    Call(CallStamp stamp) {
+      this.stamp = stamp;
+    }
+
+    boolean hasExpired() {
+      return nowMs() > stamp.expiresMs();
+    }
+
+    /** Waits for a submission in progress, so that its entry precedes those of a repetition. */
+    synchronized void revoke() {
+      revoked = true;
+    }
+
+    synchronized CompletableFuture<Applied> submit(byte[] command, long term) {
+      return revoked || hasExpired() || (term != ANY_TERM && term != stamp.term())
+          ? CompletableFuture.failedFuture(new NotLeaderException(null))
+          : log.submit(command, stamp.term());
+    }
+  }
+}
