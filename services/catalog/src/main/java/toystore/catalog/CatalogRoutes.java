@@ -198,7 +198,7 @@ final class CatalogRoutes {
   }
 
   private ProductReadRequest.Answers productReads(ProductReadRequest reads) throws Exception {
-    var _ = service.proof().by(this::confirmLeadership);
+    var _ = service.confirmed().by(this::confirmLeadership);
     List<ProductReadRequest.Answer> answers = reads.names().stream().map(views::read).toList();
     answers.forEach(answer -> logRead(answer.product()));
     return new ProductReadRequest.Answers(answers);
@@ -277,7 +277,7 @@ final class CatalogRoutes {
 
   private CacheLeaseMessages.Grant lease(CacheLeaseMessages.Renewal renewal) throws Exception {
     opening.awaitOpen(timeout);
-    Duration deduction = service.proof().leaseDeduction(cache, this::confirmLeadership);
+    Duration deduction = service.confirmed().leaseDeduction(cache, this::confirmLeadership);
     return sessions.renew(renewal, deduction);
   }
 

@@ -83,7 +83,7 @@ final class CatalogService {
    */
   private final ReentrantLock following = new ReentrantLock();
 
-  private final LeadershipProof proof = new LeadershipProof(Ticker.systemTicker());
+  private final ConfirmedLeadership confirmed = new ConfirmedLeadership(Ticker.systemTicker());
   private final UpgradeGate gate = new UpgradeGate();
   private final AtomicInteger toldLevel = new AtomicInteger(FeatureLevel.CHECKOUTS);
 
@@ -154,7 +154,7 @@ final class CatalogService {
     Set<String> expected = expectedToChange(batch.holds());
     if (expected.isEmpty() && batch.report().isEmpty() && !batch.holds().isEmpty()) {
       CatalogCommand.Result refused =
-          proof.by(() -> refuse(() -> state.holds().refusals(batch.holds())));
+          confirmed.by(() -> refuse(() -> state.holds().refusals(batch.holds())));
       if (refused != null) {
         return refused;
       }
@@ -165,8 +165,8 @@ final class CatalogService {
         expected);
   }
 
-  LeadershipProof proof() {
-    return proof;
+  ConfirmedLeadership confirmed() {
+    return confirmed;
   }
 
   /**
@@ -244,9 +244,10 @@ final class CatalogService {
       CatalogCommand.Result result = null;
       if (!holds.isEmpty()) {
         clock.advance();
-        // The first look is only a forecast, which spares other batches the proof of leadership.
+        // The first look is only a forecast, which spares other batches the confirmation of
+        // leadership.
         if (released.isEmpty() && state.holds().refusals(moves, holds) != null) {
-          result = proof.by(() -> refuse(() -> state.holds().refusals(moves, holds)));
+          result = confirmed.by(() -> refuse(() -> state.holds().refusals(moves, holds)));
         }
       }
       // Without an entry, no move is published beyond those that the sender knows of.
@@ -383,7 +384,7 @@ final class CatalogService {
    */
   private CatalogCommand.Result commit(CatalogCommand command, Set<String> announced)
       throws Exception {
-    return proof.by(() -> commitAndPublish(command, announced));
+    return confirmed.by(() -> commitAndPublish(command, announced));
   }
 
   private CatalogCommand.Result commitAndPublish(CatalogCommand command, Set<String> announced)

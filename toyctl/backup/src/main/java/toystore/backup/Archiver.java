@@ -172,7 +172,7 @@ public record Archiver(
     Node leader = fence().leader();
     ArchivedOrders archived = client.archived(leader, timeout);
     List<LoggedOrder> firstKept = client.log(leader, archived.count() - 1, 1, timeout).orders();
-    ArchiveProof.require(archive, archived, firstKept, onOrder);
+    ArchiveContinuity.require(archive, archived, firstKept, onOrder);
     return archived.count();
   }
 

@@ -177,7 +177,7 @@ public final class BackupCreator {
             BackupFiles.writeProducts(target, products, stock.appliedIndex()),
             changes,
             BackupFiles.writeSettings(target, BackupSettings.text(original, warnings))));
-    return writer.prove();
+    return writer.verify();
   }
 
   /**

@@ -42,7 +42,7 @@ public record BackupRetention(
       List<BackupFiles> others = candidates(created.manifest().store());
       // Another process may have deleted the new backup since it was created.
       if (others.removeIf(backup -> backup.directory().equals(created.directory()))) {
-        var _ = deleteBefore(created, others, new BackupProof());
+        var _ = deleteBefore(created, others, new BackupIntegrity());
       }
     }
   }
@@ -54,10 +54,10 @@ public record BackupRetention(
       List<BackupFiles> own =
           new StoreHistory(client, timeout)
               .ancestors(candidates(config.cluster()), config.nodes(Role.ORDER));
-      BackupProof proof = new BackupProof();
+      BackupIntegrity integrity = new BackupIntegrity();
       for (int i = own.size() - 1; i > 0; i--) {
-        if (isIntact(own.get(i), proof)) {
-          return deleteBefore(own.get(i), own.subList(0, i), proof);
+        if (isIntact(own.get(i), integrity)) {
+          return deleteBefore(own.get(i), own.subList(0, i), integrity);
         }
       }
       return false;
@@ -73,8 +73,8 @@ public record BackupRetention(
     return all;
   }
 
-  private boolean deleteBefore(BackupFiles newest, List<BackupFiles> others, BackupProof proof)
-      throws IOException {
+  private boolean deleteBefore(
+      BackupFiles newest, List<BackupFiles> others, BackupIntegrity integrity) throws IOException {
     List<Moment> ends = new ArrayList<>();
     for (BackupFiles other : others) {
       ends.add(new Pieces(directory, other).newest());
@@ -87,7 +87,7 @@ public record BackupRetention(
       if (!doomed.isEmpty() && intact < minimum) {
         // A damaged one stays too, because the fault may be that of a share, and pass.
         doomed.remove(backup);
-        intact += isIntact(backup, proof) ? 1 : 0;
+        intact += isIntact(backup, integrity) ? 1 : 0;
       }
     }
     for (BackupFiles backup : doomed) {
@@ -119,12 +119,12 @@ public record BackupRetention(
     return expired;
   }
 
-  private boolean isIntact(BackupFiles backup, BackupProof proof) {
+  private boolean isIntact(BackupFiles backup, BackupIntegrity integrity) {
     try {
-      proof.require(directory.fetch(backup));
+      integrity.require(directory.fetch(backup));
       return true;
     } catch (IOException e) {
-      directory.warnings().accept(BackupProof.damaged(backup, e));
+      directory.warnings().accept(BackupIntegrity.damaged(backup, e));
       return false;
     }
   }

@@ -34,7 +34,7 @@ final class BackupUpkeep implements AutoCloseable {
           Thread.ofPlatform().daemon().name("backup-upkeep").factory());
 
   /** Up to this moment, a backup has been read back. */
-  private volatile @Nullable Moment proved;
+  private volatile @Nullable Moment verified;
 
   private Future<?> running = CompletableFuture.completedFuture(null);
   private Deadline next = Deadline.in(Duration.ZERO);
@@ -56,7 +56,7 @@ final class BackupUpkeep implements AutoCloseable {
 
   /** Spares the reading of a backup that was checked when it was made. */
   void trust(BackupFiles created) {
-    proved = Moment.of(created);
+    verified = Moment.of(created);
   }
 
   void makeDue() {
@@ -90,9 +90,9 @@ final class BackupUpkeep implements AutoCloseable {
       try {
         place.target().fetch(place.path().resolve(name).resolve(BackupFiles.MANIFEST));
         BackupFiles backup = BackupFiles.open(place.path().resolve(name));
-        Moment checked = proved;
+        Moment checked = verified;
         if (joins || checked == null || !checked.backup().manifest().equals(backup.manifest())) {
-          BackupProof.requireUnchanged(place.fetch(backup));
+          BackupIntegrity.requireUnchanged(place.fetch(backup));
           checked = Moment.of(backup);
         }
         moment = new Pieces(place, backup).checkAfter(checked, piece);
@@ -109,7 +109,7 @@ final class BackupUpkeep implements AutoCloseable {
         }
         return;
       }
-      proved = moment;
+      verified = moment;
       if (joins) {
         surroundings.join(place, () -> PieceJoin.intoBase(place, moment, limits.rowsPerFile()));
         onJoined.run();

@@ -21,7 +21,7 @@ import toystore.protocol.message.OrderHead;
 
 /** Writes the orders, the records and the manifest of a new backup, and reads them back. */
 final class BackupWriter {
-  private final BackupProof proof = new BackupProof();
+  private final BackupIntegrity integrity = new BackupIntegrity();
   private final Map<String, Path> reused = new HashMap<>();
   private final Path target;
   private final int rowsPerFile;
@@ -77,17 +77,18 @@ final class BackupWriter {
       RowKind kind, long all, List<BackupFiles> earlier, RowCopy.NewFile file)
       throws IOException, InterruptedException {
     RowCopy.Copied copied =
-        new RowCopy(kind, target, rowsPerFile, proof, warnings).copy(all, earlier, file);
+        new RowCopy(kind, target, rowsPerFile, integrity, warnings).copy(all, earlier, file);
     reused.putAll(copied.reused());
     return copied;
   }
 
   /**
-   * Proves the backup, which has its manifest. Returns what a {@link BackupDirectory.Writer} does.
+   * Verifies the backup, which has its manifest. Returns what a {@link BackupDirectory.Writer}
+   * does.
    */
-  Map<String, Path> prove() throws IOException {
+  Map<String, Path> verify() throws IOException {
     BackupFiles written = BackupFiles.open(target);
-    proof.require(written);
+    integrity.require(written);
     CatalogCheck.comparePrices(written, warnings);
     return reused;
   }

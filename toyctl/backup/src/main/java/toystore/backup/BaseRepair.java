@@ -72,7 +72,7 @@ final class BaseRepair implements PieceFile.Sink {
     }
     PieceFile.Header first = requireNonNull(piece.first);
     try {
-      BackupProof.requireUnchanged(base);
+      BackupIntegrity.requireUnchanged(base);
       if (first.whole() && !first.before().equals(Moment.of(base).state())) {
         throw new IOException(BackupFiles.MANIFEST + " does not fit the first piece");
       }
@@ -84,7 +84,9 @@ final class BaseRepair implements PieceFile.Sink {
           directory
               .warnings()
               .accept(
-                  BackupProof.damaged(base, damage) + "; its rows were taken from " + donor.name());
+                  BackupIntegrity.damaged(base, damage)
+                      + "; its rows were taken from "
+                      + donor.name());
           return repaired;
         }
       }

@@ -153,7 +153,7 @@ public record DroppedSales(
         }
       } catch (IOException e) {
         if (!known) {
-          doubts.add(BackupProof.damaged(base, e));
+          doubts.add(BackupIntegrity.damaged(base, e));
         }
       }
     }

@@ -161,7 +161,7 @@ final class PieceJoin implements PieceFile.Sink {
               writer.records(moment.head().records(), earlier).files(),
               new BackupWriter.Rest(
                   stated.store(), stated.products(), stated.changes(), stated.settings()));
-          return writer.prove();
+          return writer.verify();
         });
   }
 

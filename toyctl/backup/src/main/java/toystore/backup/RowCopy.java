@@ -33,7 +33,7 @@ final class RowCopy {
   private final RowKind kind;
   private final Path target;
   private final int rowsPerFile;
-  private final BackupProof proof;
+  private final BackupIntegrity integrity;
   private final Consumer<String> warnings;
   private final List<BackupManifest.OrderFile> files = new ArrayList<>();
   private final Map<String, Units> units = new HashMap<>();
@@ -54,11 +54,15 @@ final class RowCopy {
    * @param rowsPerFile the number of rows in each file except the last one
    */
   RowCopy(
-      RowKind kind, Path target, int rowsPerFile, BackupProof proof, Consumer<String> warnings) {
+      RowKind kind,
+      Path target,
+      int rowsPerFile,
+      BackupIntegrity integrity,
+      Consumer<String> warnings) {
     this.kind = kind;
     this.target = target;
     this.rowsPerFile = rowsPerFile;
-    this.proof = proof;
+    this.integrity = integrity;
     this.warnings = warnings;
   }
 
@@ -101,7 +105,7 @@ final class RowCopy {
             Object key = Files.readAttributes(copy.path(), BasicFileAttributes.class).fileKey();
             copies.putIfAbsent(key == null ? copy.path() : key, copy);
           } catch (IOException e) {
-            warnings.accept(BackupProof.damaged(backup, e));
+            warnings.accept(BackupIntegrity.damaged(backup, e));
           }
         }
       }
@@ -119,9 +123,9 @@ final class RowCopy {
       Earlier copy = copies.get(newest ? 0 : i);
       RowKind.Span span;
       try {
-        span = proof.read(kind, copy.backup(), copy.file(), hash);
+        span = integrity.read(kind, copy.backup(), copy.file(), hash);
       } catch (IOException e) {
-        warnings.accept(BackupProof.damaged(copy.backup(), e));
+        warnings.accept(BackupIntegrity.damaged(copy.backup(), e));
         continue;
       }
       Path to = target.resolve(copy.file().name());

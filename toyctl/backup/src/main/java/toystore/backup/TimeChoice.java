@@ -29,7 +29,7 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
     }
     try {
       BackupFiles later = PieceJoin.open(directory, next);
-      BackupProof.requireUnchanged(later);
+      BackupIntegrity.requireUnchanged(later);
       BackupFiles before =
           continues(later, last.moment())
               ? last.files()

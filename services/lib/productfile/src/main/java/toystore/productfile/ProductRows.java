@@ -281,8 +281,8 @@ final class ProductRows {
     boolean pool = Boolean.TRUE.equals(cells.optional(TermsColumns.IS_POOL, TermsColumns::yesOrNo));
     boolean lacksNumber = cells.text(PRICE).isEmpty() || cells.text(QUANTITY).isEmpty();
     // The totals of an export include rows that are left out, so no sum can prove them.
-    boolean lacksProof = lacksNumber || (shop != null && !written.startsWith("'"));
-    requireNoTotals(!pool && lacksProof && TotalsRows.isWordForTotal(written), written);
+    boolean isDoubtful = lacksNumber || (shop != null && !written.startsWith("'"));
+    requireNoTotals(!pool && isDoubtful && TotalsRows.isWordForTotal(written), written);
     Price price =
         cells.value(
             PRICE,

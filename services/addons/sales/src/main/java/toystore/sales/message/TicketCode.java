@@ -11,23 +11,23 @@ import toystore.protocol.api.ApiException;
  * with the length of the unit, the unit, and the order's number. So a code finds its ticket without
  * an index. It has 16 to 26 characters, and printed tickets depend on this form.
  *
- * @param proof the first 13 characters, which are 65 bits
+ * @param signature the first 13 characters, which are 65 bits
  */
-public record TicketCode(String proof, long order, int unit) {
+public record TicketCode(String signature, long order, int unit) {
   private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
   private static final int BITS = 5;
-  private static final int PROOF_LENGTH = 13;
+  private static final int SIGNATURE_LENGTH = 13;
   private static final int MAX_UNIT_LENGTH = 4;
   private static final int MAX_ORDER_LENGTH = 8;
 
-  /** The code whose proof is the beginning of these bytes. */
+  /** The code whose signature is the beginning of these bytes. */
   public static TicketCode of(byte[] mac, long order, int unit) {
     BigInteger bits = new BigInteger(1, mac);
-    StringBuilder proof = new StringBuilder();
-    for (int i = 1; i <= PROOF_LENGTH; i++) {
-      proof.append(digit(bits.shiftRight(Byte.SIZE * mac.length - BITS * i).intValue()));
+    StringBuilder signature = new StringBuilder();
+    for (int i = 1; i <= SIGNATURE_LENGTH; i++) {
+      signature.append(digit(bits.shiftRight(Byte.SIZE * mac.length - BITS * i).intValue()));
     }
-    return new TicketCode(proof.toString(), order, unit);
+    return new TicketCode(signature.toString(), order, unit);
   }
 
   /**
@@ -37,8 +37,9 @@ public record TicketCode(String proof, long order, int unit) {
    */
   public static TicketCode parse(String text) {
     String code = normalized(text);
-    int unitAt = PROOF_LENGTH + 1;
-    int orderAt = code.length() > unitAt ? unitAt + DIGITS.indexOf(code.charAt(PROOF_LENGTH)) : 0;
+    int unitAt = SIGNATURE_LENGTH + 1;
+    int orderAt =
+        code.length() > unitAt ? unitAt + DIGITS.indexOf(code.charAt(SIGNATURE_LENGTH)) : 0;
     if (orderAt <= unitAt
         || orderAt > unitAt + MAX_UNIT_LENGTH
         || code.length() <= orderAt
@@ -47,7 +48,7 @@ public record TicketCode(String proof, long order, int unit) {
     }
     TicketCode read =
         new TicketCode(
-            code.substring(0, PROOF_LENGTH),
+            code.substring(0, SIGNATURE_LENGTH),
             number(code.substring(orderAt)),
             (int) number(code.substring(unitAt, orderAt)));
     // A zero before a number would give the ticket a second code.
@@ -97,15 +98,15 @@ public record TicketCode(String proof, long order, int unit) {
   /** The code as the API shows it. */
   public String text() {
     String ofUnit = digits(unit);
-    return proof + digit(ofUnit.length()) + ofUnit + digits(order);
+    return signature + digit(ofUnit.length()) + ofUnit + digits(order);
   }
 
-  /** Compares in constant time, so that the time of a refusal reveals no part of a proof. */
+  /** Compares in constant time, so that the time of a refusal reveals no part of a signature. */
   public boolean matches(TicketCode other) {
     return MessageDigest.isEqual(text().getBytes(UTF_8), other.text().getBytes(UTF_8));
   }
 
-  /** Leaves the proof out, because whoever reads a log must not get in with it. */
+  /** Leaves the signature out, because whoever reads a log must not get in with it. */
   @Override
   public String toString() {
     return "ticket " + unit + " of order " + order;

@@ -32,7 +32,7 @@ class TicketCodeTest {
 
         assertThat(code.text()).matches("[0-9A-HJKMNP-TV-Z]{16,26}");
         assertThat(TicketCode.parse(code.text())).isEqualTo(code);
-        assertThat(code.toString()).doesNotContain(code.proof());
+        assertThat(code.toString()).doesNotContain(code.signature());
       }
     }
   }
@@ -40,14 +40,14 @@ class TicketCodeTest {
   @Test
   @DisplayName("Each of the first 65 bits changes the code, also if the bytes begin with zeros")
   void has65Bits() {
-    Set<String> proofs = new HashSet<>();
+    Set<String> signatures = new HashSet<>();
     for (int bit = 0; bit < 72; bit++) {
       byte[] mac = new byte[32];
       mac[bit / 8] = (byte) (0x80 >>> (bit % 8));
-      proofs.add(TicketCode.of(mac, 0, 1).proof());
+      signatures.add(TicketCode.of(mac, 0, 1).signature());
     }
 
-    assertThat(proofs).hasSize(66).contains("0000000000000");
+    assertThat(signatures).hasSize(66).contains("0000000000000");
   }
 
   @ParameterizedTest

@@ -27,8 +27,8 @@ import toystore.protocol.message.CacheLeaseMessages;
  *
  * <ol>
  *   <li>After each third of the lease time, the front end reads its clock and asks for a lease.
- *   <li>The catalog proves that it leads ({@code LeadershipProof}), and grants the lease. If it
- *       does not know the session, it answers not continued.
+ *   <li>The catalog confirms that it leads ({@code ConfirmedLeadership}), and grants the lease. If
+ *       it does not know the session, it answers not continued.
  *   <li>For the front end, the lease runs from the time of step 1, less {@code
  *       cache.drift-allowance}. After not continued, it drops its cache and begins another session.
  *   <li>The catalog extends no lease of a session that has left an invalidation unanswered for a
@@ -130,16 +130,17 @@ public class CacheSessions {
    * renewals but cannot receive invalidations therefore delays purchases only once, by little more
    * than one lease.
    *
-   * <p>Call this only if this catalog has proved that it leads. A deposed catalog must not extend a
-   * lease, even before it learns that it is deposed: its successor waits for one lease only,
-   * counted from the time at which the successor began to lead.
+   * <p>Call this only if this catalog has confirmed that it leads. A deposed catalog must not
+   * extend a lease, even before it learns that it is deposed: its successor waits for one lease
+   * only, counted from the time at which the successor began to lead.
    *
-   * @param proofAge how long before the arrival of the request the proof began, at most
+   * @param confirmationAge how long before the arrival of the request the confirmation began, at
+   *     most
    */
   public synchronized CacheLeaseMessages.Grant renew(
-      CacheLeaseMessages.Renewal renewal, Duration proofAge) {
+      CacheLeaseMessages.Renewal renewal, Duration confirmationAge) {
     long now = ticker.read();
-    Duration length = lease.minus(proofAge);
+    Duration length = lease.minus(confirmationAge);
     GrantedSession session = sessions.get(renewal.session());
     if (session == null) {
       if (!open || renewal.catalog() != null || hasEnded(renewal.session())) {

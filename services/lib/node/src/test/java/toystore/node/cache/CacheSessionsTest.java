@@ -61,8 +61,8 @@ class CacheSessionsTest {
   }
 
   @Test
-  @DisplayName("The front end's lease is shorter by the age of the proof of leadership")
-  void anOlderProofShortensTheGrant() {
+  @DisplayName("The front end's lease is shorter by the age of the confirmed leadership")
+  void anOlderConfirmationShortensTheGrant() {
     for (UUID known : Arrays.asList(null, catalog)) {
       var renewal = new CacheLeaseMessages.Renewal(id, "http://front", known);
       assertThat(granted(sessions.renew(renewal, Duration.ofNanos(99_000_001))))

@@ -11,7 +11,9 @@ public record OrderHead(
   /** The leader's route. With {@link #GLANCE}, the answer can be a little old. */
   public static final String PATH = "/head";
 
-  /** This parameter spares a leader the proof that it leads, which Ratis writes to its log. */
+  /**
+   * This parameter spares a leader the confirmation that it leads, which Ratis writes to its log.
+   */
   public static final String GLANCE = "glance";
 
   /** Whether both have the same orders and records. */

@@ -281,17 +281,17 @@ class TicketServiceTest {
   }
 
   @Test
-  @DisplayName("A proof fits no other ticket, and an archived order has none")
+  @DisplayName("A signature fits no other ticket, and an archived order has none")
   void unknownCodes() throws Exception {
     TicketCode pass = code(0, 1);
-    String proof = pass.proof();
+    String signature = pass.signature();
 
     assertThat(
             answers(
-                admit(new TicketCode(proof, 0, 2), "Friday"),
-                admit(new TicketCode(proof, 0, 3), "Friday"),
-                admit(new TicketCode(proof, 1, 1), "Poster"),
-                admit(new TicketCode(proof, 9, 1), "Friday"),
+                admit(new TicketCode(signature, 0, 2), "Friday"),
+                admit(new TicketCode(signature, 0, 3), "Friday"),
+                admit(new TicketCode(signature, 1, 1), "Poster"),
+                admit(new TicketCode(signature, 9, 1), "Friday"),
                 replace(0, 3),
                 replace(9, 1),
                 admit(pass, "Friday")))
@@ -407,7 +407,7 @@ class TicketServiceTest {
             "\"amount\":20.00,\"pay_back\":false,\"once\":\"rain\"",
             "\"units\":[2]",
             "\"by\":\"office\"")
-        .doesNotContain(pass.proof(), code(0, 1).proof());
+        .doesNotContain(pass.signature(), code(0, 1).signature());
   }
 
   private List<FeedEvent> events(FeedView view, String after) {

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 import toystore.db.log.NotLeaderException;
 import toystore.settings.CacheSettings;
 
-class LeadershipProofTest {
+class ConfirmedLeadershipTest {
   private static final CacheSettings LEASE = lease(400);
 
   private long now;
-  private int proofs;
-  private final LeadershipProof proof = new LeadershipProof(() -> now * 1_000_000);
+  private int confirmations;
+  private final ConfirmedLeadership confirmed = new ConfirmedLeadership(() -> now * 1_000_000);
 
   private static CacheSettings lease(long ms) {
     return new CacheSettings(true, 8, Duration.ofMillis(ms), Duration.ofMillis(50), false);
@@ -27,7 +27,7 @@ class LeadershipProofTest {
     for (long leaseMs : new long[] {100, 150, 300, 1_000}) {
       CacheSettings cache = lease(leaseMs);
       for (long end = now + leaseMs; now < end; now++) {
-        Duration deduction = proof.leaseDeduction(cache, () -> true);
+        Duration deduction = confirmed.leaseDeduction(cache, () -> true);
         assertThat(cache.lease().minus(cache.driftAllowance()).minus(deduction))
             .isGreaterThan(cache.lease().dividedBy(3));
       }
@@ -35,34 +35,35 @@ class LeadershipProofTest {
   }
 
   private long deduction() throws Exception {
-    return proof.leaseDeduction(LEASE, () -> ++proofs).toMillis();
+    return confirmed.leaseDeduction(LEASE, () -> ++confirmations).toMillis();
   }
 
   @Test
-  @DisplayName("A lease counts from the beginning of a recent proof, and an old proof is repeated")
-  void recentProofShortensTheLease() throws Exception {
+  @DisplayName(
+      "A lease counts from the beginning of a recent confirmation, and an old one is repeated")
+  void recentConfirmationShortensTheLease() throws Exception {
     assertThat(deduction()).isZero();
-    assertThat(proofs).isOne();
+    assertThat(confirmations).isOne();
 
     now = 1_000;
-    var _ = proof.by(() -> now += 60);
+    var _ = confirmed.by(() -> now += 60);
     assertThat(deduction()).isEqualTo(60);
-    assertThat(proofs).isOne();
+    assertThat(confirmations).isOne();
 
     now = 1_100;
     assertThat(deduction()).isZero();
-    assertThat(proofs).isEqualTo(2);
+    assertThat(confirmations).isEqualTo(2);
   }
 
   @Test
   @DisplayName("A failed action proves nothing")
-  void failureIsNoProof() {
+  void failureConfirmsNothing() {
     Callable<Object> deposed =
         () -> {
           throw new NotLeaderException("catalog-2");
         };
-    assertThatThrownBy(() -> proof.by(deposed)).isInstanceOf(NotLeaderException.class);
-    assertThatThrownBy(() -> proof.leaseDeduction(LEASE, deposed))
+    assertThatThrownBy(() -> confirmed.by(deposed)).isInstanceOf(NotLeaderException.class);
+    assertThatThrownBy(() -> confirmed.leaseDeduction(LEASE, deposed))
         .isInstanceOf(NotLeaderException.class);
   }
 }

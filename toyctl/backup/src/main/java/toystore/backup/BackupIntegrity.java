@@ -12,14 +12,14 @@ import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.OrderHead;
 
 /**
- * Reads a backup as a restore does, without starting a store. The hash of a file is no proof,
+ * Reads a backup as a restore does, without starting a store. The hash of a file is not enough,
  * because release 1.2.0 wrote damaged orders into files with right hashes.
  */
-final class BackupProof {
+final class BackupIntegrity {
   private record Link(String hashBefore, BackupManifest.OrderFile file) {}
 
-  /** The last running hash in each proved file. Another copy of it needs only its SHA-256. */
-  private final Map<Link, String> proved = new HashMap<>();
+  /** The last running hash in each verified file. Another copy of it needs only its SHA-256. */
+  private final Map<Link, String> verified = new HashMap<>();
 
   /** Throws an exception that names the first missing or damaged part. */
   void require(BackupFiles backup) throws IOException {
@@ -34,7 +34,7 @@ final class BackupProof {
     String hash = RunningHash.START;
     long count = 0;
     for (BackupManifest.OrderFile file : kind.files(backup.manifest())) {
-      String known = proved.get(new Link(hash, file));
+      String known = verified.get(new Link(hash, file));
       hash = known != null && backup.isIntact(file) ? known : read(kind, backup, file, hash).hash();
       count += file.count();
     }
@@ -54,7 +54,7 @@ final class BackupProof {
     requireRows(RowKind.RECORDS, backup, head.records(), head.recordHash());
   }
 
-  /** Checks only the hashes of the files, which is enough for a backup that was once proved. */
+  /** Checks only the hashes of the files, which is enough for a backup that was once verified. */
   static void requireUnchanged(BackupFiles backup) throws IOException {
     for (BackupManifest.OrderFile file : RowKind.allFiles(backup.manifest())) {
       requireIntact(backup, file);
@@ -77,11 +77,11 @@ final class BackupProof {
       throws IOException {
     requireIntact(backup, file);
     RowKind.Span span = kind.read(backup, file, hashBefore);
-    proved.put(new Link(hashBefore, file), span.hash());
+    verified.put(new Link(hashBefore, file), span.hash());
     return span;
   }
 
-  /** The warning about a backup whose proof has failed. */
+  /** The warning about a backup that is not intact. */
   static String damaged(BackupFiles backup, IOException e) {
     return "the backup " + backup.directory() + " is damaged: " + FailureText.reasonWithPath(e);
   }

@@ -14,11 +14,11 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Proves that an archive and a store together contain every order. The running hash must lead from
+ * Checks that an archive and a store together contain every order. The running hash must lead from
  * order 0 through the files of the archive to the first order that the store still has.
  */
-public final class ArchiveProof {
-  private ArchiveProof() {}
+public final class ArchiveContinuity {
+  private ArchiveContinuity() {}
 
   /**
    * Reads all files of an archive, and compares them with a replica.
@@ -26,7 +26,7 @@ public final class ArchiveProof {
    * @param archived what the replica knows about the orders that it has dropped
    * @param firstKept the first order that the replica has, or no order if it has none
    * @param onOrder receives each order of the archive after its hash was checked
-   * @throws ToyctlException if the proof fails
+   * @throws ToyctlException if the check fails
    */
   public static void require(
       BackupFiles archive,
@@ -65,7 +65,7 @@ public final class ArchiveProof {
         throw new IOException(file.name() + " was changed or deleted");
       }
     }
-    new BackupProof().requireCatalog(archive);
+    new BackupIntegrity().requireCatalog(archive);
   }
 
   private static void readOrders(

@@ -22,7 +22,7 @@ import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 
 /** The store has six orders of one piece each, and has dropped the first four. */
-class ArchiveProofTest {
+class ArchiveContinuityTest {
   @TempDir private Path directory = Path.of("");
   private final List<LoggedOrder> orders = new ArrayList<>();
 
@@ -44,7 +44,7 @@ class ArchiveProofTest {
     return new ArchivedOrders(4, orders.get(lastOrder).hash(), 0, Map.of("Tux", pieces));
   }
 
-  /** Writes an archive whose manifest matches its files, and returns the orders of the proof. */
+  /** Writes an archive whose manifest matches its files, and returns the orders of the check. */
   private List<LoggedOrder> prove(
       List<LoggedOrder> archive, ArchivedOrders dropped, LoggedOrder firstKept) throws IOException {
     try (OrderFileWriter file = new OrderFileWriter(directory, 0)) {
@@ -63,18 +63,18 @@ class ArchiveProofTest {
               ChangesFile.write(directory, _ -> List.of())));
     }
     List<LoggedOrder> read = new ArrayList<>();
-    ArchiveProof.require(BackupFiles.open(directory), dropped, List.of(firstKept), read::add);
+    ArchiveContinuity.require(BackupFiles.open(directory), dropped, List.of(firstKept), read::add);
     return read;
   }
 
   @Test
-  @DisplayName("The proof leads from order 0 through the archive to the first order of the store")
+  @DisplayName("The check leads from order 0 through the archive to the first order of the store")
   void acceptsACompleteArchive() throws IOException {
     assertThat(prove(orders, dropped(3, 4), orders.get(4))).isEqualTo(orders);
   }
 
   @Test
-  @DisplayName("The proof fails if an order of the archive was changed or removed")
+  @DisplayName("The check fails if an order of the archive was changed or removed")
   void rejectsAChangedArchive() {
     List<LoggedOrder> changed = new ArrayList<>(orders);
     changed.set(1, order(1, 1, orders.get(1).hash()));
@@ -89,7 +89,7 @@ class ArchiveProofTest {
   }
 
   @Test
-  @DisplayName("The proof fails if the store does not continue the archive")
+  @DisplayName("The check fails if the store does not continue the archive")
   void rejectsAnotherStore() {
     assertThatThrownBy(() -> prove(orders, dropped(2, 4), orders.get(4)))
         .hasMessageContaining("not those that the store has dropped");

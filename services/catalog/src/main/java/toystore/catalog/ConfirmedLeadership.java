@@ -10,14 +10,14 @@ import toystore.settings.CacheSettings;
 
 /**
  * The latest time at which no other catalog had taken over. A successor waits for one lease from
- * its start, so a lease that counts from this time needs no new proof, which would cost a round
- * among the replicas. Thread-safe.
+ * its start, so a lease that counts from this time needs no new confirmation, which would cost a
+ * round among the replicas. Thread-safe.
  */
-final class LeadershipProof {
+final class ConfirmedLeadership {
   private final Ticker ticker;
-  private @Nullable Long provenNanos;
+  private @Nullable Long confirmedNanos;
 
-  LeadershipProof(Ticker ticker) {
+  ConfirmedLeadership(Ticker ticker) {
     this.ticker = ticker;
   }
 
@@ -28,8 +28,8 @@ final class LeadershipProof {
     long begunNanos = ticker.read();
     T result = action.call();
     synchronized (this) {
-      if (provenNanos == null || begunNanos - provenNanos > 0) {
-        provenNanos = begunNanos;
+      if (confirmedNanos == null || begunNanos - confirmedNanos > 0) {
+        confirmedNanos = begunNanos;
       }
     }
     return result;
@@ -38,14 +38,14 @@ final class LeadershipProof {
   /**
    * Returns how much shorter than usual a lease must be whose request arrived before this call.
    *
-   * @param prove runs unless the last proof is recent
+   * @param confirm runs unless the last confirmation is recent
    */
-  Duration leaseDeduction(CacheSettings cache, Callable<?> prove) throws Exception {
+  Duration leaseDeduction(CacheSettings cache, Callable<?> confirm) throws Exception {
     Duration age = age();
     if (age != null && age.compareTo(maxAge(cache)) < 0) {
       return age;
     }
-    var _ = by(prove);
+    var _ = by(confirm);
     return Duration.ZERO;
   }
 
@@ -59,6 +59,6 @@ final class LeadershipProof {
   }
 
   private synchronized @Nullable Duration age() {
-    return provenNanos == null ? null : Duration.ofNanos(ticker.read() - provenNanos);
+    return confirmedNanos == null ? null : Duration.ofNanos(ticker.read() - confirmedNanos);
   }
 }
