@@ -8,7 +8,7 @@ import toystore.catalog.product.SizeCheck;
 import toystore.catalog.state.AppliedProducts;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * Checks new products, pools, uses and descriptions before the leader proposes them. The state
@@ -48,8 +48,8 @@ final class AdditionChecks {
   }
 
   private static boolean adds(ProductChanges.Change change) {
-    TermsChange terms = change.terms();
+    SetupChange setup = change.terms();
     return change.action().adds()
-        || (terms != null && (terms.uses() != null || terms.description() != null));
+        || (setup != null && (setup.uses() != null || setup.description() != null));
   }
 }

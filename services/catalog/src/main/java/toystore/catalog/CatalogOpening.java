@@ -16,7 +16,7 @@ import toystore.node.cache.ChangePublisher;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.ByteBudget;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.replica.LeadershipListener;
 
 /**
@@ -232,19 +232,19 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Where the part begins that ends here. Terms, and each pool in them, count as one more product.
+   * Where the part begins that ends here. A setup, and each pool in it, count as one more product.
    * A description counts by its length.
    */
   static int partBefore(List<ProductCsv.Item> products, int end) {
     int position = end;
     for (int size = 0; position > 0 && size < PART; size++) {
-      TermsChange terms = products.get(--position).terms();
+      SetupChange setup = products.get(--position).setup();
       size +=
-          terms == null
+          setup == null
               ? 0
               : 1
-                  + requireNonNullElse(terms.uses(), List.of()).size()
-                  + Math.ceilDiv(terms.described().bytes(), ByteBudget.FIXED);
+                  + requireNonNullElse(setup.uses(), List.of()).size()
+                  + Math.ceilDiv(setup.described().bytes(), ByteBudget.FIXED);
     }
     return position;
   }

@@ -65,7 +65,7 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.settings.BatchSettings;
 import toystore.tests.support.polling.Background;
 
@@ -328,7 +328,7 @@ class CatalogServiceTest {
     restartWith(
         List.of(
             new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L),
-            item("Fox", false, new TermsChange(null, opensMs, opensMs + 1, null, null))));
+            item("Fox", false, new SetupChange(null, opensMs, opensMs + 1, null, null))));
     long before = log.status().commitIndex();
     BasketHold greedy =
         wants("Tux", 1, null).withClaims(List.of(new BasketHold.Claim(0, 2, 0)), null);
@@ -895,13 +895,13 @@ class CatalogServiceTest {
     assertPublished(90, 2, true);
   }
 
-  private static ProductCsv.Item item(String name, boolean pool, TermsChange terms) {
+  private static ProductCsv.Item item(String name, boolean pool, SetupChange setup) {
     return new ProductCsv.Item(
-        name, new Price(pool ? 0 : 1599), pool ? 10 : 100, null, null, pool, terms);
+        name, new Price(pool ? 0 : 1599), pool ? 10 : 100, null, null, pool, setup);
   }
 
-  private static final TermsChange IN_HALL =
-      new TermsChange(List.of(new PoolUse("Hall", 2)), null, null, null, null);
+  private static final SetupChange IN_HALL =
+      new SetupChange(List.of(new PoolUse("Hall", 2)), null, null, null, null);
 
   /** Calls the catalog as an order leader that knows pools, and whose journal has one record. */
   private List<BasketHold.Answer> holdWithPools(String... names) throws Exception {
@@ -932,7 +932,7 @@ class CatalogServiceTest {
         List.of(
             new ProductCsv.Item("Tux", new Price(1599), 100),
             item("Fox", false, IN_HALL),
-            item("Hall", true, TermsChange.NONE)));
+            item("Hall", true, SetupChange.NONE)));
     ProductViews views = new ProductViews(state.products(), publisher);
     var _ = holdWithPools();
     startFrontEnd();
@@ -968,7 +968,7 @@ class CatalogServiceTest {
     long closeMs = Instant.parse("3000-01-01T00:00:00Z").toEpochMilli();
     restartWith(
         List.of(
-            item("Hall", true, new TermsChange(null, 1L, closeMs, null, null)),
+            item("Hall", true, new SetupChange(null, 1L, closeMs, null, null)),
             item("Tux", false, IN_HALL)));
     wallMs.set(closeMs - 1);
     assertThat(holdWithPools("Tux")).hasOnlyElementsOfType(BasketHold.Granted.class);

@@ -145,7 +145,7 @@ public final class BackupCheck {
       }
     }
     Map<Boolean, List<Stock>> arePools =
-        products.stream().collect(Collectors.partitioningBy(row -> row.saleTerms().pool()));
+        products.stream().collect(Collectors.partitioningBy(row -> row.saleSetup().pool()));
     differences.addAll(differences("product", requireNonNull(arePools.get(false)), report.stock()));
     differences.addAll(differences("pool", requireNonNull(arePools.get(true)), report.pools()));
     return differences;

@@ -229,7 +229,7 @@ public final class BackupCreator {
       unknown.remove(product.name());
       JournalChain.Units units = journal.getOrDefault(product.name(), JournalChain.Units.NONE);
       long ordered =
-          product.saleTerms().pool() ? units.ordered() : sold.getOrDefault(product.name(), 0L);
+          product.saleSetup().pool() ? units.ordered() : sold.getOrDefault(product.name(), 0L);
       long quantity = ordered - units.returned();
       long taken = quantity + units.reserved();
       long known = product.stocked() - requireNonNullElse(product.shortfall(), 0L);

@@ -52,7 +52,7 @@ final class PieceJoin implements PieceFile.Sink {
       if (row.sold() + row.reservedUnits() > 0) {
         sold.put(row.name(), row.sold());
         units.put(
-            row.name(), new Units(row.reservedUnits(), row.sold(), 0, row.saleTerms().pool()));
+            row.name(), new Units(row.reservedUnits(), row.sold(), 0, row.saleSetup().pool()));
       }
     }
   }

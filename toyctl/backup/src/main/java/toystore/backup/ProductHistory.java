@@ -19,7 +19,7 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.StockReader;
@@ -74,16 +74,16 @@ record ProductHistory(StockReader catalog, Duration timeout) {
       ObjectNode line = change.deepCopy();
       line.put("price_cents", price == null ? 0 : Price.of(price.decimalValue()).cents());
       line.put("quantity", change.path("quantity").longValue());
-      line.set("terms", Json.mapper().valueToTree(terms(change)));
+      line.set("terms", Json.mapper().valueToTree(setup(change)));
       page.add(Json.lenient(line, ProductChangeLine.class));
     }
     return page;
   }
 
-  /** The terms that a listed change sets, or null if it sets none. */
-  private static @Nullable TermsChange terms(JsonNode change) throws IOException {
-    var terms =
-        new TermsChange(
+  /** The setup that a listed change sets, or null if it sets none. */
+  private static @Nullable SetupChange setup(JsonNode change) throws IOException {
+    var setup =
+        new SetupChange(
             change.has("uses") ? List.of(Json.lenient(change.path("uses"), PoolUse[].class)) : null,
             time(change, "opens_at"),
             time(change, "closes_at"),
@@ -96,7 +96,7 @@ record ProductHistory(StockReader catalog, Duration timeout) {
                 time(change, "starts_at"),
                 change.path("part_of").textValue(),
                 flag(change, "door")));
-    return terms.equals(TermsChange.NONE) ? null : terms;
+    return setup.equals(SetupChange.NONE) ? null : setup;
   }
 
   private static @Nullable Boolean flag(JsonNode change, String field) {

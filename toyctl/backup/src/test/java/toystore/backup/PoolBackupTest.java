@@ -11,15 +11,15 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 class PoolBackupTest {
-  private static final SaleTerms POOL =
-      new SaleTerms(true, List.of(), 5L, null, true, false, true, 0, 1, null);
-  private static final SaleTerms USES =
-      new SaleTerms(
+  private static final SaleSetup POOL =
+      new SaleSetup(true, List.of(), 5L, null, true, false, true, 0, 1, null);
+  private static final SaleSetup USES =
+      new SaleSetup(
           false, List.of(new PoolUse("Hall", 4)), null, null, true, false, false, 0, 0, 0L);
 
   /** The catalog has sold more since the fence, and holds units. */

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
@@ -112,22 +112,22 @@ public final class BasketRules {
   private static BasketHold.Granted grant(
       HoldRules.Inventory inventory, BasketHold basket, List<PoolShare> shares, long timeMs) {
     // The pools come first, so that each line gets the version after the whole basket.
-    List<BasketHold.PoolTerms> pools = new ArrayList<>();
+    List<BasketHold.HeldPool> pools = new ArrayList<>();
     for (PoolShare share : shares) {
       ProductRow pool = requireNonNull(inventory.product(share.name()));
       Hold part = basket.part(basket.lines().size() + pools.size(), share.name(), share.units());
       var _ = open(inventory, pool, part, timeMs);
-      pools.add(new BasketHold.PoolTerms(share, pool.unitsPerCustomer()));
+      pools.add(new BasketHold.HeldPool(share, pool.unitsPerCustomer()));
     }
-    List<BasketHold.Terms> terms = new ArrayList<>();
+    List<BasketHold.Quote> quoted = new ArrayList<>();
     for (int i = 0; i < basket.lines().size(); i++) {
       Hold line = basket.line(i);
       ProductRow product = requireNonNull(inventory.product(line.name()));
       HoldRow held = open(inventory, product, line, timeMs);
-      terms.add(
-          new BasketHold.Terms(held.unitPriceCents(), held.version(), product.unitsPerCustomer()));
+      quoted.add(
+          new BasketHold.Quote(held.unitPriceCents(), held.version(), product.unitsPerCustomer()));
     }
-    return new BasketHold.Granted(terms, pools.isEmpty() ? null : pools);
+    return new BasketHold.Granted(quoted, pools.isEmpty() ? null : pools);
   }
 
   private static HoldRow open(
@@ -235,9 +235,9 @@ public final class BasketRules {
   private static void apply(HoldRules.Inventory inventory, StockMove move, long ordersBelow) {
     if (move.closing() instanceof StockMove.Closing(String name, CallOffState state, long wallMs)) {
       ProductRow pool = poolOrNew(inventory, name);
-      if (pool.saleTerms().calledOff() != state) {
+      if (pool.saleSetup().calledOff() != state) {
         inventory.put(
-            pool.withTerms(Terms.calledOff(pool.saleTerms(), state, wallMs)).nextVersion(), false);
+            pool.withSetup(Setups.calledOff(pool.saleSetup(), state, wallMs)).nextVersion(), false);
       }
     }
     // A cancellation can overtake the report that settles the hold of its order.
@@ -252,9 +252,9 @@ public final class BasketRules {
       PoolShare share = move.shares().get(i);
       int units = move.moved(share.name(), share.units());
       ProductRow pool = poolOrNew(inventory, share.name());
-      if (move.way().taken() > 0 && pool.saleTerms().calledOff() == CallOffState.DONE) {
+      if (move.way().taken() > 0 && pool.saleSetup().calledOff() == CallOffState.DONE) {
         // Older files lack the reopening. The pool stays closed, but needs a new call-off.
-        pool = pool.withTerms(Terms.calledOff(pool.saleTerms(), null, 0));
+        pool = pool.withSetup(Setups.calledOff(pool.saleSetup(), null, 0));
       }
       if (settleLacks(inventory, move, lines + i)) {
         pool = pool.holdLate(units, 0, true);
@@ -306,7 +306,7 @@ public final class BasketRules {
    */
   private static ProductRow adopt(
       HoldRules.Inventory inventory, ProductRow product, List<PoolUse> uses) {
-    return uses.isEmpty() || Set.copyOf(uses).equals(Set.copyOf(product.saleTerms().uses()))
+    return uses.isEmpty() || Set.copyOf(uses).equals(Set.copyOf(product.saleSetup().uses()))
         ? product
         : EffectiveProduct.withUses(product, uses, inventory::product);
   }

@@ -53,7 +53,7 @@ public final class PoolIndex {
   }
 
   private static List<PoolUse> usesOnSale(@Nullable ProductRow product) {
-    return product == null || product.retired() ? List.of() : product.saleTerms().uses();
+    return product == null || product.retired() ? List.of() : product.saleSetup().uses();
   }
 
   /** The names of the products on sale that use a pool, sorted. */
@@ -106,7 +106,7 @@ public final class PoolIndex {
   private static int bytes(ProductRow row) {
     return ByteBudget.FIXED
         + ByteBudget.of(row.name())
-        + row.saleTerms().described().bytes()
-        + row.saleTerms().uses().stream().mapToInt(use -> ByteBudget.of(use.name())).sum();
+        + row.saleSetup().described().bytes()
+        + row.saleSetup().uses().stream().mapToInt(use -> ByteBudget.of(use.name())).sum();
   }
 }

@@ -10,7 +10,7 @@ import toystore.catalog.product.ProductRow;
 import toystore.protocol.api.Pool;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.protocol.pool.SaleTimes;
 import toystore.replica.LeadershipListener;
 
@@ -46,7 +46,7 @@ public final class QueueLengths implements LeadershipListener {
 
   /** The pools as clients see them. */
   public List<Pool> views(List<ProductRow> pools) throws InterruptedException {
-    if (pools.stream().anyMatch(pool -> pool.saleTerms().queue())) {
+    if (pools.stream().anyMatch(pool -> pool.saleSetup().queue())) {
       var _ = told.await(patience.toMillis(), TimeUnit.MILLISECONDS);
     }
     Map<String, Integer> waiting = lengths;
@@ -54,19 +54,19 @@ public final class QueueLengths implements LeadershipListener {
   }
 
   private static Pool view(ProductRow pool, int waiting) {
-    SaleTerms terms = pool.saleTerms();
-    Description described = terms.described();
+    SaleSetup setup = pool.saleSetup();
+    Description described = setup.described();
     return new Pool(
         pool.name(),
         pool.onHand(),
         pool.reservedUnits(),
         pool.sold(),
         pool.unitsPerCustomer(),
-        SaleTimes.format(terms.opensAtMs()),
-        SaleTimes.format(terms.closesAtMs()),
-        terms.state(),
-        terms.queue(),
-        terms.pace(),
+        SaleTimes.format(setup.opensAtMs()),
+        SaleTimes.format(setup.closesAtMs()),
+        setup.state(),
+        setup.queue(),
+        setup.pace(),
         waiting,
         pool.version(),
         described.title(),
@@ -74,7 +74,7 @@ public final class QueueLengths implements LeadershipListener {
         SaleTimes.format(described.startsAtMs()),
         described.partOf(),
         described.hasDoor(),
-        terms.calledOff(),
+        setup.calledOff(),
         pool.held() == 0 ? null : pool.held());
   }
 }

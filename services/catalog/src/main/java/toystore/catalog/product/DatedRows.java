@@ -32,7 +32,7 @@ public final class DatedRows {
             .toList();
     evenings.forEach(evening -> starts.put(evening.name(), requireNonNull(startOf(evening))));
     for (ProductRow pool : all) {
-      String evening = pool.saleTerms().described().partOf();
+      String evening = pool.saleSetup().described().partOf();
       Long start = evening == null ? null : starts.get(evening);
       if (start != null) {
         starts.put(pool.name(), start);
@@ -41,13 +41,13 @@ public final class DatedRows {
   }
 
   private static @Nullable Long startOf(ProductRow pool) {
-    return pool.saleTerms().described().startsAtMs();
+    return pool.saleSetup().described().startsAtMs();
   }
 
   boolean selects(ProductRow row) {
     boolean belongs =
         starts.containsKey(row.name())
-            || row.saleTerms().uses().stream().anyMatch(use -> starts.containsKey(use.name()));
+            || row.saleSetup().uses().stream().anyMatch(use -> starts.containsKey(use.name()));
     return belongs != Boolean.FALSE.equals(dates.dated());
   }
 
@@ -87,7 +87,7 @@ public final class DatedRows {
   /** A pass stands with the first of its evenings in the list. */
   private long rankOf(ProductRow product) {
     long rank = Long.MAX_VALUE;
-    for (PoolUse use : product.saleTerms().uses()) {
+    for (PoolUse use : product.saleSetup().uses()) {
       Long start = starts.get(use.name());
       if (start != null) {
         rank = Math.min(rank, dates.fromMs() == null ? -start : start);

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.protocol.api.Availability;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.PoolUse;
@@ -14,7 +14,7 @@ import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.protocol.pool.SaleTimes;
 
 /**
@@ -29,23 +29,23 @@ public record EffectiveProduct(
     ProductRow own, long quantity, long version, SaleState state, long unsold, boolean calledOff) {
   /** Looks up the pools of a product. Only a catalog with older files can lack one. */
   public static EffectiveProduct of(ProductRow own, Function<String, @Nullable ProductRow> rows) {
-    SaleTerms terms = own.saleTerms();
+    SaleSetup setup = own.saleSetup();
     long quantity = own.onHand();
     long unsold = own.unsold();
-    long version = own.version() + requireNonNullElse(terms.versionOffset(), 0L);
-    SaleState state = terms.state();
+    long version = own.version() + requireNonNullElse(setup.versionOffset(), 0L);
+    SaleState state = setup.state();
     boolean calledOff = false;
-    for (PoolUse use : terms.uses()) {
+    for (PoolUse use : setup.uses()) {
       ProductRow pool = rows.apply(use.name());
       version += pool == null ? 0 : pool.version();
-      calledOff |= pool != null && pool.saleTerms().calledOff() != null;
+      calledOff |= pool != null && pool.saleSetup().calledOff() != null;
       if (pool == null || pool.retired()) {
         quantity = 0;
         state = SaleState.CLOSED;
       } else {
         quantity = Math.min(quantity, pool.onHand() / use.quantity());
         unsold = Math.min(unsold, pool.unsold() / use.quantity());
-        state = state.and(pool.saleTerms().state());
+        state = state.and(pool.saleSetup().state());
       }
     }
     return new EffectiveProduct(own, quantity, version, state, unsold, calledOff);
@@ -58,18 +58,18 @@ public record EffectiveProduct(
       return own;
     }
     return withVersion(
-        own.withTerms(Terms.withUses(own.saleTerms(), uses, 0)), of(own, rows).version, rows);
+        own.withSetup(Setups.withUses(own.saleSetup(), uses, 0)), of(own, rows).version, rows);
   }
 
   /** Sets the offset of a product that has ever used a pool, so that it has this version. */
   public static ProductRow withVersion(
       ProductRow own, long version, Function<String, @Nullable ProductRow> rows) {
-    SaleTerms terms = own.saleTerms();
-    Long offset = terms.versionOffset();
+    SaleSetup setup = own.saleSetup();
+    Long offset = setup.versionOffset();
     return offset == null
         ? own
-        : own.withTerms(
-            Terms.withUses(terms, terms.uses(), offset + version - of(own, rows).version));
+        : own.withSetup(
+            Setups.withUses(setup, setup.uses(), offset + version - of(own, rows).version));
   }
 
   public Product.Versioned product() {
@@ -99,7 +99,7 @@ public record EffectiveProduct(
    */
   public FullProduct full(Product.@Nullable Versioned published, boolean storeRefills) {
     Product.Versioned shown = published == null ? product() : published;
-    SaleTerms terms = own.saleTerms();
+    SaleSetup setup = own.saleSetup();
     return new FullProduct(
         own.name(),
         shown.product().price(),
@@ -111,13 +111,13 @@ public record EffectiveProduct(
         shown.version(),
         published == null ? own.onHand() : shown.product().quantity(),
         published == null ? own.version() : shown.version(),
-        terms.uses(),
-        SaleTimes.format(terms.opensAtMs()),
-        SaleTimes.format(terms.closesAtMs()),
+        setup.uses(),
+        SaleTimes.format(setup.opensAtMs()),
+        SaleTimes.format(setup.closesAtMs()),
         state,
-        terms.described().title(),
-        terms.described().group(),
-        terms.described().offered(),
+        setup.described().title(),
+        setup.described().group(),
+        setup.described().offered(),
         availability(shown.product().quantity()));
   }
 

@@ -1,7 +1,7 @@
 package toystore.catalog.product;
 
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
@@ -9,7 +9,7 @@ import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.Added;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /**
  * A product or a pool, and its own stock. The constructor enforces {@code stocked = onHand + held +
@@ -37,7 +37,7 @@ public record ProductRow(
     @Added @Nullable Long shortfall,
     @Added @Nullable RestockPolicy restock,
     @Added @Nullable Long customerLimit,
-    @Added @Nullable SaleTerms terms)
+    @Added @Nullable SaleSetup terms)
     implements Article {
   public ProductRow {
     if (onHand < 0
@@ -64,7 +64,7 @@ public record ProductRow(
     shortfall = units(shortfall) == 0 ? null : shortfall;
     restock = restock == RestockPolicy.AUTO ? null : restock;
     customerLimit = units(customerLimit) == 0 ? null : customerLimit;
-    terms = SaleTerms.NONE.equals(terms) ? null : terms;
+    terms = SaleSetup.NONE.equals(terms) ? null : terms;
   }
 
   /** A product that refills itself, and has neither a limit nor reservations. */
@@ -227,8 +227,8 @@ public record ProductRow(
         terms);
   }
 
-  /** Sets the terms, and keeps the version. Nothing in a pool refills itself. */
-  public ProductRow withTerms(SaleTerms next) {
+  /** Sets the setup, and keeps the version. Nothing in a pool refills itself. */
+  public ProductRow withSetup(SaleSetup next) {
     return new ProductRow(
         name,
         position,
@@ -257,7 +257,7 @@ public record ProductRow(
    * Like {@link #unknown}, for a pool. Its times and its queue are unknown too, so it is closed.
    */
   public static ProductRow unknownPool(String name, int position) {
-    return unknown(name, position, 0).withTerms(Terms.UNKNOWN_POOL);
+    return unknown(name, position, 0).withSetup(Setups.UNKNOWN_POOL);
   }
 
   /**

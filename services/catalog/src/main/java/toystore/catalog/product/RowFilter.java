@@ -94,14 +94,14 @@ public record RowFilter(
   @Override
   public boolean test(ProductRow row) {
     return (pool == null
-            || row.saleTerms().uses().stream().map(PoolUse::name).anyMatch(pool::equals))
-        && (group == null || group.equals(row.saleTerms().described().group()))
+            || row.saleSetup().uses().stream().map(PoolUse::name).anyMatch(pool::equals))
+        && (group == null || group.equals(row.saleSetup().described().group()))
         && (dated == null || dated.selects(row))
         && (words.isEmpty() || words.stream().allMatch(plain(searched(row))::contains));
   }
 
   private static String searched(ProductRow row) {
-    Description described = row.saleTerms().description();
+    Description described = row.saleSetup().description();
     return described == null
         ? row.name()
         : String.join(

@@ -14,7 +14,7 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Article;
 import toystore.protocol.pool.CatalogSize;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * Refuses new rows, uses and descriptions that would grow the catalog beyond {@link CatalogSize}. A
@@ -45,15 +45,15 @@ public final class SizeCheck {
       Article row = rows.apply(change.name());
       List<PoolUse> uses =
           usesAfter.getOrDefault(
-              change.name(), row == null || row.terms() == null ? null : row.saleTerms().uses());
+              change.name(), row == null || row.terms() == null ? null : row.saleSetup().uses());
       boolean pool = change.action() == ProductChanges.Action.ADD_POOL;
       usesAfter.put(change.name(), CatalogSize.usesAfter(pool ? List.of() : uses, change.terms()));
       Description before =
           described.getOrDefault(
-              change.name(), row == null ? Description.NONE : row.saleTerms().described());
+              change.name(), row == null ? Description.NONE : row.saleSetup().described());
       described.put(
           change.name(),
-          before.after(requireNonNullElse(change.terms(), TermsChange.NONE).described()));
+          before.after(requireNonNullElse(change.terms(), SetupChange.NONE).described()));
     }
     return usesAfter.keySet().stream()
             .mapToLong(

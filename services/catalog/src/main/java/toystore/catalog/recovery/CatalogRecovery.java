@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.db.storage.StorageException;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
@@ -89,7 +89,7 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
               ProductRow product = requireNonNull(rows.get(name));
               // A catalog that has followed the record knows these uses, or newer ones.
               if (uses.number() >= followed
-                  && !Set.copyOf(uses.pools()).equals(Set.copyOf(product.saleTerms().uses()))) {
+                  && !Set.copyOf(uses.pools()).equals(Set.copyOf(product.saleSetup().uses()))) {
                 rows.put(name, EffectiveProduct.withUses(product, uses.pools(), rows::get));
                 warnings.accept(
                     name
@@ -104,10 +104,11 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
               ProductRow pool = rows.get(name);
               if (pool != null
                   && mark.number() >= followed
-                  && pool.saleTerms().calledOff() != mark.state()) {
+                  && pool.saleSetup().calledOff() != mark.state()) {
                 rows.put(
                     name,
-                    pool.withTerms(Terms.calledOff(pool.saleTerms(), mark.state(), mark.wallMs())));
+                    pool.withSetup(
+                        Setups.calledOff(pool.saleSetup(), mark.state(), mark.wallMs())));
               }
             });
     return List.copyOf(rows.values());

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.pool.TermsRules;
+import toystore.catalog.pool.SetupRules;
 import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
 import toystore.protocol.api.ApiException;
@@ -82,10 +82,10 @@ public final class AppliedProducts {
     synchronized (lock) {
       ProductRow row = table.get(name);
       if (row == null || !row.pool()) {
-        throw new ApiException(TermsRules.notFound(name, table.similarPool(name)));
+        throw new ApiException(SetupRules.notFound(name, table.similarPool(name)));
       }
       if (row.retired() && !mayBeRetired) {
-        throw new ApiException(TermsRules.retired(name));
+        throw new ApiException(SetupRules.retired(name));
       }
       return row;
     }
@@ -135,7 +135,7 @@ public final class AppliedProducts {
     synchronized (lock) {
       return table
           .schedule()
-          .first(wallMs, name -> !requireNonNull(table.get(name)).saleTerms().opened());
+          .first(wallMs, name -> !requireNonNull(table.get(name)).saleSetup().opened());
     }
   }
 

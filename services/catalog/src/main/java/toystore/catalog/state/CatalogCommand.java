@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Refusal;
@@ -27,7 +27,7 @@ import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /**
  * The commands of the catalog's log. The leader that proposes a command puts the times and prices
@@ -76,7 +76,7 @@ public sealed interface CatalogCommand extends CborRecord {
       long quantity,
       @Added @Nullable RestockPolicy restock,
       @Added @Nullable Long limit,
-      @Added @Nullable SaleTerms terms)
+      @Added @Nullable SaleSetup terms)
       implements CborRecord {
     public Line(String name, long priceCents, long quantity) {
       this(name, priceCents, quantity, null, null, null);
@@ -86,19 +86,19 @@ public sealed interface CatalogCommand extends CborRecord {
     ProductRow firstRow(int position) {
       return new ProductRow(name, position, priceCents, quantity, quantity, 0, 0, 1)
           .withRules(restock, limit)
-          .withTerms(requireNonNullElse(terms, SaleTerms.NONE));
+          .withSetup(requireNonNullElse(terms, SaleSetup.NONE));
     }
 
     /** A line with the state that its sale times have at this time of the wall clock. */
     public static Line of(ProductCsv.Item item, long wallMs) {
-      SaleTerms terms = Terms.first(item.pool(), item.terms(), wallMs);
+      SaleSetup terms = Setups.first(item.pool(), item.setup(), wallMs);
       return new Line(
           item.name(),
           item.price().cents(),
           item.quantity(),
           item.restock(),
           item.limit(),
-          terms.equals(SaleTerms.NONE) ? null : terms);
+          terms.equals(SaleSetup.NONE) ? null : terms);
     }
   }
 
@@ -182,7 +182,7 @@ public sealed interface CatalogCommand extends CborRecord {
    *
    * @param id the id of the request; a repeated request has no further effect
    * @param ownKey true if the id comes from a key that belongs to the user, otherwise null
-   * @param wallMs the time of the leader's wall clock if a change has terms, otherwise null
+   * @param wallMs the time of the leader's wall clock if a change has a setup, otherwise null
    */
   @CborTag(13)
   record Edit(

@@ -21,7 +21,7 @@ import toystore.catalog.hold.HoldRow;
 import toystore.catalog.hold.HoldRules;
 import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
@@ -401,7 +401,7 @@ public final class CatalogStateMachine {
       CatalogCommand.Advance advance, List<CatalogRowChange> changes) {
     for (String name : products.schedule().due(advance.wallMs(), advance.limit())) {
       ProductRow before = requireNonNull(products.get(name));
-      ProductRow after = before.withTerms(Terms.at(before.saleTerms(), advance.wallMs()));
+      ProductRow after = before.withSetup(Setups.at(before.saleSetup(), advance.wallMs()));
       products.put(after);
       changes.add(new CatalogRowChange.ProductChanged(after));
     }

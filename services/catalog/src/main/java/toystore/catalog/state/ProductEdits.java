@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.catalog.pool.TermsRules;
+import toystore.catalog.pool.SetupRules;
 import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductChangeRow;
 import toystore.catalog.product.ProductChangeTable;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.productfile.ProductCsv;
@@ -29,7 +29,7 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /** Applies the changes of products that people request, and records who requested them. */
 final class ProductEdits {
@@ -116,7 +116,7 @@ final class ProductEdits {
     // The new products, by ProductName#ignoringCase of their names.
     Map<String, String> added = new HashMap<>();
     List<ProductChangeRow> rows = new ArrayList<>();
-    TermsRules rules = new TermsRules(products, changed);
+    SetupRules rules = new SetupRules(products, changed);
     for (ProductChanges.Change change : edit.changes()) {
       ProductRow before = rules.row(change.name());
       boolean pool =
@@ -124,7 +124,7 @@ final class ProductEdits {
       ApiProblem problem =
           before == null ? problemOfNew(products, added, change) : problem(before, change);
       if (problem == null) {
-        problem = TermsRules.misfit(pool, change);
+        problem = SetupRules.misfit(pool, change);
       }
       if (problem != null) {
         return CatalogCommand.Result.refused(problem, null);
@@ -137,16 +137,16 @@ final class ProductEdits {
           before == null
               ? first(change, pool, products.size() + added.size())
               : edited(before, change).withRules(change.restock(), change.limit());
-      TermsChange terms = change.terms();
-      if (terms != null) {
-        after = rules.apply(after, terms, requireNonNullElse(edit.wallMs(), edit.timeMs()));
+      SetupChange setup = change.terms();
+      if (setup != null) {
+        after = rules.apply(after, setup, requireNonNullElse(edit.wallMs(), edit.timeMs()));
         // A product that leaves its pools may refill itself again.
         after = after.withRules(change.restock(), null);
       }
       if (before == null) {
         added.put(ProductName.ignoringCase(after.name()), after.name());
-      } else if (before.saleTerms().calledOff() == CallOffState.RUNNING
-          && !after.saleTerms().closed()) {
+      } else if (before.saleSetup().calledOff() == CallOffState.RUNNING
+          && !after.saleSetup().closed()) {
         return conflict(
             Refusal.Reason.IN_USE,
             change,
@@ -242,7 +242,7 @@ final class ProductEdits {
 
   /** The refusal of a change that does not fit the present stock or its use, or null. */
   private static CatalogCommand.@Nullable Result conflict(
-      ProductRow product, ProductChanges.Change change, TermsRules rules) {
+      ProductRow product, ProductChanges.Change change, SetupRules rules) {
     if (product.pool() && change.action() == ProductChanges.Action.RETIRE) {
       return rules
           .users(product.name())
@@ -291,7 +291,7 @@ final class ProductEdits {
         return null;
       }
       return row.pool()
-          ? TermsRules.retired(row.name())
+          ? SetupRules.retired(row.name())
           : ApiException.retired(row.name()).problem();
     }
     String named = (row.pool() ? "the pool '" : "the product '") + row.name() + "'";
@@ -328,7 +328,7 @@ final class ProductEdits {
             change.quantity(),
             change.restock(),
             change.limit(),
-            pool ? Terms.POOL : null)
+            pool ? Setups.POOL : null)
         .firstRow(position);
   }
 

@@ -17,19 +17,19 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.pool.PoolIndex;
-import toystore.catalog.pool.TermsRules;
+import toystore.catalog.pool.SetupRules;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.times.SaleSchedule;
 import toystore.productfile.NameAppearance;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.pool.CatalogSize;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /**
  * All products and pools of a catalog in memory. The time that a purchase or a periodic task takes
  * does not depend on the number of products.
  */
-final class ProductTable implements TermsRules.Rows {
+final class ProductTable implements SetupRules.Rows {
   /** Chooses among similar names, so that the order in which a start reads them does not count. */
   private static final BinaryOperator<String> FIRST =
       BinaryOperator.minBy(Comparator.<String>naturalOrder());
@@ -57,7 +57,7 @@ final class ProductTable implements TermsRules.Rows {
   void put(ProductRow product) {
     ProductRow before = byName.put(product.name(), product);
     schedule.put(
-        product.name(), before == null ? SaleTerms.NONE : before.saleTerms(), product.saleTerms());
+        product.name(), before == null ? SaleSetup.NONE : before.saleSetup(), product.saleSetup());
     if (before == null || !Objects.equals(before.terms(), product.terms())) {
       bytes += CatalogSize.of(product) - CatalogSize.of(before);
     }

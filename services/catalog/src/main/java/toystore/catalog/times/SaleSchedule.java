@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /** The openings and closes that the log has not passed yet, earliest first. */
 public final class SaleSchedule {
@@ -16,10 +16,10 @@ public final class SaleSchedule {
   private final NavigableSet<Due> due =
       new TreeSet<>(Comparator.comparingLong(Due::timeMs).thenComparing(Due::name));
 
-  /** Notes the new terms of a row. */
-  public void put(String name, SaleTerms before, SaleTerms after) {
-    Long was = Terms.dueMs(before);
-    Long next = Terms.dueMs(after);
+  /** Notes the new setup of a row. */
+  public void put(String name, SaleSetup before, SaleSetup after) {
+    Long was = Setups.dueMs(before);
+    Long next = Setups.dueMs(after);
     if (Objects.equals(was, next)) {
       return;
     }

@@ -77,7 +77,7 @@ class BasketRulesTest {
   void repeatsItsTerms() {
     var granted =
         new BasketHold.Granted(
-            List.of(new BasketHold.Terms(1599, 2, 0), new BasketHold.Terms(100, 2, 3)));
+            List.of(new BasketHold.Quote(1599, 2, 0), new BasketHold.Quote(100, 2, 3)));
     assertThat(hold("Tux:5 Gnu:1", true, 8095L)).isEqualTo(granted);
 
     inventory.put(inventory.tux().withPrice(1), true);

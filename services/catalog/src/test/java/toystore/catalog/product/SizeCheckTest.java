@@ -21,8 +21,8 @@ import toystore.protocol.message.ProductChanges.Change;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.CatalogSize;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SaleSetup;
+import toystore.protocol.pool.SetupChange;
 
 class SizeCheckTest {
   private static final List<PoolUse> DAYS =
@@ -43,14 +43,14 @@ class SizeCheckTest {
           1L,
           RestockPolicy.NEVER,
           10L,
-          new SaleTerms(false, DAYS, 1L << 41, 1L << 42, true, false, false, 0, 0, -(1L << 50)));
+          new SaleSetup(false, DAYS, 1L << 41, 1L << 42, true, false, false, 0, 0, -(1L << 50)));
 
   private long bytes;
   private final SizeCheck check = new SizeCheck(Map.of("Week", WEEK)::get, () -> bytes);
 
   private static List<Change> change(Action action, String name, @Nullable List<PoolUse> uses) {
-    var terms = new TermsChange(uses, null, null, null, null);
-    return List.of(new Change(action, name, 0, 0, null, null, null, null, terms));
+    var setup = new SetupChange(uses, null, null, null, null);
+    return List.of(new Change(action, name, 0, 0, null, null, null, null, setup));
   }
 
   private void assertRefused(List<Change> changes) {
@@ -77,7 +77,7 @@ class SizeCheckTest {
     var changes =
         List.of(
             new Change(
-                Action.SET, "Week", 0, 0, null, null, null, null, TermsChange.NONE.with(longest)));
+                Action.SET, "Week", 0, 0, null, null, null, null, SetupChange.NONE.with(longest)));
     bytes = CatalogSize.MAX_BYTES - longest.bytes();
     check.check(changes);
     bytes++;

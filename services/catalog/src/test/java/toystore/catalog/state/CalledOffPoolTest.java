@@ -18,7 +18,7 @@ import toystore.protocol.calloff.CallOffChoices;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.PoolCalledOff;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /** The catalog follows the records of a call-off, as it also does after a restore. */
 class CalledOffPoolTest {
@@ -35,10 +35,10 @@ class CalledOffPoolTest {
   }
 
   /** The clock of the order leader is ahead of the catalog's. */
-  private SaleTerms follow(String pool, CallOffState state) {
+  private SaleSetup follow(String pool, CallOffState state) {
     var start = new PoolCalledOff.Start(1_500, true, 0, 0);
     catalog.follow(new PoolCalledOff(pool, 1, state, start, CallOffChoices.NONE, false).move(0));
-    return catalog.row(pool).saleTerms();
+    return catalog.row(pool).saleSetup();
   }
 
   @ParameterizedTest
@@ -61,7 +61,7 @@ class CalledOffPoolTest {
     catalog.passTo(2_500);
     assertThat(catalog.seen("Adult").full(null, false).availability())
         .isEqualTo(Availability.CALLED_OFF);
-    assertThat(catalog.row("Hall").saleTerms().openings()).isZero();
+    assertThat(catalog.row("Hall").saleSetup().openings()).isZero();
   }
 
   @ParameterizedTest
@@ -79,7 +79,7 @@ class CalledOffPoolTest {
 
     assertThat(follow("Hall", CallOffState.DONE).calledOff()).isEqualTo(CallOffState.DONE);
     catalog.edit(opening);
-    assertThat(catalog.row("Hall").saleTerms().calledOff()).isNull();
+    assertThat(catalog.row("Hall").saleSetup().calledOff()).isNull();
   }
 
   @ParameterizedTest
@@ -88,7 +88,7 @@ class CalledOffPoolTest {
       "A restored catalog closes a pool at any record of its call-off, even an unknown pool")
   void restoredCatalog(String pool) {
     assertThat(follow(pool, CallOffState.DONE))
-        .extracting(SaleTerms::state, SaleTerms::calledOff)
+        .extracting(SaleSetup::state, SaleSetup::calledOff)
         .containsExactly(SaleState.CLOSED, CallOffState.DONE);
   }
 
@@ -100,12 +100,12 @@ class CalledOffPoolTest {
     StockMove later = catalog.hold("Adult:1").move(StockMove.Way.HELD_TO_SOLD);
     var _ = follow("Hall", CallOffState.RUNNING);
     catalog.follow(sale);
-    assertThat(catalog.row("Hall").saleTerms().calledOff()).isEqualTo(CallOffState.RUNNING);
+    assertThat(catalog.row("Hall").saleSetup().calledOff()).isEqualTo(CallOffState.RUNNING);
 
     var _ = follow("Hall", CallOffState.DONE);
     catalog.follow(later);
-    assertThat(catalog.row("Hall").saleTerms())
-        .returns(SaleState.CLOSED, SaleTerms::state)
-        .returns(null, SaleTerms::calledOff);
+    assertThat(catalog.row("Hall").saleSetup())
+        .returns(SaleState.CLOSED, SaleSetup::state)
+        .returns(null, SaleSetup::calledOff);
   }
 }

@@ -37,7 +37,7 @@ import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.replica.MissedStateFetcher;
 import toystore.tests.support.disk.FileTemplate;
 
@@ -87,8 +87,8 @@ public class CatalogFixture implements AutoCloseable {
     }
 
     List<PoolShare> shares() {
-      return requireNonNullElse(granted().pools(), List.<BasketHold.PoolTerms>of()).stream()
-          .map(BasketHold.PoolTerms::share)
+      return requireNonNullElse(granted().pools(), List.<BasketHold.HeldPool>of()).stream()
+          .map(BasketHold.HeldPool::share)
           .toList();
     }
 
@@ -101,10 +101,10 @@ public class CatalogFixture implements AutoCloseable {
     StockMove move(StockMove.Way way) {
       List<CheckoutRow.Line> lines = new ArrayList<>();
       for (Basket.Line line : basket.lines()) {
-        BasketHold.Terms terms = granted().lines().get(lines.size());
+        BasketHold.Quote quoted = granted().lines().get(lines.size());
         lines.add(
             new CheckoutRow.Line(
-                line.name(), line.quantity(), terms.unitPriceCents(), terms.version()));
+                line.name(), line.quantity(), quoted.unitPriceCents(), quoted.version()));
       }
       return new StockMove(way, basket.holdId(), 0, lines, null, shares());
     }
@@ -187,8 +187,8 @@ public class CatalogFixture implements AutoCloseable {
         .filter(word -> word.contains("="))
         .map(word -> word.split("=", 2))
         .forEach(pair -> given.put(pair[0], pair[1].replace("none", "-1")));
-    TermsChange terms =
-        new TermsChange(
+    SetupChange quoted =
+        new SetupChange(
             field(given, "uses", uses -> uses(uses.replace('+', ' '))),
             field(given, "opens", Long::valueOf),
             field(given, "closes", Long::valueOf),
@@ -210,7 +210,7 @@ public class CatalogFixture implements AutoCloseable {
         field(given, "limit", Long::valueOf),
         field(given, "version", Long::valueOf),
         null,
-        terms.equals(TermsChange.NONE) ? null : terms);
+        quoted.equals(SetupChange.NONE) ? null : quoted);
   }
 
   private static <T> @Nullable T field(

@@ -11,12 +11,12 @@ import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.recovery.CatalogBackup;
 import toystore.catalog.recovery.CatalogRecovery;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.RecoveryFiles.Units;
 
@@ -93,7 +93,7 @@ class CatalogRecoveryTest {
   @DisplayName(
       "A pool is recounted, and a product that has joined it since sells no more than the pool allows")
   void catalogLacksUses() {
-    ProductRow hall = new ProductRow("Hall", 1, 0, 15, 15, 0, 0, 1).withTerms(Terms.POOL);
+    ProductRow hall = new ProductRow("Hall", 1, 0, 15, 15, 0, 0, 1).withSetup(Setups.POOL);
 
     List<ProductRow> rows = withHall(3, TUX, hall);
 
@@ -112,7 +112,7 @@ class CatalogRecoveryTest {
                 null,
                 RestockPolicy.NEVER,
                 null,
-                Terms.POOL));
+                Setups.POOL));
     assertThat(tux(rows).quantity()).isEqualTo(1);
     assertThat(tux(rows).version()).isEqualTo(7 + LATER);
     assertThat(rows.getFirst().restock()).isEqualTo(RestockPolicy.NEVER);
@@ -138,14 +138,14 @@ class CatalogRecoveryTest {
   @DisplayName(
       "A catalog that has missed a call-off closes the pool, but one that has reopened it does not")
   void catalogLacksCallOff() throws Exception {
-    var hall = List.of(new ProductRow("Hall", 0, 0, 15, 15, 0, 0, 1).withTerms(Terms.POOL));
+    var hall = List.of(new ProductRow("Hall", 0, 0, 15, 15, 0, 0, 1).withSetup(Setups.POOL));
     var marks = Map.of("Hall", new RecoveryFiles.Mark(3, CallOffState.DONE, 500));
     var sales = new RecoveryFiles.Sales(0, 4, 0, Map.of(), Map.of(), Map.of(), marks);
 
-    assertThat(CatalogRecovery.recounted(hall, 3, sales, warnings::add).getFirst().saleTerms())
-        .returns(SaleState.CLOSED, SaleTerms::state)
-        .returns(CallOffState.DONE, SaleTerms::calledOff);
+    assertThat(CatalogRecovery.recounted(hall, 3, sales, warnings::add).getFirst().saleSetup())
+        .returns(SaleState.CLOSED, SaleSetup::state)
+        .returns(CallOffState.DONE, SaleSetup::calledOff);
     assertThat(CatalogRecovery.recounted(hall, 4, sales, warnings::add).getFirst().terms())
-        .isEqualTo(Terms.POOL);
+        .isEqualTo(Setups.POOL);
   }
 }

@@ -34,7 +34,7 @@ class DescribedRowsTest {
   }
 
   private Description described(String name) {
-    return catalog.row(name).saleTerms().described();
+    return catalog.row(name).saleSetup().described();
   }
 
   private @Nullable Availability availability() {
@@ -50,7 +50,7 @@ class DescribedRowsTest {
     catalog.passTo(3_000);
     catalog.close();
     try (CatalogFixture again = new CatalogFixture(file)) {
-      assertThat(again.row("Hall").saleTerms().description())
+      assertThat(again.row("Hall").saleSetup().description())
           .isEqualTo(new Description(null, "Macbeth", null, 500L, null, null));
       assertThat(again.seen("Pair").full(null, false).title()).isEqualTo("Couple");
       assertThat(again.units("Hall")).isEqualTo("5 0 0 0");

@@ -82,7 +82,7 @@ class PoolStockTest {
         .containsExactly(
             new PoolShare("Hall", 10, List.of(new PoolShare.Part(1, 1), new PoolShare.Part(2, 4))));
     assertThat(held.granted().lines())
-        .extracting(BasketHold.Terms::version)
+        .extracting(BasketHold.Quote::version)
         .containsExactly(2L, catalog.seen("Adult").version(), catalog.seen("Family").version());
     assertThat(catalog.hold("Adult:1").answer()).matches(BasketRules::isContended);
 
@@ -176,7 +176,7 @@ class PoolStockTest {
     assertThat(catalog.hold(claiming(five, 1, 1)).denied())
         .isInstanceOf(CheckoutAnswer.Undecided.class);
     assertThat(catalog.hold(claiming(five, 1, 0)).granted().pools())
-        .extracting(BasketHold.PoolTerms::limit)
+        .extracting(BasketHold.HeldPool::limit)
         .containsExactly(6L);
   }
 

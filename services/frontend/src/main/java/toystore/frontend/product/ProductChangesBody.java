@@ -16,7 +16,7 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * The body of {@code POST /product-changes}, for example {@code
@@ -136,8 +136,8 @@ final class ProductChangesBody {
           case COUNT -> new String[] {"action", "name", "quantity", "if_version", "reason"};
         };
     BodyFields change = BodyFields.of(node, "a change with the action " + action, known);
-    TermsChange terms = TermsFields.read(change);
-    if (action == Action.SET && terms == null && !change.has("restock") && !change.has("limit")) {
+    SetupChange setup = SetupFields.read(change);
+    if (action == Action.SET && setup == null && !change.has("restock") && !change.has("limit")) {
       throw ApiException.badRequest(
           "a change with the action set needs restock, limit, uses, opens_at, closes_at, queue, pace, title, group, listed, starts_at, part_of or door; null changes nothing, and \"none\" removes a time");
     }
@@ -157,7 +157,7 @@ final class ProductChangesBody {
             ? change.number("if_version", 0, Long.MAX_VALUE)
             : null,
         change.optionalText("reason", InputLimits.MAX_REASON),
-        terms);
+        setup);
   }
 
   private static Action action(JsonNode node) {

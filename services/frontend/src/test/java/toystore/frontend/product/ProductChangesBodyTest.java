@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 class ProductChangesBodyTest {
   private static final UUID ID = new UUID(1, 2);
@@ -142,8 +142,8 @@ class ProductChangesBodyTest {
     assertThat(parsed.changes())
         .extracting(ProductChanges.Change::terms)
         .containsExactly(
-            new TermsChange(null, 2_000L, null, true, 60),
-            new TermsChange(List.of(), null, TermsChange.NO_TIME, null, null),
+            new SetupChange(null, 2_000L, null, true, 60),
+            new SetupChange(List.of(), null, SetupChange.NO_TIME, null, null),
             null);
   }
 

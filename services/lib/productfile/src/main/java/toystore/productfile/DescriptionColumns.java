@@ -26,10 +26,10 @@ final class DescriptionColumns {
         new Description(
             text(cells, "title", Description.MAX_TITLE),
             text(cells, "group", Description.MAX_GROUP),
-            cells.optional("listed", TermsColumns::yesOrNo),
+            cells.optional("listed", SetupColumns::yesOrNo),
             cells.optional("starts_at", timeOf),
             text(cells, PART_OF, ProductName.MAX_LENGTH),
-            cells.optional("door", TermsColumns::yesOrNo));
+            cells.optional("door", SetupColumns::yesOrNo));
     for (String column : pool ? List.of("listed") : List.of("starts_at", PART_OF, "door")) {
       if (!cells.text(column).isEmpty()) {
         cells.refuse(

@@ -17,7 +17,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.settings.ConfigException;
 import toystore.settings.UnicodeText;
 
@@ -36,7 +36,7 @@ public final class ProductCsv {
   public static final List<String> COLUMNS =
       Stream.of(
               List.of("name", "price", "quantity", "restock", "limit", RESERVED),
-              TermsColumns.ALL,
+              SetupColumns.ALL,
               Description.FIELDS)
           .flatMap(List::stream)
           .toList();
@@ -57,7 +57,7 @@ public final class ProductCsv {
       @Nullable RestockPolicy restock,
       @Nullable Long limit,
       boolean pool,
-      @Nullable TermsChange terms) {
+      @Nullable SetupChange setup) {
 
     public Item(
         String name,
@@ -72,8 +72,8 @@ public final class ProductCsv {
       this(name, price, quantity, null, null);
     }
 
-    /** The same row with other terms. Terms without any value become null. */
-    public Item withTerms(TermsChange other) {
+    /** The same row with another setup. One without any value becomes null. */
+    public Item withSetup(SetupChange other) {
       return new Item(
           name,
           price,
@@ -81,7 +81,7 @@ public final class ProductCsv {
           restock,
           limit,
           pool,
-          other.equals(TermsChange.NONE) ? null : other);
+          other.equals(SetupChange.NONE) ? null : other);
     }
   }
 
@@ -105,7 +105,7 @@ public final class ProductCsv {
    * @param lines maps the name of each product to the number of its line
    * @param columns those of {@link #COLUMNS} that the file has
    * @param warnings what was passed over, or not read as it stands
-   * @param unreadTerms whether a column such as uses was passed over, because is_pool is missing
+   * @param unreadSetup whether a column such as uses was passed over, because is_pool is missing
    * @param shopRows by the number of the line; empty for a plain file
    */
   public record Content(
@@ -113,7 +113,7 @@ public final class ProductCsv {
       Map<String, Integer> lines,
       Set<String> columns,
       List<String> warnings,
-      boolean unreadTerms,
+      boolean unreadSetup,
       Map<Integer, ShopRow> shopRows) {
     /**
      * The pools and then the products of a new store, checked as a whole. It needs at least one.
@@ -123,10 +123,10 @@ public final class ProductCsv {
         throw UnicodeText.invalid(
             fileName, 1, "there are no products; --empty starts a store without any", null);
       }
-      ItemTerms.check(fileName, items, lines, Map.of(), Set.of());
+      ItemSetup.check(fileName, items, lines, Map.of(), Set.of());
       return items.stream()
           .sorted(Comparator.comparing(item -> !item.pool()))
-          .map(item -> item.withTerms(ItemTerms.changed(ItemTerms.PLAIN, ItemTerms.after(item))))
+          .map(item -> item.withSetup(ItemSetup.changed(ItemSetup.PLAIN, ItemSetup.after(item))))
           .toList();
     }
   }
@@ -202,14 +202,14 @@ public final class ProductCsv {
    */
   public static String text(List<Item> items, @Nullable Map<String, Long> reserved, CsvForm form) {
     boolean hasRules = items.stream().anyMatch(i -> i.restock() != null || i.limit() != null);
-    boolean hasTerms = items.stream().anyMatch(i -> i.pool() || i.terms() != null);
-    boolean described = items.stream().anyMatch(i -> ItemTerms.after(i).description() != null);
+    boolean hasSetup = items.stream().anyMatch(i -> i.pool() || i.setup() != null);
+    boolean described = items.stream().anyMatch(i -> ItemSetup.after(i).description() != null);
     TotalsRows totals = new TotalsRows();
     List<List<Object>> rows = new ArrayList<>();
     rows.add(
         row(
             COLUMNS.subList(0, hasRules ? 5 : 3),
-            hasTerms ? TermsColumns.ALL : List.of(),
+            hasSetup ? SetupColumns.ALL : List.of(),
             described ? Description.FIELDS : List.of(),
             reserved == null ? null : RESERVED));
     for (Item item : items) {
@@ -224,9 +224,9 @@ public final class ProductCsv {
       rows.add(
           row(
               cells.subList(0, hasRules ? 5 : 3),
-              hasTerms ? TermsColumns.cells(item, form) : List.of(),
+              hasSetup ? SetupColumns.cells(item, form) : List.of(),
               described
-                  ? DescriptionColumns.cells(ItemTerms.after(item).described(), form)
+                  ? DescriptionColumns.cells(ItemSetup.after(item).described(), form)
                   : List.of(),
               reserved == null ? null : reserved.getOrDefault(item.name(), 0L)));
     }
@@ -234,9 +234,9 @@ public final class ProductCsv {
   }
 
   private static List<Object> row(
-      List<?> cells, List<?> terms, List<?> description, @Nullable Object last) {
+      List<?> cells, List<?> setup, List<?> description, @Nullable Object last) {
     List<Object> row = new ArrayList<>(cells);
-    row.addAll(terms);
+    row.addAll(setup);
     row.addAll(description);
     if (last != null) {
       row.add(last);

@@ -22,7 +22,7 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.Spelling;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.settings.BadRows;
 import toystore.settings.ConfigException;
 import toystore.settings.UnicodeText;
@@ -46,7 +46,7 @@ final class ProductRows {
   private final long maxQuantity;
   private final NumberNotation numbers = new NumberNotation(false);
   private final TotalsRows totals = new TotalsRows();
-  private final TermsColumns terms = new TermsColumns();
+  private final SetupColumns setup = new SetupColumns();
 
   /** Maps those of {@link ProductCsv#COLUMNS} that the file has to their indexes. */
   private final Map<String, Integer> columns = new LinkedHashMap<>();
@@ -60,7 +60,7 @@ final class ProductRows {
   /** The indexes of the columns in which some row has a value. */
   private final BitSet filledColumns = new BitSet();
 
-  private boolean unreadTerms;
+  private boolean unreadSetup;
 
   /**
    * Finds the columns.
@@ -89,8 +89,8 @@ final class ProductRows {
     }
     // A shop's file may have a column of its own that is called Uses or Pace.
     boolean event =
-        TermsColumns.ALL.stream().anyMatch(column -> !titles.getOrDefault(column, "").isEmpty())
-            || !table.columns(TermsColumns.IS_POOL).isEmpty()
+        SetupColumns.ALL.stream().anyMatch(column -> !titles.getOrDefault(column, "").isEmpty())
+            || !table.columns(SetupColumns.IS_POOL).isEmpty()
             || !table.columns("is pool").isEmpty();
     boolean described =
         event
@@ -109,8 +109,8 @@ final class ProductRows {
         // Passing over a column "Opens at" would open the sale at once.
         found = table.columns(column.replace('_', ' '));
       }
-      if (!event && TermsColumns.ALL.contains(column)) {
-        unreadTerms |= !found.isEmpty();
+      if (!event && SetupColumns.ALL.contains(column)) {
+        unreadSetup |= !found.isEmpty();
         continue;
       }
       if (found.size() > 1) {
@@ -173,7 +173,7 @@ final class ProductRows {
     table.forEachTitle(
         (row, line) -> {
           if ((DIGITS.matcher(cell(row, PRICE)).matches()
-                  || TermsColumns.isYes(cell(row, TermsColumns.IS_POOL)))
+                  || SetupColumns.isYes(cell(row, SetupColumns.IS_POOL)))
               && DIGITS.matcher(cell(row, QUANTITY)).matches()) {
             bad.add(
                 line,
@@ -190,15 +190,15 @@ final class ProductRows {
         items,
         lines,
         columns.keySet(),
-        Stream.of(unreadExport(), warnings(), terms.warnings.lines())
+        Stream.of(unreadExport(), warnings(), setup.warnings.lines())
             .flatMap(List::stream)
             .toList(),
-        unreadTerms,
+        unreadSetup,
         shop == null ? Map.of() : shop.rows);
   }
 
   private void learn(List<String> row, int line) {
-    List.of(PRICE, QUANTITY, LIMIT, TermsColumns.PACE)
+    List.of(PRICE, QUANTITY, LIMIT, SetupColumns.PACE)
         .forEach(column -> numbers.learn(column, cell(row, column)));
     for (int i = 0; i < row.size(); i++) {
       if (!row.get(i).isBlank()) {
@@ -243,7 +243,7 @@ final class ProductRows {
             .mapToObj(i -> header.get(i).isBlank() ? "column " + (i + 1) : header.get(i))
             .collect(Collectors.joining(", "));
     boolean unreadDescription =
-        columns.containsKey(TermsColumns.IS_POOL)
+        columns.containsKey(SetupColumns.IS_POOL)
             && Description.FIELDS.stream()
                 .anyMatch(
                     column ->
@@ -254,7 +254,7 @@ final class ProductRows {
         : List.of(
             "these columns are not read: "
                 + unused
-                + (unreadTerms
+                + (unreadSetup
                     ? "; pools and sale times are read only if the file has a column is_pool"
                     : unreadDescription
                         ? "; descriptions are read only if the file has a column part_of"
@@ -278,7 +278,7 @@ final class ProductRows {
 
   private Item item(RowCells cells, int line) {
     String written = cells.text(NAME);
-    boolean pool = Boolean.TRUE.equals(cells.optional(TermsColumns.IS_POOL, TermsColumns::yesOrNo));
+    boolean pool = Boolean.TRUE.equals(cells.optional(SetupColumns.IS_POOL, SetupColumns::yesOrNo));
     boolean lacksNumber = cells.text(PRICE).isEmpty() || cells.text(QUANTITY).isEmpty();
     // The totals of an export include rows that are left out, so no sum can prove them.
     boolean isDoubtful = lacksNumber || (shop != null && !written.startsWith("'"));
@@ -303,8 +303,8 @@ final class ProductRows {
     Long limit = cells.optional(LIMIT, text -> whole(LIMIT, text, ProductCsv.MAX_QUANTITY));
     long room = maxQuantity - (quantity == null ? 0 : quantity);
     Long reserved = cells.optional(ProductCsv.RESERVED, text -> whole(QUANTITY, text, room));
-    TermsChange change =
-        terms.read(cells, pool, text -> whole(TermsColumns.PACE, text, TermsChange.MAX_PACE));
+    SetupChange change =
+        setup.read(cells, pool, text -> whole(SetupColumns.PACE, text, SetupChange.MAX_PACE));
     if (pool && price != null && price.cents() > 0) {
       cells.refuse(PRICE, "a pool has no price; leave the cell empty");
     }

@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * A sale time as people write it. The year comes first, because 01/02 has two meanings, and the
  * time of day is required, because a spreadsheet may have dropped it.
  *
- * @param ms milliseconds since 1970, or {@link TermsChange#NO_TIME}
+ * @param ms milliseconds since 1970, or {@link SetupChange#NO_TIME}
  * @param isLocal whether the text had no offset
  */
 public record TimeText(long ms, boolean isLocal) {
@@ -34,7 +34,7 @@ public record TimeText(long ms, boolean isLocal) {
    */
   public static TimeText parse(String text, ZoneId zone) {
     if (text.equalsIgnoreCase(SaleTimes.NONE)) {
-      return new TimeText(TermsChange.NO_TIME, false);
+      return new TimeText(SetupChange.NO_TIME, false);
     }
     Matcher time = TIME.matcher(text);
     if (!time.matches()) {
@@ -76,7 +76,7 @@ public record TimeText(long ms, boolean isLocal) {
 
   /** A time in a zone, with its offset; or "none". */
   public static String format(long ms, ZoneId zone) {
-    return ms == TermsChange.NO_TIME
+    return ms == SetupChange.NO_TIME
         ? SaleTimes.NONE
         : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(Instant.ofEpochMilli(ms).atZone(zone));
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.Price;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 class DescribedFileTest {
   private static List<Item> read(String text) throws IOException {
@@ -34,7 +34,7 @@ class DescribedFileTest {
                 null,
                 null,
                 true,
-                TermsChange.NONE.with(new Description(null, text, null, 5_000L, null, false))),
+                SetupChange.NONE.with(new Description(null, text, null, 5_000L, null, false))),
             new Item(
                 "Share",
                 new Price(0),
@@ -42,10 +42,10 @@ class DescribedFileTest {
                 null,
                 null,
                 true,
-                TermsChange.NONE.with(new Description(null, null, null, null, text, true))),
+                SetupChange.NONE.with(new Description(null, null, null, null, text, true))),
             new Item("Guest", new Price(0), 5)
-                .withTerms(
-                    TermsChange.NONE.with(new Description(text, text, false, null, null, null))));
+                .withSetup(
+                    SetupChange.NONE.with(new Description(text, text, false, null, null, null))));
     for (CsvForm form : CsvForm.values()) {
       String file = ProductCsv.text(items, null, form);
       assertThat(read(file)).isEqualTo(items);

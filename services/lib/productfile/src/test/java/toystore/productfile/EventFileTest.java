@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /** Product files with pools, sale times and queues. */
 class EventFileTest {
@@ -36,7 +36,7 @@ class EventFileTest {
 
   private static Item product(String name, PoolUse... uses) {
     return new Item(name, new Price(100), 5)
-        .withTerms(new TermsChange(List.of(uses), null, null, null, null));
+        .withSetup(new SetupChange(List.of(uses), null, null, null, null));
   }
 
   @Test
@@ -58,7 +58,7 @@ class EventFileTest {
                 null,
                 null,
                 true,
-                new TermsChange(null, NINE, null, true, 60)),
+                new SetupChange(null, NINE, null, true, 60)),
             product("Family", new PoolUse("Hall", 4)),
             new Item("Shirt", new Price(100), 5));
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.codec.Added;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 class RecordTableTest {
   record Inner(String user, boolean settled) {}
@@ -29,7 +29,7 @@ class RecordTableTest {
       @Nullable UUID id,
       ProductChanges.@Nullable Action action,
       @Added @Nullable Long most,
-      @Added @Nullable TermsChange terms) {}
+      @Added @Nullable SetupChange terms) {}
 
   private static final RecordTable<Row> TABLE =
       new RecordTable<>("items", Row.class)
@@ -48,7 +48,7 @@ class RecordTableTest {
             new UUID(3, 4),
             ProductChanges.Action.ADD,
             0L,
-            new TermsChange(List.of(new PoolUse("Hall", 2)), null, 5L, true, null));
+            new SetupChange(List.of(new PoolUse("Hall", 2)), null, 5L, true, null));
     Row empty = new Row(1, new Inner("", false), 0, null, null, null, null, null);
     try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:");
         Statement statement = connection.createStatement()) {

@@ -19,7 +19,7 @@ import toystore.lab.check.WorkloadMonitor;
 import toystore.lab.check.WorkloadProfile;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Product;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
@@ -100,7 +100,7 @@ public final class CheckCommand implements Callable<Integer> {
     List<FullProduct> full = store.sales("check", null, context.timeout(), Sales::products);
     List<String> withoutLimit =
         full.stream()
-            .filter(product -> product.limit() == 0 && TermsWords.uses(product).isEmpty())
+            .filter(product -> product.limit() == 0 && SetupWords.uses(product).isEmpty())
             .map(FullProduct::name)
             .toList();
     CheckoutLedger.Totals checkouts;

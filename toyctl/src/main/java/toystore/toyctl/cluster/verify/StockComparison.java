@@ -49,7 +49,7 @@ final class StockComparison {
     List<VerifyReport.Product> products = new ArrayList<>();
     TreeSet<String> unknown = new TreeSet<>(ordered == null ? List.of() : ordered.keySet());
     for (Stock stock : after.stock()) {
-      if (stock.saleTerms().pool()) {
+      if (stock.saleSetup().pool()) {
         continue;
       }
       unknown.remove(stock.name());
@@ -87,7 +87,7 @@ final class StockComparison {
     }
     List<VerifyReport.Product> pools = new ArrayList<>();
     for (Stock pool : after.stock()) {
-      if (pool.saleTerms().pool()) {
+      if (pool.saleSetup().pool()) {
         unknown.remove(pool.name());
         Stock first = earlier.get(pool.name());
         boolean exact = (first == null || isExactPool(first, atFirst)) && isExactPool(pool, atLast);

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 class PoolComparisonTest {
-  private static final SaleTerms POOL =
-      new SaleTerms(true, List.of(), null, null, true, false, false, 0, 0, null);
+  private static final SaleSetup POOL =
+      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null);
   private static final Stock FAMILY =
       new Stock("Family", 900, 50, 47, 0, 2, 1, false, 1L, null, null, null);
 

@@ -24,13 +24,13 @@ import toystore.protocol.codec.RecordShape;
 import toystore.protocol.codec.StrictMapper;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SaleSetup;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * The CSV files of a backup. Each file has a header line with the names of the columns, which are
  * the fields of a record. An older file may lack the columns of added fields. An unknown column is
- * refused, because a restore would lose it. An empty cell without quotes is null. The terms of a
+ * refused, because a restore would lose it. An empty cell without quotes is null. The setup of a
  * sale are one cell with JSON.
  *
  * @param <T> the type of a row
@@ -42,8 +42,8 @@ final class BackupCsv<T> {
               .disable(CsvParser.Feature.FAIL_ON_MISSING_HEADER_COLUMNS)
               .enable(CsvParser.Feature.EMPTY_UNQUOTED_STRING_AS_NULL)
               .enable(CsvGenerator.Feature.ALWAYS_QUOTE_EMPTY_STRINGS)
-              .addModule(asJson(SaleTerms.class))
-              .addModule(asJson(TermsChange.class))
+              .addModule(asJson(SaleSetup.class))
+              .addModule(asJson(SetupChange.class))
               .annotationIntrospector(new Json.DeclaredNulls()));
 
   static final BackupCsv<LoggedOrder> ORDERS = new BackupCsv<>(LoggedOrder.class);

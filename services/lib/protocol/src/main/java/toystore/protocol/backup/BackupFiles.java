@@ -173,7 +173,7 @@ public final class BackupFiles {
   public static BackupManifest.Products writeProducts(
       Path directory, List<Stock> products, long logIndex) throws IOException {
     String sha256 = write(directory.resolve(PRODUCTS), products, BackupCsv.PRODUCTS);
-    long count = products.stream().filter(row -> !row.saleTerms().pool()).count();
+    long count = products.stream().filter(row -> !row.saleSetup().pool()).count();
     return new BackupManifest.Products(PRODUCTS, count, logIndex, sha256);
   }
 

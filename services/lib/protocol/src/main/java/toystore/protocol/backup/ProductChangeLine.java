@@ -8,7 +8,7 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 import toystore.protocol.message.ProductChanges.Recorded;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * A line of the file with the changes of products.
@@ -30,9 +30,9 @@ public record ProductChangeLine(
     @Added @Nullable Long ifVersion,
     @Added @Nullable String reason,
     @Added @Nullable UUID changeId,
-    @Added @Nullable TermsChange terms,
+    @Added @Nullable SetupChange terms,
     @Added @Nullable Boolean pool) {
-  /** A change of a product that sets no terms. */
+  /** A change of a product that sets no setup. */
   public ProductChangeLine(
       long number,
       long timeMs,

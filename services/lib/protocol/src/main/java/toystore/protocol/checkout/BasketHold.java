@@ -170,11 +170,11 @@ public record BasketHold(
   /** The catalog's answer to one basket. */
   public sealed interface Answer extends CborRecord {}
 
-  /** All lines are held, on these terms. */
+  /** All lines are held, at these prices. */
   @CborTag(0)
-  public record Granted(List<Terms> lines, @Added @Nullable List<PoolTerms> pools)
+  public record Granted(List<Quote> lines, @Added @Nullable List<HeldPool> pools)
       implements Answer {
-    public Granted(List<Terms> lines) {
+    public Granted(List<Quote> lines) {
       this(lines, null);
     }
   }
@@ -184,12 +184,12 @@ public record BasketHold(
   public record Denied(CheckoutAnswer why) implements Answer {}
 
   /**
-   * The terms of one line.
+   * The price, version and limit at which a line is held.
    *
    * @param limit the most units that one customer may have, or 0 for any number
    */
-  public record Terms(long unitPriceCents, long version, long limit) {}
+  public record Quote(long unitPriceCents, long version, long limit) {}
 
-  /** The held units of one pool, and its limit as in {@link Terms}. */
-  public record PoolTerms(PoolShare share, long limit) {}
+  /** The held units of one pool, and its limit as in {@link Quote}. */
+  public record HeldPool(PoolShare share, long limit) {}
 }

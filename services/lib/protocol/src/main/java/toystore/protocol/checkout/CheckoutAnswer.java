@@ -56,7 +56,7 @@ public sealed interface CheckoutAnswer extends CborRecord {
   @CborTag(1)
   record Cancelled(Cancellation cancellation, boolean replayed) implements CheckoutAnswer {}
 
-  /** Like {@link Cancelled}, for a request with {@link RefundTerms}. */
+  /** Like {@link Cancelled}, for a request with {@link RefundDetails}. */
   @CborTag(13)
   record Refunded(
       Cancellation cancellation, BoughtOrder from, RefundRow row, long wallMs, boolean replayed)
@@ -81,7 +81,7 @@ public sealed interface CheckoutAnswer extends CborRecord {
   }
 
   /**
-   * The {@link RefundTerms} of a request refuse it.
+   * The {@link RefundDetails} of a request refuse it.
    *
    * @param unit the ticket that is cancelled or was admitted, or 0
    * @param remainingCents what is left of the order's total

@@ -45,7 +45,7 @@ public sealed interface CheckoutRequest extends CborRecord {
     return this;
   }
 
-  /** This request without {@link RefundTerms#divides}, which a log below level 6 cannot have. */
+  /** This request without {@link RefundDetails#divides}, which a log below level 6 cannot have. */
   default CheckoutRequest undivided() {
     return this;
   }
@@ -167,7 +167,7 @@ public sealed interface CheckoutRequest extends CborRecord {
       int quantity,
       boolean restock,
       @Nullable String reason,
-      @Added @Nullable RefundTerms terms,
+      @Added @Nullable RefundDetails terms,
       @Added @Nullable String by)
       implements CheckoutRequest, Keyed {
     public Cancel(UUID keyId, long order, int quantity, boolean restock, @Nullable String reason) {
@@ -229,7 +229,7 @@ public sealed interface CheckoutRequest extends CborRecord {
           units.size(),
           true,
           "exchange",
-          new RefundTerms(units, ifUnused, null, false, null),
+          new RefundDetails(units, ifUnused, null, false, null),
           by);
     }
 

@@ -36,10 +36,10 @@ public record CheckoutStep(
       UUID holdId,
       long askedAtMs,
       UUID random,
-      List<BasketHold.Terms> terms,
-      @Added @Nullable List<BasketHold.PoolTerms> pools) {
+      List<BasketHold.Quote> terms,
+      @Added @Nullable List<BasketHold.HeldPool> pools) {
 
-    public Held(UUID holdId, long askedAtMs, UUID random, List<BasketHold.Terms> terms) {
+    public Held(UUID holdId, long askedAtMs, UUID random, List<BasketHold.Quote> terms) {
       this(holdId, askedAtMs, random, terms, null);
     }
 
@@ -52,7 +52,7 @@ public record CheckoutStep(
 
     /** The units of pools, or null if there are none. */
     public @Nullable List<PoolShare> shares() {
-      return pools == null ? null : pools.stream().map(BasketHold.PoolTerms::share).toList();
+      return pools == null ? null : pools.stream().map(BasketHold.HeldPool::share).toList();
     }
   }
 }

@@ -16,7 +16,7 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /**
  * What a basket needs of products and pools, and what stands in its way. The catalog decides holds
@@ -50,13 +50,13 @@ public final class Demand {
       Map<String, List<PoolShare.Part>> parts) {
     for (Basket.Line line : lines) {
       Article product = stock.apply(line.name());
-      if (product == null || product.retired() || product.saleTerms().pool()) {
+      if (product == null || product.retired() || product.saleSetup().pool()) {
         return new CheckoutAnswer.NoProduct(line.name());
       }
       if (product.unitsPerCustomer() > 0 && !hasCustomer) {
         return needsCustomer(product);
       }
-      for (PoolUse use : product.saleTerms().uses()) {
+      for (PoolUse use : product.saleSetup().uses()) {
         parts
             .computeIfAbsent(use.name(), name -> new ArrayList<>())
             .add(new PoolShare.Part(needs.size(), use.quantity()));
@@ -152,7 +152,7 @@ public final class Demand {
         : needs.stream()
             .filter(need -> need.units() > 0)
             .map(Need::article)
-            .filter(each -> each.saleTerms().queue())
+            .filter(each -> each.saleSetup().queue())
             .toList();
   }
 
@@ -161,12 +161,12 @@ public final class Demand {
     CheckoutAnswer.Barred last = null;
     long lastMs = -1;
     for (Need need : needs) {
-      SaleTerms terms = need.article().saleTerms();
-      if (terms.closed()) {
+      SaleSetup setup = need.article().saleSetup();
+      if (setup.closed()) {
         return new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, need.article().name(), null);
       }
-      if (!terms.opened() && requireNonNull(terms.opensAtMs()) > lastMs) {
-        lastMs = requireNonNull(terms.opensAtMs());
+      if (!setup.opened() && requireNonNull(setup.opensAtMs()) > lastMs) {
+        lastMs = requireNonNull(setup.opensAtMs());
         last = new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, need.article().name(), lastMs);
       }
     }

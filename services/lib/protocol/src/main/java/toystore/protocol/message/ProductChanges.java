@@ -16,7 +16,7 @@ import toystore.protocol.codec.Coded;
 import toystore.protocol.codec.RecordShape;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * Changes of products that a person has requested. The catalog makes either all of them or none. A
@@ -54,7 +54,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
   }
 
   private static boolean needsSeasons(Change change) {
-    TermsChange terms = requireNonNullElse(change.terms(), TermsChange.NONE);
+    SetupChange terms = requireNonNullElse(change.terms(), SetupChange.NONE);
     return terms.description() != null
         || requireNonNullElse(terms.uses(), List.of()).size() > FeatureLevel.POOLS_BEFORE_SEASONS;
   }
@@ -120,7 +120,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       @Added @Nullable Long limit,
       @Added @Nullable Long ifVersion,
       @Added @Nullable String reason,
-      @Added @Nullable TermsChange terms)
+      @Added @Nullable SetupChange terms)
       implements CborRecord {
 
     public Change(
@@ -227,7 +227,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     public static Listed of(Recorded recorded, @Nullable UUID changeId) {
       Change change = recorded.change();
       Action action = change.action();
-      TermsChange terms = requireNonNullElse(change.terms(), TermsChange.NONE);
+      SetupChange terms = requireNonNullElse(change.terms(), SetupChange.NONE);
       Description described = terms.described();
       return new Listed(
           recorded.number(),

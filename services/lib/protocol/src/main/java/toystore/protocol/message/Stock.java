@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Added;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /**
  * The own stock of one product or pool, in units. The catalog keeps {@code stocked = onHand + held
@@ -36,7 +36,7 @@ public record Stock(
     @Added @Nullable Long shortfall,
     @Added @Nullable RestockPolicy restock,
     @Added @Nullable Long limit,
-    @Added @Nullable SaleTerms terms)
+    @Added @Nullable SaleSetup terms)
     implements Article {
 
   /** The stock of a product without pools and sale times. */

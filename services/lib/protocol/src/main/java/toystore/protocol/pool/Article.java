@@ -20,10 +20,10 @@ public interface Article {
   long unitsPerCustomer();
 
   /** Null for a plain product. */
-  @Nullable SaleTerms terms();
+  @Nullable SaleSetup terms();
 
-  /** The terms, also those of a plain product. */
-  default SaleTerms saleTerms() {
-    return requireNonNullElse(terms(), SaleTerms.NONE);
+  /** The setup, also that of a plain product. */
+  default SaleSetup saleSetup() {
+    return requireNonNullElse(terms(), SaleSetup.NONE);
   }
 }

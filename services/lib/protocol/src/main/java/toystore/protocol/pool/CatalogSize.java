@@ -14,7 +14,7 @@ public final class CatalogSize {
   public static final long MAX_BYTES = 50_000_000;
 
   private static final int ROW_BYTES = 200;
-  private static final int TERMS_BYTES = 200;
+  private static final int SETUP_BYTES = 200;
   private static final int USE_BYTES = 25;
 
   private CatalogSize() {}
@@ -27,7 +27,7 @@ public final class CatalogSize {
   public static long of(String name, @Nullable List<PoolUse> uses) {
     long bytes = ROW_BYTES + (long) ofText(name);
     if (uses != null) {
-      bytes += TERMS_BYTES;
+      bytes += SETUP_BYTES;
       for (PoolUse use : uses) {
         bytes += USE_BYTES + ofText(use.name());
       }
@@ -47,14 +47,14 @@ public final class CatalogSize {
   }
 
   /** The length of a new row. */
-  public static long of(String name, boolean pool, @Nullable TermsChange terms) {
-    return of(name, usesAfter(pool ? List.of() : null, terms))
-        + (terms == null ? 0 : terms.described().bytes());
+  public static long of(String name, boolean pool, @Nullable SetupChange setup) {
+    return of(name, usesAfter(pool ? List.of() : null, setup))
+        + (setup == null ? 0 : setup.described().bytes());
   }
 
-  /** The parameter of {@link #of(String, List)} after a change of the terms. */
+  /** The parameter of {@link #of(String, List)} after a change of the setup. */
   public static @Nullable List<PoolUse> usesAfter(
-      @Nullable List<PoolUse> uses, @Nullable TermsChange change) {
+      @Nullable List<PoolUse> uses, @Nullable SetupChange change) {
     return change == null
         ? uses
         : requireNonNullElse(change.uses(), requireNonNullElse(uses, List.of()));
@@ -64,8 +64,8 @@ public final class CatalogSize {
   public static long of(@Nullable Article row) {
     return row == null
         ? 0
-        : of(row.name(), row.terms() == null ? null : row.saleTerms().uses())
-            + row.saleTerms().described().bytes();
+        : of(row.name(), row.terms() == null ? null : row.saleSetup().uses())
+            + row.saleSetup().described().bytes();
   }
 
   /** Tells a seller why a store cannot have products of this size. */

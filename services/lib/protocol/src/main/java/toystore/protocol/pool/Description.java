@@ -18,7 +18,7 @@ import toystore.protocol.codec.CborRecord;
  * What people read about a product or pool, and what makes a pool an evening. It touches no stock.
  *
  * <p>In a row, null is the default. In a change, null leaves a field as it is, and an empty text or
- * {@link TermsChange#NO_TIME} removes it.
+ * {@link SetupChange#NO_TIME} removes it.
  *
  * @param startsAtMs the beginning of an evening, in milliseconds since 1970
  * @param partOf the evening of which this pool is a share
@@ -81,7 +81,7 @@ public record Description(
         changed(title, change.title, ""),
         changed(group, change.group, ""),
         changed(listed, change.listed, true),
-        changed(startsAtMs, change.startsAtMs, TermsChange.NO_TIME),
+        changed(startsAtMs, change.startsAtMs, SetupChange.NO_TIME),
         changed(partOf, change.partOf, ""),
         change.door == null ? door : change.door);
   }
@@ -100,7 +100,7 @@ public record Description(
         difference(title, row.title, ""),
         difference(group, row.group, ""),
         difference(listed, row.listed, true),
-        difference(startsAtMs, row.startsAtMs, TermsChange.NO_TIME),
+        difference(startsAtMs, row.startsAtMs, SetupChange.NO_TIME),
         difference(partOf, row.partOf, ""),
         setsDoor ? row.hasDoor() : null);
   }

@@ -19,12 +19,12 @@ public final class SaleTimes {
   /**
    * Reads an RFC 3339 time, and rounds it up to a millisecond.
    *
-   * @return milliseconds since 1970, or {@link TermsChange#NO_TIME}
+   * @return milliseconds since 1970, or {@link SetupChange#NO_TIME}
    * @throws ApiException with status 400 if the text is no such time
    */
   public static long parse(String field, String text) {
     if (text.equals(NONE)) {
-      return TermsChange.NO_TIME;
+      return SetupChange.NO_TIME;
     }
     Instant time;
     try {
@@ -41,10 +41,10 @@ public final class SaleTimes {
     return time.plusNanos(999_999).toEpochMilli();
   }
 
-  /** A time in UTC, {@link #NONE} for {@link TermsChange#NO_TIME}, or null for null. */
+  /** A time in UTC, {@link #NONE} for {@link SetupChange#NO_TIME}, or null for null. */
   public static @Nullable String format(@Nullable Long timeMs) {
     return timeMs == null
         ? null
-        : timeMs == TermsChange.NO_TIME ? NONE : Instant.ofEpochMilli(timeMs).toString();
+        : timeMs == SetupChange.NO_TIME ? NONE : Instant.ofEpochMilli(timeMs).toString();
   }
 }

@@ -19,8 +19,8 @@ import toystore.protocol.codec.Coded;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SaleSetup;
+import toystore.protocol.pool.SetupChange;
 
 class BackupFilesTest {
   private static final List<String> NAMES =
@@ -113,14 +113,14 @@ class BackupFilesTest {
   void returnsTerms() throws IOException {
     String hall = "a, \"b\" 🦒";
     List<PoolUse> uses = List.of(new PoolUse(hall, 4));
-    var pool = new SaleTerms(true, List.of(), 5L, 9L, true, true, true, 60, 2, null);
-    var family = new SaleTerms(false, uses, null, null, true, false, false, 0, 0, -3L);
+    var pool = new SaleSetup(true, List.of(), 5L, 9L, true, true, true, 60, 2, null);
+    var family = new SaleSetup(false, uses, null, null, true, false, false, 0, 0, -3L);
     List<Stock> rows =
         List.of(
             new Stock(hall, 0, 9, 1, 0, 4, 7, false, 4L, null, RestockPolicy.NEVER, 6L, pool),
             new Stock(
                 "Family", 900, 9, 7, 0, 1, 3, false, 1L, null, RestockPolicy.NEVER, null, family));
-    var opening = new TermsChange(null, 5L, TermsChange.NO_TIME, true, 60);
+    var opening = new SetupChange(null, 5L, SetupChange.NO_TIME, true, 60);
     List<ProductChangeLine> history =
         List.of(
             new ProductChangeLine(
@@ -139,7 +139,7 @@ class BackupFilesTest {
                 null,
                 null,
                 null,
-                new TermsChange(uses, null, null, null, null),
+                new SetupChange(uses, null, null, null, null),
                 null));
     BackupFiles.writeManifest(
         directory,

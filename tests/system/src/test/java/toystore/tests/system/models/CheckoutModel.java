@@ -274,8 +274,8 @@ final class CheckoutModel extends SaleModel<CheckoutModel> {
     if (phases.get(attempt) == Phase.GRANTED && !hasOutdatedStamp(attempt)) {
       BasketHold.Granted granted = requireNonNull(grants.get(attempt));
       // No decision depends on a version, and each would make further states.
-      var terms = List.of(new BasketHold.Terms(100, 1, granted.lines().getFirst().limit()));
-      var held = new CheckoutStep.Held(hold.holdId(), 0, RANDOM, terms, granted.pools());
+      var quoted = List.of(new BasketHold.Quote(100, 1, granted.lines().getFirst().limit()));
+      var held = new CheckoutStep.Held(hold.holdId(), 0, RANDOM, quoted, granted.pools());
       may.accept(
           "the log decides attempt " + attempt,
           next -> {

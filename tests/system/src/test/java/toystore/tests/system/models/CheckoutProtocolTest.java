@@ -99,7 +99,7 @@ class CheckoutProtocolTest extends SaleProtocolSuite {
             "i < move.shares().size()",
             "move.way().taken() >= 0 && i < move.shares().size()",
             "at rest"),
-        fault(DEMAND, "if (terms.closed())", "if (false)", "outside the sale's times"),
-        fault(DEMAND, "!terms.opened() &&", "false &&", "outside the sale's times"));
+        fault(DEMAND, "if (setup.closed())", "if (false)", "outside the sale's times"),
+        fault(DEMAND, "!setup.opened() &&", "false &&", "outside the sale's times"));
   }
 }

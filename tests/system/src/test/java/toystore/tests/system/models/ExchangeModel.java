@@ -24,7 +24,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.message.FeatureLevel;
@@ -140,7 +140,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
             1,
             true,
             null,
-            new RefundTerms(List.of(1), true, null, true, null),
+            new RefundDetails(List.of(1), true, null, true, null),
             null);
     may.accept(
         "ticket 1 is refunded", next -> next.rules().decide(new CheckoutStep(refund, null, OLD)));
@@ -182,7 +182,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
       grants.put(
           attempt,
           new CheckoutStep.Held(
-              id, 0, id, List.of(new BasketHold.Terms(100, 1, 0)), granted.pools()));
+              id, 0, id, List.of(new BasketHold.Quote(100, 1, 0)), granted.pools()));
     } else {
       check(request, ((BasketHold.Denied) answer).why());
     }

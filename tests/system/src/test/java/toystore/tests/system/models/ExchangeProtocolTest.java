@@ -39,7 +39,7 @@ class ExchangeProtocolTest extends SaleProtocolSuite {
         fault("protocol/checkout/BasketHold.java", ".less(brought)", "", "may not keep"),
         fault(
             "sales/order/ticket/RefundRules.java",
-            "used > 0 && terms.ifUnused()",
+            "used > 0 && details.ifUnused()",
             "false",
             "a used ticket"),
         fault(

@@ -14,13 +14,13 @@ import toystore.catalog.hold.HoldRow;
 import toystore.catalog.hold.HoldRules;
 import toystore.catalog.hold.MapInventory;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.Hold;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * Products and a pool under the catalog's production rules, in memory, for a model in another
@@ -57,12 +57,12 @@ public final class ModelStock extends MapInventory {
 
   /** An upcoming pool, of which Tux and Whale use one unit each. Their own stock is larger. */
   public static ModelStock pool(int units, long limit, boolean queue) {
-    var times = new TermsChange(null, OPENS_MS, CLOSES_MS, queue, null);
-    var uses = new TermsChange(List.of(new PoolUse(POOL, 1)), null, null, null, null);
+    var times = new SetupChange(null, OPENS_MS, CLOSES_MS, queue, null);
+    var uses = new SetupChange(List.of(new PoolUse(POOL, 1)), null, null, null, null);
     return new ModelStock(
-        row(POOL, units).withRules(null, limit).withTerms(Terms.first(true, times, 0)),
-        row("Tux", 9).withTerms(Terms.first(false, uses, 0)),
-        row("Whale", 9).withTerms(Terms.first(false, uses, 0)));
+        row(POOL, units).withRules(null, limit).withSetup(Setups.first(true, times, 0)),
+        row("Tux", 9).withSetup(Setups.first(false, uses, 0)),
+        row("Whale", 9).withSetup(Setups.first(false, uses, 0)));
   }
 
   /**
@@ -71,16 +71,16 @@ public final class ModelStock extends MapInventory {
    * @param evening whether a second pool limits the Whale, and not its own stock
    */
   public static ModelStock show(int units, boolean evening) {
-    var times = new TermsChange(null, OPENS_MS, CLOSES_MS, true, 1);
+    var times = new SetupChange(null, OPENS_MS, CLOSES_MS, true, 1);
     var hall = new PoolUse(POOL, 1);
-    var tux = new TermsChange(List.of(hall), null, null, null, null);
-    var both = new TermsChange(List.of(hall, new PoolUse("Sunday", 1)), null, null, null, null);
+    var tux = new SetupChange(List.of(hall), null, null, null, null);
+    var both = new SetupChange(List.of(hall, new PoolUse("Sunday", 1)), null, null, null, null);
     return new ModelStock(
-        row(POOL, units).withTerms(Terms.first(true, times, 0)),
+        row(POOL, units).withSetup(Setups.first(true, times, 0)),
         row("Sunday", 1)
-            .withTerms(Terms.first(true, new TermsChange(null, null, null, null, null), 0)),
-        row("Tux", 9).withTerms(Terms.first(false, tux, 0)),
-        row("Whale", evening ? 9 : 1).withTerms(Terms.first(false, evening ? both : tux, 0)));
+            .withSetup(Setups.first(true, new SetupChange(null, null, null, null, null), 0)),
+        row("Tux", 9).withSetup(Setups.first(false, tux, 0)),
+        row("Whale", evening ? 9 : 1).withSetup(Setups.first(false, evening ? both : tux, 0)));
   }
 
   private static ProductRow row(String name, int units) {
@@ -104,7 +104,7 @@ public final class ModelStock extends MapInventory {
   /** Lets the clock reach the opening, or else the close. */
   public void passTime() {
     wallMs = isUpcoming() ? OPENS_MS : CLOSES_MS;
-    products.replaceAll((_, row) -> row.withTerms(Terms.at(row.saleTerms(), wallMs)));
+    products.replaceAll((_, row) -> row.withSetup(Setups.at(row.saleSetup(), wallMs)));
   }
 
   public boolean isUpcoming() {

@@ -389,8 +389,8 @@ final class QueueModel extends SaleModel<QueueModel> {
       BasketHold wanted = planned.wanted();
       CheckoutStep.Held held = null;
       if (wanted != null && stock.hold(wanted) instanceof BasketHold.Granted granted) {
-        var terms = List.of(new BasketHold.Terms(100, 1, 0));
-        held = new CheckoutStep.Held(wanted.holdId(), 0, RANDOM, terms, granted.pools());
+        var quoted = List.of(new BasketHold.Quote(100, 1, 0));
+        held = new CheckoutStep.Held(wanted.holdId(), 0, RANDOM, quoted, granted.pools());
         holds.add(held);
       }
       boolean ready = wanted == null || held != null;

@@ -29,7 +29,7 @@ import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutStep;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
@@ -50,7 +50,7 @@ import toystore.sales.order.ticket.TicketState;
  *
  * <p>Each request has its own key, and reaches the log at any time, any number of times, or never.
  * This covers several doors, failovers and late messages. The store begins below the feature level
- * of tickets, where it takes only cancellations without terms.
+ * of tickets, where it takes only cancellations without details.
  *
  * <p>The model has neither codes nor roles. That no copy of a request arrives after its refusal was
  * answered follows from the stamps, which {@code LateMessageSearchTest} covers.
@@ -235,10 +235,10 @@ final class TicketModel extends SaleModel<TicketModel> {
   /** Returns like {@link #change}. */
   private Refusal.@Nullable Reason cancel(UUID id, RefundRequest asked) {
     Long cents = asked.amount() == null ? null : asked.amount().movePointRight(2).longValueExact();
-    RefundTerms terms =
+    RefundDetails terms =
         isPlain(asked)
             ? null
-            : new RefundTerms(
+            : new RefundDetails(
                 asked.units(), asked.ifUnused(), cents, asked.payBack(), asked.once());
     var cancel = new CheckoutRequest.Cancel(id, 0, asked.quantity(), false, null, terms, null);
     var order =

@@ -56,7 +56,7 @@ class TicketProtocolTest extends SaleProtocolSuite {
             "used == 0 && ticket.used()",
             "used == 0 && !ticket.admissions().isEmpty()",
             "=already_admitted]"),
-        fault(REFUNDS, "if (terms.ifUnused()) {", "if (false) {", "=already_admitted]"),
+        fault(REFUNDS, "if (details.ifUnused()) {", "if (false) {", "=already_admitted]"),
         fault(REFUNDS, "once != null &&", "false &&", "=already_refunded]"),
         fault(REFUNDS, "remainingCents - cents", "remainingCents", "instead of"),
         fault(

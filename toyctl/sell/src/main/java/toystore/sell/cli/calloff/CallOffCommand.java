@@ -22,7 +22,7 @@ import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.ProductName;
 import toystore.sell.cli.checkout.AmountGuard;
-import toystore.sell.cli.terms.PoolReader;
+import toystore.sell.cli.setup.PoolReader;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;

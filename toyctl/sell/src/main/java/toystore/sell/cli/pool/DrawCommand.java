@@ -20,8 +20,8 @@ import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.Stock;
-import toystore.sell.cli.terms.PoolReader;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.PoolReader;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.sell.draw.DrawCheck;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
@@ -149,10 +149,10 @@ final class DrawCommand implements Callable<Integer> {
     Stock.Report all =
         new StockReader(config, context.nodeClient(config)).read(Deadline.in(CATALOG_WAIT));
     if (all == null) {
-      sales.products().forEach(product -> uses.put(product.name(), TermsWords.uses(product)));
+      sales.products().forEach(product -> uses.put(product.name(), SetupWords.uses(product)));
       context.output().warn("no catalog answers this host, so retired products are left out");
     } else {
-      all.stock().forEach(product -> uses.put(product.name(), product.saleTerms().uses()));
+      all.stock().forEach(product -> uses.put(product.name(), product.saleSetup().uses()));
     }
     return uses;
   }

@@ -1,6 +1,6 @@
 package toystore.sell.cli.pool;
 
-import static toystore.sell.cli.terms.TermsWords.with;
+import static toystore.sell.cli.setup.SetupWords.with;
 
 import java.util.Arrays;
 import java.util.List;
@@ -16,15 +16,15 @@ import toystore.client.Sales;
 import toystore.protocol.api.Pool;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.sell.cli.calloff.CallOffCommand;
 import toystore.sell.cli.product.ProductChangeCommands;
 import toystore.sell.cli.product.ProductChangeCommands.ChangeCommand;
 import toystore.sell.cli.product.StockCommands;
-import toystore.sell.cli.terms.DescriptionOptions;
-import toystore.sell.cli.terms.PoolReader;
-import toystore.sell.cli.terms.TermsWords;
-import toystore.sell.cli.terms.TimeOptions;
+import toystore.sell.cli.setup.DescriptionOptions;
+import toystore.sell.cli.setup.PoolReader;
+import toystore.sell.cli.setup.SetupWords;
+import toystore.sell.cli.setup.TimeOptions;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
@@ -88,7 +88,7 @@ public final class PoolCommand {
       "VERSION",
       "DESCRIPTION"
     };
-    boolean plain = pools.stream().map(TermsWords::description).allMatch(Description.NONE::equals);
+    boolean plain = pools.stream().map(SetupWords::description).allMatch(Description.NONE::equals);
     int columns = header.length - (plain ? 1 : 0);
     TextTable table = new TextTable(Arrays.copyOf(header, columns));
     for (Pool p : pools) {
@@ -102,10 +102,10 @@ public final class PoolCommand {
         p.queue() ? "yes" : "no",
         p.waiting(),
         p.pace() == 0 ? null : p.pace(),
-        TermsWords.local(p.opensAt()),
-        TermsWords.local(p.closesAt()),
+        SetupWords.local(p.opensAt()),
+        SetupWords.local(p.closesAt()),
         p.version(),
-        TermsWords.cell(TermsWords.description(p))
+        SetupWords.cell(SetupWords.description(p))
       };
       table.row(Arrays.copyOf(cells, columns));
     }
@@ -193,7 +193,7 @@ public final class PoolCommand {
     }
 
     @Override
-    protected TermsChange terms() {
+    protected SetupChange setup() {
       if (queue && noQueue) {
         throw new ToyctlException(
             ExitCode.USAGE,
@@ -201,7 +201,7 @@ public final class PoolCommand {
             "cannot be combined with --no-queue",
             "toyctl pool set --help");
       }
-      return times.terms(null, (queue || noQueue) ? queue : null, pace).with(described.change());
+      return times.setup(null, (queue || noQueue) ? queue : null, pace).with(described.change());
     }
   }
 
@@ -243,7 +243,7 @@ public final class PoolCommand {
 
     @Override
     protected Map<String, Object> fields() {
-      if (withLimit(Map.of()).isEmpty() && terms().equals(TermsChange.NONE)) {
+      if (withLimit(Map.of()).isEmpty() && setup().equals(SetupChange.NONE)) {
         throw new ToyctlException(
             ExitCode.USAGE, "pool set", "no option says what to set", "toyctl pool set --help");
       }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.productfile.ItemTerms;
+import toystore.productfile.ItemSetup;
 import toystore.productfile.NameAppearance;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.AdmissionCount;
@@ -28,11 +28,11 @@ import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.sell.cli.productfile.ImportedNames;
 import toystore.sell.cli.productfile.Unbuyable;
-import toystore.sell.cli.terms.PoolReader;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.PoolReader;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.ExitCode;
@@ -72,8 +72,8 @@ public final class ProductChangeCommands {
     protected abstract Map<String, Object> fields();
 
     /** The pools, sale times and queue that the change sets. */
-    protected TermsChange terms() {
-      return TermsChange.NONE;
+    protected SetupChange setup() {
+      return SetupChange.NONE;
     }
 
     /** Whether the output says if the product refills itself. */
@@ -88,22 +88,22 @@ public final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      TermsChange terms = terms();
+      SetupChange setup = setup();
       Map<String, Object> fields = new HashMap<>(fields());
-      fields.putAll(TermsWords.fields(terms));
+      fields.putAll(SetupWords.fields(setup));
       Pool before = subject == Subject.POOL ? PoolReader.read(context, name) : null;
-      for (PoolUse use : ItemTerms.uses(terms)) {
+      for (PoolUse use : ItemSetup.uses(setup)) {
         var _ = PoolReader.read(context, use.name());
       }
       ThrowingStoreClient store = context.store();
       ProductChanges.State product = send(store, fields);
       context.output().outcome(product, () -> text(product));
-      if (!terms.equals(TermsChange.NONE)) {
-        context.output().progress(String.join(", ", TermsWords.words(terms)));
+      if (!setup.equals(SetupChange.NONE)) {
+        context.output().progress(String.join(", ", SetupWords.words(setup)));
       }
       warnings(product).forEach(context.output()::warn);
       unbuyable(store, product, fields).forEach(context.output()::warn);
-      if (before != null && moves(before, terms.described().startsAtMs())) {
+      if (before != null && moves(before, setup.described().startsAtMs())) {
         warnOfAdmitted(store, before.name());
       }
       FullProduct full =
@@ -119,8 +119,8 @@ public final class ProductChangeCommands {
     private static boolean moves(Pool pool, @Nullable Long startsAtMs) {
       return pool.startsAt() != null
           && startsAtMs != null
-          && startsAtMs != TermsChange.NO_TIME
-          && startsAtMs != TermsWords.ms(pool.startsAt());
+          && startsAtMs != SetupChange.NO_TIME
+          && startsAtMs != SetupWords.ms(pool.startsAt());
     }
 
     /** An admission belongs to a pool, and so stays when its evening moves. */
@@ -148,7 +148,7 @@ public final class ProductChangeCommands {
       boolean mayHinder =
           isPool
               ? !action.equals("retire")
-              : !terms().equals(TermsChange.NONE) || changed.ownQuantity() != null;
+              : !setup().equals(SetupChange.NONE) || changed.ownQuantity() != null;
       List<String> warnings =
           mayHinder
               ? store.ifKnown(
@@ -260,8 +260,8 @@ public final class ProductChangeCommands {
     }
 
     @Override
-    protected TermsChange terms() {
-      return rules.terms();
+    protected SetupChange setup() {
+      return rules.setup();
     }
   }
 

@@ -18,7 +18,7 @@ import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.pool.Description;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
@@ -40,7 +40,7 @@ public final class ProductCommand {
 
   /** The table for people. It has further columns if pools or times decide what can be bought. */
   private static String table(List<Product> products, @Nullable List<FullProduct> full) {
-    if (full != null && full.stream().anyMatch(TermsWords::hasTerms)) {
+    if (full != null && full.stream().anyMatch(SetupWords::hasSetup)) {
       TextTable table = new TextTable("NAME", "PRICE", "QUANTITY", "STATE", "USES");
       full.forEach(p -> table.row(p.name(), p.price().amount(), p.quantity(), p.state(), uses(p)));
       return table.render();
@@ -59,15 +59,15 @@ public final class ProductCommand {
   }
 
   private static @Nullable String uses(FullProduct product) {
-    return TermsWords.uses(product).isEmpty() ? null : UsesText.format(TermsWords.uses(product));
+    return SetupWords.uses(product).isEmpty() ? null : UsesText.format(SetupWords.uses(product));
   }
 
   private static String wide(List<FullProduct> products) {
-    boolean hasTerms =
+    boolean hasSetup =
         products.stream()
             .anyMatch(
                 p ->
-                    TermsWords.hasTerms(p)
+                    SetupWords.hasSetup(p)
                         || requireNonNullElse(p.ownVersion(), p.version()) != p.version());
     String[] header = {
       "NAME",
@@ -87,8 +87,8 @@ public final class ProductCommand {
       "DESCRIPTION"
     };
     boolean plain =
-        products.stream().map(TermsWords::description).allMatch(Description.NONE::equals);
-    int columns = hasTerms ? header.length - (plain ? 1 : 0) : List.of(header).indexOf("OWN STOCK");
+        products.stream().map(SetupWords::description).allMatch(Description.NONE::equals);
+    int columns = hasSetup ? header.length - (plain ? 1 : 0) : List.of(header).indexOf("OWN STOCK");
     TextTable table = new TextTable(Arrays.copyOf(header, columns));
     for (FullProduct p : products) {
       @Nullable Object[] cells = {
@@ -104,9 +104,9 @@ public final class ProductCommand {
         p.ownVersion(),
         p.state(),
         uses(p),
-        TermsWords.local(p.opensAt()),
-        TermsWords.local(p.closesAt()),
-        TermsWords.cell(TermsWords.description(p))
+        SetupWords.local(p.opensAt()),
+        SetupWords.local(p.closesAt()),
+        SetupWords.cell(SetupWords.description(p))
       };
       table.row(Arrays.copyOf(cells, columns));
     }

@@ -1,6 +1,6 @@
 package toystore.sell.cli.product;
 
-import static toystore.sell.cli.terms.TermsWords.with;
+import static toystore.sell.cli.setup.SetupWords.with;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +14,10 @@ import toystore.productfile.UsesText;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
-import toystore.protocol.pool.TermsChange;
-import toystore.sell.cli.terms.DescriptionOptions;
-import toystore.sell.cli.terms.TermsWords;
-import toystore.sell.cli.terms.TimeOptions;
+import toystore.protocol.pool.SetupChange;
+import toystore.sell.cli.setup.DescriptionOptions;
+import toystore.sell.cli.setup.SetupWords;
+import toystore.sell.cli.setup.TimeOptions;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -53,10 +53,10 @@ public final class StockCommands {
     @Mixin
     private final DescriptionOptions.OfProduct described = new DescriptionOptions.OfProduct();
 
-    TermsChange terms() {
+    SetupChange setup() {
       try {
         return times
-            .terms(uses.isEmpty() ? null : UsesText.parse(String.join("+", uses)), null, null)
+            .setup(uses.isEmpty() ? null : UsesText.parse(String.join("+", uses)), null, null)
             .with(described.change());
       } catch (IllegalArgumentException e) {
         throw new ToyctlException(
@@ -76,7 +76,7 @@ public final class StockCommands {
     static String inWords(FullProduct product) {
       return (product.restock() == RestockPolicy.AUTO
               ? "It refills itself when it is sold out; --restock never ends that."
-              : !TermsWords.uses(product).isEmpty()
+              : !SetupWords.uses(product).isEmpty()
                   ? "It uses a pool, so it never refills itself."
                   : "It is never restocked automatically (by --restock never or catalog.restock-to: 0).")
           + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".")
@@ -114,8 +114,8 @@ public final class StockCommands {
     }
 
     @Override
-    protected TermsChange terms() {
-      return rules.terms();
+    protected SetupChange setup() {
+      return rules.setup();
     }
 
     @Override

@@ -25,7 +25,7 @@ final class GuestPlaces {
           .forEach(use -> users.computeIfAbsent(use.name(), _ -> new ArrayList<>()).add(item));
     }
     for (StoredProduct share : items) {
-      String partOf = share.terms().described().partOf();
+      String partOf = share.setup().described().partOf();
       StoredProduct evening = partOf == null ? null : store.get(partOf);
       if (evening != null) {
         check(evening, share, users.getOrDefault(name(evening), List.of()), names, warnings);
@@ -42,7 +42,7 @@ final class GuestPlaces {
     long guests = users.stream().filter(GuestPlaces::isGuest).mapToLong(StoredProduct::total).sum();
     long heldBack = Math.max(0, evening.total() - share.total());
     boolean isPublic =
-        "Public".equals(share.terms().described().title())
+        "Public".equals(share.setup().described().title())
             || name(share).equals(name(evening) + ", public")
             || (guests > 0 && guests == heldBack);
     if (!isPublic) {
@@ -76,7 +76,7 @@ final class GuestPlaces {
 
   /** Whether this is a ticket for guests, as the box office makes it. */
   private static boolean isGuest(StoredProduct product) {
-    return !product.terms().described().offered()
+    return !product.setup().described().offered()
         && product.product().price().cents() == 0
         && product.uses().size() == 1;
   }

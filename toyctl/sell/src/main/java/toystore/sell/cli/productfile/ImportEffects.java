@@ -209,8 +209,8 @@ final class ImportEffects {
     if (hasQueue(was) != hasQueue(will)) {
       say(row, hasQueue(will) ? "gets a queue" : "loses its queue" + EXPIRE);
     }
-    int from = Objects.requireNonNull(was.terms().pace());
-    int to = Objects.requireNonNull(will.terms().pace());
+    int from = Objects.requireNonNull(was.setup().pace());
+    int to = Objects.requireNonNull(will.setup().pace());
     if (from != to) {
       say(
           row,
@@ -230,7 +230,7 @@ final class ImportEffects {
   }
 
   private static boolean hasQueue(StoredProduct item) {
-    return Boolean.TRUE.equals(item.terms().queue());
+    return Boolean.TRUE.equals(item.setup().queue());
   }
 
   private static String uses(StoredProduct item) {

@@ -1,7 +1,7 @@
 package toystore.sell.cli.productfile;
 
 import static java.util.Objects.requireNonNull;
-import static toystore.sell.cli.terms.TermsWords.with;
+import static toystore.sell.cli.setup.SetupWords.with;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.productfile.ItemTerms;
+import toystore.productfile.ItemSetup;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductWarnings;
@@ -23,8 +23,8 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.codec.Json;
 import toystore.protocol.pool.CatalogSize;
-import toystore.protocol.pool.TermsChange;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.protocol.pool.SetupChange;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.ConfigException;
 
 /** Decides which changes make the products of a store as a file describes them. */
@@ -121,7 +121,7 @@ final class ImportPlan {
     this.before = store;
     this.after = new LinkedHashMap<>(store);
     this.quantities = new ImportedQuantities(mode, content.columns().contains("is_pool"), warnings);
-    if (content.unreadTerms()
+    if (content.unreadSetup()
         && store.values().stream().anyMatch(known -> known.product().pool())) {
       throw new ConfigException(
           file
@@ -139,7 +139,7 @@ final class ImportPlan {
         resolved.items().stream()
             .map(row -> quantities.withoutInvented(row, resolved, store.get(row.name())))
             .toList();
-    ItemTerms.check(file, rows, resolved.lines(), stored, retired);
+    ItemSetup.check(file, rows, resolved.lines(), stored, retired);
     findLateQueues(rows, stored, retired);
     for (Item item :
         rows.stream()
@@ -157,7 +157,7 @@ final class ImportPlan {
       }
       if (known != null) {
         warnOfEmptyRules(item, known.product(), content.columns());
-        warnOfTerms(item, known.product(), content.columns());
+        warnOfSetup(item, known.product(), content.columns());
       }
       if (item.restock() == RestockPolicy.AUTO && !mode.storeRefills()) {
         warnings.add("restock auto has no effect while catalog.restock-to is 0", item.name());
@@ -202,7 +202,7 @@ final class ImportPlan {
   }
 
   private static boolean joinsEvening(@Nullable Item row, @Nullable Item now) {
-    return row != null && newTerms(row, now).described().joinsEvening();
+    return row != null && newSetup(row, now).described().joinsEvening();
   }
 
   /** Whether a pool can have a queue while the import changes other pools. */
@@ -211,7 +211,7 @@ final class ImportPlan {
   }
 
   private static boolean hasQueue(@Nullable Item... rows) {
-    return Boolean.TRUE.equals(ItemTerms.after(rows).queue());
+    return Boolean.TRUE.equals(ItemSetup.after(rows).queue());
   }
 
   /** No product may use two queues, not even in the middle of the import. */
@@ -219,7 +219,7 @@ final class ImportPlan {
     Map<String, Item> listed = rows.stream().collect(Collectors.toMap(Item::name, row -> row));
     for (Item product : stored.values()) {
       List<String> queues =
-          ItemTerms.uses(ItemTerms.after(product)).stream()
+          ItemSetup.uses(ItemSetup.after(product)).stream()
               .map(PoolUse::name)
               .filter(pool -> mayHaveQueue(stored.get(pool), listed.get(pool)))
               .toList();
@@ -229,35 +229,35 @@ final class ImportPlan {
     }
   }
 
-  /** What a row changes of the stored terms. Nothing else is sent, so no sale opens anew. */
-  private static TermsChange newTerms(Item item, @Nullable Item now) {
-    return ItemTerms.changed(ItemTerms.after(now), ItemTerms.after(now, item));
+  /** What a row changes of the stored setup. Nothing else is sent, so no sale opens anew. */
+  private static SetupChange newSetup(Item item, @Nullable Item now) {
+    return ItemSetup.changed(ItemSetup.after(now), ItemSetup.after(now, item));
   }
 
   /**
    * The file of an event still has the planned opening after a person has opened the sale early. A
    * closed sale takes the new opening, because a new close alone would open it at once.
    */
-  private TermsChange keepingOpen(Item item, TermsChange terms, StoredProduct known) {
-    Long opens = terms.opensAtMs();
+  private SetupChange keepingOpen(Item item, SetupChange setup, StoredProduct known) {
+    Long opens = setup.opensAtMs();
     long opened = SaleWindow.own(known).opensMs();
     long nowMs = System.currentTimeMillis();
     if (opens == null
         || opens <= nowMs
         || opened > nowMs
         || SaleWindow.withPools(known, before).state(nowMs) == SaleState.CLOSED) {
-      return terms;
+      return setup;
     }
-    if (opened == TermsChange.NO_TIME) {
-      warnings.add("the file stops a sale", item.name(), "until " + TermsWords.local(opens));
-      return terms;
+    if (opened == SetupChange.NO_TIME) {
+      warnings.add("the file stops a sale", item.name(), "until " + SetupWords.local(opens));
+      return setup;
     }
     warnings.add(
         "an import does not undo an opening that has passed; pool set and product set do, with --opens-at",
         item.name(),
-        "does not wait until " + TermsWords.local(opens));
-    return new TermsChange(
-        terms.uses(), null, terms.closesAtMs(), terms.queue(), terms.pace(), terms.description());
+        "does not wait until " + SetupWords.local(opens));
+    return new SetupChange(
+        setup.uses(), null, setup.closesAtMs(), setup.queue(), setup.pace(), setup.description());
   }
 
   /** A retired product has kept its stock, and the action add adds to that. */
@@ -265,11 +265,11 @@ final class ImportPlan {
     long wanted = quantities.wantedOnHand(item, retired);
     long missing = retired == null ? wanted : ImportedQuantities.missing(retired, wanted);
     long first = Math.clamp(missing, 0, ProductCsv.MAX_QUANTITY);
-    TermsChange terms = newTerms(item, retired == null ? null : retired.product());
+    SetupChange setup = newSetup(item, retired == null ? null : retired.product());
     after.put(
         item.name(),
-        (retired == null ? StoredProduct.unsold(item) : retired).changed(item, terms, wanted));
-    String rules = rules(item, terms);
+        (retired == null ? StoredProduct.unsold(item) : retired).changed(item, setup, wanted));
+    String rules = rules(item, setup);
     differences.add(
         new Difference(
             item.name(),
@@ -282,7 +282,7 @@ final class ImportPlan {
     List<Map<String, Object>> needed = new ArrayList<>();
     Map<String, Object> fields = change(item.pool() ? "add-pool" : "add", item, QUANTITY, first);
     needed.add(
-        withRules(item, terms, with(fields, PRICE, item.pool() ? null : item.price().amount())));
+        withRules(item, setup, with(fields, PRICE, item.pool() ? null : item.price().amount())));
     changeStock(item, missing - first, needed);
     return needed;
   }
@@ -294,13 +294,13 @@ final class ImportPlan {
       differ(item, Kind.PRICE, now.price(), item.price());
       needed.add(change(PRICE, item, PRICE, item.price().amount()));
     }
-    TermsChange terms = keepingOpen(item, newTerms(item, now), known);
-    if (!terms.equals(TermsChange.NONE)
+    SetupChange setup = keepingOpen(item, newSetup(item, now), known);
+    if (!setup.equals(SetupChange.NONE)
         || (item.restock() != null && item.restock() != now.restock())
         || (item.limit() != null && !item.limit().equals(now.limit()))) {
-      TermsChange old = ItemTerms.changed(ItemTerms.after(now, item), ItemTerms.after(now));
-      differ(item, Kind.RULES, rules(now, old), rules(item, terms));
-      needed.add(withRules(item, terms, Map.of("action", "set", "name", item.name())));
+      SetupChange old = ItemSetup.changed(ItemSetup.after(now, item), ItemSetup.after(now));
+      differ(item, Kind.RULES, rules(now, old), rules(item, setup));
+      needed.add(withRules(item, setup, Map.of("action", "set", "name", item.name())));
     }
     long wanted = quantities.keeps(item) ? now.quantity() : quantities.wantedOnHand(item, known);
     if (wanted != now.quantity()) {
@@ -309,7 +309,7 @@ final class ImportPlan {
     } else if (quantities.keeps(item) && quantities.ignores(item, known)) {
       differ(item, Kind.IGNORED, now.quantity() + known.reserved(), item.quantity());
     }
-    after.put(item.name(), known.changed(item, terms, wanted));
+    after.put(item.name(), known.changed(item, setup, wanted));
     return needed;
   }
 
@@ -317,7 +317,7 @@ final class ImportPlan {
     if (columns.contains("restock")
         && item.restock() == null
         && now.restock() == RestockPolicy.NEVER
-        && ItemTerms.uses(ItemTerms.after(now, item)).isEmpty()
+        && ItemSetup.uses(ItemSetup.after(now, item)).isEmpty()
         && mode.storeRefills()) {
       warnings.add("an empty restock changes nothing, but auto would", item.name(), "keeps never");
     }
@@ -330,9 +330,9 @@ final class ImportPlan {
     }
   }
 
-  private void warnOfTerms(Item item, Item now, Set<String> columns) {
-    TermsChange kept = ItemTerms.changed(ItemTerms.after(item), ItemTerms.after(now, item));
-    for (String words : TermsWords.words(kept)) {
+  private void warnOfSetup(Item item, Item now, Set<String> columns) {
+    SetupChange kept = ItemSetup.changed(ItemSetup.after(item), ItemSetup.after(now, item));
+    for (String words : SetupWords.words(kept)) {
       if (columns.contains(words.split(" ", 2)[0])) {
         warnings.add(
             "an empty cell changes nothing, but none, no or 0 would",
@@ -358,9 +358,9 @@ final class ImportPlan {
     return Map.of("action", action, "name", item.name(), field, value);
   }
 
-  private Map<String, Object> withRules(Item item, TermsChange terms, Map<String, Object> fields) {
+  private Map<String, Object> withRules(Item item, SetupChange setup, Map<String, Object> fields) {
     Map<String, Object> all = with(with(fields, "restock", item.restock()), "limit", item.limit());
-    all.putAll(TermsWords.fields(terms));
+    all.putAll(SetupWords.fields(setup));
     if (lateQueues.contains(item.name())) {
       all.put("queue", false);
     }
@@ -375,10 +375,10 @@ final class ImportPlan {
     return onHand + (item.pool() ? " units" : " at " + item.price());
   }
 
-  private static String rules(Item item, TermsChange terms) {
+  private static String rules(Item item, SetupChange setup) {
     return ((item.restock() == null ? "" : ", restock " + item.restock())
             + (item.limit() == null ? "" : ", limit " + item.limit())
-            + TermsWords.words(terms).stream()
+            + SetupWords.words(setup).stream()
                 .map(words -> ", " + words)
                 .collect(Collectors.joining()))
         .replaceFirst(", ", "");

@@ -15,7 +15,7 @@ import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductWarnings;
 import toystore.protocol.api.PoolUse;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.settings.BadRows;
 import toystore.settings.ConfigException;
 
@@ -89,7 +89,7 @@ public final class ImportedNames {
               item.restock(),
               item.limit(),
               item.pool(),
-              item.terms()));
+              item.setup()));
       lineOfName.put(name, line);
     }
     bad.requireNone();
@@ -110,26 +110,26 @@ public final class ImportedNames {
         lineOfName,
         content.columns(),
         content.warnings(),
-        content.unreadTerms(),
+        content.unreadSetup(),
         content.shopRows());
   }
 
   private static Item withPools(Item item, UnaryOperator<String> spelling) {
-    TermsChange terms = item.terms();
-    if (terms == null || terms.uses() == null) {
+    SetupChange setup = item.setup();
+    if (setup == null || setup.uses() == null) {
       return item;
     }
     List<PoolUse> uses =
-        terms.uses().stream()
+        setup.uses().stream()
             .map(use -> new PoolUse(spelling.apply(use.name()), use.quantity()))
             .toList();
-    return item.withTerms(
-        new TermsChange(
+    return item.withSetup(
+        new SetupChange(
             uses,
-            terms.opensAtMs(),
-            terms.closesAtMs(),
-            terms.queue(),
-            terms.pace(),
-            terms.description()));
+            setup.opensAtMs(),
+            setup.closesAtMs(),
+            setup.queue(),
+            setup.pace(),
+            setup.description()));
   }
 }

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import toystore.productfile.ItemTerms;
+import toystore.productfile.ItemSetup;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductCsv.ShopRow;
@@ -59,7 +59,7 @@ final class ImportedQuantities {
           && row.quantity() < ShopRow.PLENTY - NEAR_PLENTY
           && Math.abs(known.total() - ShopRow.PLENTY) <= NEAR_PLENTY) {
         newlyCounted.add(row.name());
-        boolean refills = !known.changed(row, known.terms(), 0).isFinite(mode.storeRefills());
+        boolean refills = !known.changed(row, known.setup(), 0).isFinite(mode.storeRefills());
         warnings.add(
             "the export now limits these, so its figure replaces the stock that stood for no limit",
             row.name(),
@@ -78,7 +78,7 @@ final class ImportedQuantities {
         now.quantity() == 0 ? "is sold out" : "has " + now.quantity());
     RestockPolicy restock = keepsRule ? now.restock() : row.restock();
     return new Item(
-        row.name(), row.price(), now.quantity(), restock, row.limit(), row.pool(), row.terms());
+        row.name(), row.price(), now.quantity(), restock, row.limit(), row.pool(), row.setup());
   }
 
   /** Whether a product on sale keeps its stock, whatever its row says. */
@@ -90,7 +90,7 @@ final class ImportedQuantities {
   private long finiteSold(Item row, @Nullable StoredProduct known) {
     return known != null
             && known
-                .changed(row, ItemTerms.after(known.product(), row), 0)
+                .changed(row, ItemSetup.after(known.product(), row), 0)
                 .isFinite(mode.storeRefills())
         ? known.sold()
         : 0;
@@ -170,7 +170,7 @@ final class ImportedQuantities {
         item.restock() == null && known != null ? known.product().restock() : item.restock();
     boolean isPooled =
         item.pool()
-            || !ItemTerms.uses(ItemTerms.after(known == null ? null : known.product(), item))
+            || !ItemSetup.uses(ItemSetup.after(known == null ? null : known.product(), item))
                 .isEmpty();
     if (wanted == 0 && restock != RestockPolicy.NEVER && !isPooled && mode.storeRefills()) {
       warnings.add(

@@ -26,13 +26,13 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.sell.cli.productfile.ImportEffects.Objection;
 import toystore.sell.cli.productfile.ImportEffects.Risk;
 import toystore.sell.cli.productfile.ImportPlan.Difference;
 import toystore.sell.cli.productfile.ImportPlan.Kind;
 import toystore.sell.cli.productfile.ImportPlan.Quantities;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.BadRows;
 import toystore.settings.ConfigException;
 import toystore.settings.StoreConfig;
@@ -313,20 +313,20 @@ public final class ProductFileCommands {
         @Nullable Boolean door,
         @Nullable Long plusReserved) {
       static Exported of(Item item, @Nullable Long reserved) {
-        TermsChange terms = requireNonNullElse(item.terms(), TermsChange.NONE);
-        Description described = terms.described();
+        SetupChange setup = requireNonNullElse(item.setup(), SetupChange.NONE);
+        Description described = setup.described();
         return new Exported(
             item.name(),
             item.pool() ? null : item.price(),
             item.quantity(),
             item.restock(),
             item.limit(),
-            item.terms() == null ? null : item.pool(),
-            terms.uses(),
-            time(terms.opensAtMs()),
-            time(terms.closesAtMs()),
-            terms.queue(),
-            terms.pace(),
+            item.setup() == null ? null : item.pool(),
+            setup.uses(),
+            time(setup.opensAtMs()),
+            time(setup.closesAtMs()),
+            setup.queue(),
+            setup.pace(),
             described.title(),
             described.group(),
             described.listed(),
@@ -337,7 +337,7 @@ public final class ProductFileCommands {
       }
 
       private static @Nullable String time(@Nullable Long ms) {
-        return ms == null || ms == TermsChange.NO_TIME ? null : SaleTimes.format(ms);
+        return ms == null || ms == SetupChange.NO_TIME ? null : SaleTimes.format(ms);
       }
     }
 
@@ -352,7 +352,7 @@ public final class ProductFileCommands {
 
     private List<Pool> pools(ThrowingStoreClient store, List<FullProduct> products)
         throws InterruptedException {
-      if (products.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
+      if (products.stream().anyMatch(p -> !SetupWords.uses(p).isEmpty())) {
         return store.sales("product export", null, context.timeout(), Sales::pools);
       }
       // A catalog that does not know the store's feature level cannot list pools.
@@ -365,9 +365,9 @@ public final class ProductFileCommands {
 
     private void export(List<Pool> pools, List<FullProduct> full) {
       // A store that uses no rules, or no pools and times, gets no columns for them.
-      boolean hasTerms = !pools.isEmpty() || full.stream().anyMatch(TermsWords::hasTerms);
+      boolean hasSetup = !pools.isEmpty() || full.stream().anyMatch(SetupWords::hasSetup);
       boolean hasRules =
-          hasTerms
+          hasSetup
               || full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0);
       List<Item> items = new ArrayList<>();
       Map<String, Long> reserved = new HashMap<>();
@@ -378,10 +378,10 @@ public final class ProductFileCommands {
       for (FullProduct p : full) {
         Item item = StoredProduct.item(p);
         items.add(
-            hasTerms
+            hasSetup
                 ? item
                 : hasRules
-                    ? item.withTerms(TermsChange.NONE)
+                    ? item.withSetup(SetupChange.NONE)
                     : new Item(item.name(), item.price(), item.quantity()));
         reserved.put(p.name(), p.reserved());
       }

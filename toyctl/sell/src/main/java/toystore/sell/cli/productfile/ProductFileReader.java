@@ -54,7 +54,7 @@ public final class ProductFileReader {
   private static List<ProductCsv.Item> requireRoom(Path file, List<ProductCsv.Item> items) {
     long bytes =
         items.stream()
-            .mapToLong(item -> CatalogSize.of(item.name(), item.pool(), item.terms()))
+            .mapToLong(item -> CatalogSize.of(item.name(), item.pool(), item.setup()))
             .sum();
     if (bytes > CatalogSize.MAX_BYTES) {
       throw new ConfigException(file + ": " + CatalogSize.refusal(bytes));

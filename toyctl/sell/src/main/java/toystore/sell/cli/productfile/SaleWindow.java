@@ -5,19 +5,19 @@ import static java.util.Objects.requireNonNull;
 import java.util.Map;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
-import toystore.protocol.pool.TermsChange;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.protocol.pool.SetupChange;
+import toystore.sell.cli.setup.SetupWords;
 
 /** The time in which something can be bought: from the opening, up to but without the close. */
 record SaleWindow(long opensMs, long closesMs) {
-  static final SaleWindow ALWAYS = new SaleWindow(TermsChange.NO_TIME, Long.MAX_VALUE);
+  static final SaleWindow ALWAYS = new SaleWindow(SetupChange.NO_TIME, Long.MAX_VALUE);
 
   /** The own times of a product or pool. */
   static SaleWindow own(StoredProduct item) {
-    TermsChange terms = item.terms();
-    long closes = requireNonNull(terms.closesAtMs());
+    SetupChange setup = item.setup();
+    long closes = requireNonNull(setup.closesAtMs());
     return new SaleWindow(
-        requireNonNull(terms.opensAtMs()), closes == TermsChange.NO_TIME ? Long.MAX_VALUE : closes);
+        requireNonNull(setup.opensAtMs()), closes == SetupChange.NO_TIME ? Long.MAX_VALUE : closes);
   }
 
   /** The time in which a product and all its pools are open. */
@@ -50,13 +50,13 @@ record SaleWindow(long opensMs, long closesMs) {
       case CLOSED ->
           closesMs == StoredProduct.CLOSED_BY_RESTORE
               ? "is closed"
-              : "closed at " + TermsWords.local(closesMs);
-      case UPCOMING -> "opens at " + TermsWords.local(opensMs) + " and " + closeInWords();
+              : "closed at " + SetupWords.local(closesMs);
+      case UPCOMING -> "opens at " + SetupWords.local(opensMs) + " and " + closeInWords();
       case OPEN -> "is open and " + closeInWords();
     };
   }
 
   String closeInWords() {
-    return closesMs == Long.MAX_VALUE ? "never closes" : "closes at " + TermsWords.local(closesMs);
+    return closesMs == Long.MAX_VALUE ? "never closes" : "closes at " + SetupWords.local(closesMs);
   }
 }

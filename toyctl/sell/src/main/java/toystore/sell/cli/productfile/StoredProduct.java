@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.Sales;
-import toystore.productfile.ItemTerms;
+import toystore.productfile.ItemSetup;
 import toystore.productfile.NameAppearance;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.FullProduct;
@@ -23,10 +23,10 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.CatalogSize;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SaleSetup;
+import toystore.protocol.pool.SetupChange;
 import toystore.sell.cli.productfile.ImportPlan.Quantities;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
@@ -58,7 +58,7 @@ record StoredProduct(
 
   /** Whether this is a pool, or has one or a sale time. Any other quantity may count a shelf. */
   boolean hasPlaces() {
-    return product.pool() || !terms().with(Description.NONE).equals(ItemTerms.PLAIN);
+    return product.pool() || !setup().with(Description.NONE).equals(ItemSetup.PLAIN);
   }
 
   /** All units, whether they are free, reserved or sold. */
@@ -70,20 +70,20 @@ record StoredProduct(
     return reserved + held + sold;
   }
 
-  /** The terms, with a value for each field. */
-  TermsChange terms() {
-    return ItemTerms.after(product);
+  /** The setup, with a value for each field. */
+  SetupChange setup() {
+    return ItemSetup.after(product);
   }
 
   List<PoolUse> uses() {
-    return ItemTerms.uses(terms());
+    return ItemSetup.uses(setup());
   }
 
   /** The {@link CatalogSize} of these rows, without the sale times of products that use no pool. */
   static long bytes(Collection<StoredProduct> rows) {
     long bytes = 0;
     for (StoredProduct row : rows) {
-      int described = row.terms().described().bytes();
+      int described = row.setup().described().bytes();
       boolean shared = described > 0 || row.product.pool() || !row.uses().isEmpty();
       bytes += CatalogSize.of(row.product.name(), shared ? row.uses() : null) + described;
     }
@@ -102,8 +102,8 @@ record StoredProduct(
         || product.restock() == RestockPolicy.NEVER;
   }
 
-  /** The same product on sale, with the rules of a row, these further terms, and this stock. */
-  StoredProduct changed(Item row, TermsChange terms, long onHand) {
+  /** The same product on sale, with the rules of a row, this further setup, and this stock. */
+  StoredProduct changed(Item row, SetupChange setup, long onHand) {
     Item item =
         new Item(
             row.name(),
@@ -112,7 +112,7 @@ record StoredProduct(
             row.restock() == null ? product.restock() : row.restock(),
             row.limit() == null ? product.limit() : row.limit(),
             row.pool(),
-            ItemTerms.after(product, row.withTerms(terms)));
+            ItemSetup.after(product, row.withSetup(setup)));
     return new StoredProduct(item, false, reserved, held, sold, shortfall);
   }
 
@@ -137,13 +137,13 @@ record StoredProduct(
         p.restock(),
         p.limit(),
         false,
-        new TermsChange(
-            TermsWords.uses(p),
-            TermsWords.ms(p.opensAt()),
-            TermsWords.ms(p.closesAt()),
+        new SetupChange(
+            SetupWords.uses(p),
+            SetupWords.ms(p.opensAt()),
+            SetupWords.ms(p.closesAt()),
             null,
             null,
-            TermsWords.description(p)));
+            SetupWords.description(p)));
   }
 
   static Item item(Pool p) {
@@ -154,13 +154,13 @@ record StoredProduct(
         null,
         p.limit(),
         true,
-        new TermsChange(
+        new SetupChange(
             null,
-            TermsWords.ms(p.opensAt()),
-            TermsWords.ms(p.closesAt()),
+            SetupWords.ms(p.opensAt()),
+            SetupWords.ms(p.closesAt()),
             p.queue(),
             p.pace(),
-            TermsWords.description(p)));
+            SetupWords.description(p)));
   }
 
   /** Reads the products by their names, as exactly as the import of these items needs them. */
@@ -170,11 +170,11 @@ record StoredProduct(
     boolean setsQuantities = quantities != Quantities.KEPT;
     ThrowingStoreClient store = context.store(config);
     Map<String, StoredProduct> all = new LinkedHashMap<>();
-    boolean hasTerms = items.stream().anyMatch(item -> item.pool() || item.terms() != null);
+    boolean hasSetup = items.stream().anyMatch(item -> item.pool() || item.setup() != null);
     List<FullProduct> full =
         store.sales("product import", null, context.timeout(), Sales::products);
     full.forEach(p -> all.put(p.name(), shown(p)));
-    if (hasTerms || full.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
+    if (hasSetup || full.stream().anyMatch(p -> !SetupWords.uses(p).isEmpty())) {
       for (Pool pool : store.sales("product import", null, context.timeout(), Sales::pools)) {
         all.put(pool.name(), shown(pool));
       }
@@ -236,9 +236,9 @@ record StoredProduct(
 
   /** The front end's rule comes first, because an export has it: never, if nothing is restocked. */
   private static StoredProduct of(Stock s, @Nullable StoredProduct shown) {
-    SaleTerms terms = s.saleTerms();
-    Long closes = terms.closesAtMs();
-    if (closes == null && terms.closed()) {
+    SaleSetup setup = s.saleSetup();
+    Long closes = setup.closesAtMs();
+    if (closes == null && setup.closed()) {
       closes = CLOSED_BY_RESTORE;
     }
     RestockPolicy own = requireNonNullElse(s.restock(), RestockPolicy.AUTO);
@@ -247,16 +247,16 @@ record StoredProduct(
             s.name(),
             new Price(s.priceCents()),
             s.onHand(),
-            terms.pool() ? null : shown == null ? own : shown.product().restock(),
+            setup.pool() ? null : shown == null ? own : shown.product().restock(),
             requireNonNullElse(s.limit(), 0L),
-            terms.pool(),
-            new TermsChange(
-                terms.uses(),
-                terms.opensAtMs(),
+            setup.pool(),
+            new SetupChange(
+                setup.uses(),
+                setup.opensAtMs(),
                 closes,
-                terms.queue(),
-                terms.pace(),
-                terms.description())),
+                setup.queue(),
+                setup.pace(),
+                setup.description())),
         s.retired(),
         s.reservedUnits(),
         s.held(),

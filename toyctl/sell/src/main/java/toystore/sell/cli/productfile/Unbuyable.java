@@ -12,7 +12,7 @@ import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductWarnings;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.PoolUse;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.context.Plural;
 
 /**
@@ -53,7 +53,7 @@ public final class Unbuyable {
       sales.pools().forEach(pool -> store.put(pool.name(), StoredProduct.shown(pool)));
     }
     if (!isPool
-        && store.values().stream().anyMatch(item -> item.terms().described().partOf() != null)) {
+        && store.values().stream().anyMatch(item -> item.setup().described().partOf() != null)) {
       // The tickets for guests tell which share is the public's.
       sales
           .products()
@@ -101,10 +101,10 @@ public final class Unbuyable {
     SaleWindow window = SaleWindow.withPools(item, store);
     if (window.closesMs() <= window.opensMs()) {
       return "cannot open before %s and closes at %s, by its own times and those of its pools"
-          .formatted(TermsWords.local(window.opensMs()), TermsWords.local(window.closesMs()));
+          .formatted(SetupWords.local(window.opensMs()), SetupWords.local(window.closesMs()));
     }
     if (isNew && window.closesMs() <= System.currentTimeMillis()) {
-      return "is new, but closed at " + TermsWords.local(window.closesMs());
+      return "is new, but closed at " + SetupWords.local(window.closesMs());
     }
     return !item.uses().isEmpty() && item.total() == 0
         ? "has no units of its own, which are a second cap besides its pools, so restock it"

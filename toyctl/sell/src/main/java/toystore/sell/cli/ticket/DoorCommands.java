@@ -12,7 +12,7 @@ import toystore.client.StoreException;
 import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Ticket;
-import toystore.sell.cli.terms.PoolReader;
+import toystore.sell.cli.setup.PoolReader;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.WatchOption;

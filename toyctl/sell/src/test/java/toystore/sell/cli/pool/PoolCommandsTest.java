@@ -38,7 +38,7 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ProductChanges;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -144,7 +144,7 @@ class PoolCommandsTest {
   @Test
   @DisplayName("A time without an offset is local, is sent in UTC, and is printed with its offset")
   void localTimeIsPrintedBack() throws IOException {
-    String local = TermsWords.local(TermsWords.ms(NINE));
+    String local = SetupWords.local(SetupWords.ms(NINE));
     assertThat(
             run("pool add Hall --quantity 3 --no-queue --opens-at " + local.substring(0, 16)).out())
         .contains("pool Hall: 3 free", "opens_at " + local);

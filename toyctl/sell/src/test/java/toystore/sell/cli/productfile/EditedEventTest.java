@@ -25,8 +25,8 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.SaleTerms;
-import toystore.sell.cli.terms.TermsWords;
+import toystore.protocol.pool.SaleSetup;
+import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -82,7 +82,7 @@ class EditedEventTest {
             null,
             null,
             null,
-            terms(true, List.of(), opens, closes)),
+            setup(true, List.of(), opens, closes)),
         new Stock(
             "Seat",
             2000,
@@ -96,16 +96,16 @@ class EditedEventTest {
             null,
             RestockPolicy.NEVER,
             null,
-            terms(false, USES, null, null)));
+            setup(false, USES, null, null)));
   }
 
-  private static SaleTerms terms(
+  private static SaleSetup setup(
       boolean pool, List<PoolUse> uses, @Nullable String opens, @Nullable String closes) {
-    return new SaleTerms(
+    return new SaleSetup(
         pool,
         uses,
-        opens == null ? null : TermsWords.ms(opens),
-        closes == null ? null : TermsWords.ms(closes),
+        opens == null ? null : SetupWords.ms(opens),
+        closes == null ? null : SetupWords.ms(closes),
         true,
         false,
         pool,
@@ -260,11 +260,11 @@ class EditedEventTest {
   }
 
   /** Adds a row of which 8 of 10 units are sold. */
-  private void has(String name, RestockPolicy restock, @Nullable SaleTerms terms) {
+  private void has(String name, RestockPolicy restock, @Nullable SaleSetup setup) {
     others.add(
         new Stock(
             name,
-            terms != null && terms.pool() ? 0 : 100,
+            setup != null && setup.pool() ? 0 : 100,
             10,
             2,
             0,
@@ -275,7 +275,7 @@ class EditedEventTest {
             null,
             restock,
             null,
-            terms));
+            setup));
   }
 
   @Test
@@ -290,7 +290,7 @@ class EditedEventTest {
   @Test
   @DisplayName("A pool that a restore has closed opens only with an option")
   void poolThatARestoreHasClosed() throws IOException {
-    var closed = new SaleTerms(true, List.of(), null, null, true, true, false, 0, 0, null);
+    var closed = new SaleSetup(true, List.of(), null, null, true, true, false, 0, 0, null);
     has("Loft", RestockPolicy.NEVER, closed);
 
     assertRefused(imports("Loft,yes,,10,,,2099-06-01T10:00Z", ""), "'Loft' is closed", "--reopen");
@@ -301,8 +301,8 @@ class EditedEventTest {
   @Test
   @DisplayName("A ticket with a sale time does not refill itself unnoticed")
   void timedTicketThatRefills() throws IOException {
-    has("Tour", RestockPolicy.NEVER, terms(false, List.of(), opens, null));
-    has("Talk", RestockPolicy.AUTO, terms(false, List.of(), opens, null));
+    has("Tour", RestockPolicy.NEVER, setup(false, List.of(), opens, null));
+    has("Talk", RestockPolicy.AUTO, setup(false, List.of(), opens, null));
 
     assertThat(imports("Talk,no,1,12", "--set-totals").err()).contains("has no total", "Talk");
     Files.writeString(file, "name,price,quantity,restock\nTour,1,10,auto\n");

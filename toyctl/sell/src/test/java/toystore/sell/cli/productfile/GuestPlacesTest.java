@@ -13,7 +13,7 @@ import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /** The warnings that changes and imports give about the places of guests. */
 class GuestPlacesTest {
@@ -22,17 +22,17 @@ class GuestPlacesTest {
   private final Map<String, StoredProduct> store = new LinkedHashMap<>();
 
   private void pool(String name, long places, @Nullable String title, @Nullable String partOf) {
-    var terms = TermsChange.NONE.with(new Description(title, null, null, null, partOf, null));
+    var setup = SetupChange.NONE.with(new Description(title, null, null, null, partOf, null));
     store.put(
-        name, StoredProduct.unsold(new Item(name, new Price(0), places, null, null, true, terms)));
+        name, StoredProduct.unsold(new Item(name, new Price(0), places, null, null, true, setup)));
   }
 
   /** A product that costs nothing is not listed. */
   private void product(String name, long cents, PoolUse... uses) {
     var described = new Description(null, null, cents > 0, null, null, null);
-    var terms = new TermsChange(List.of(uses), null, null, null, null, described);
+    var setup = new SetupChange(List.of(uses), null, null, null, null, described);
     store.put(
-        name, StoredProduct.unsold(new Item(name, new Price(cents), 5, null, null, false, terms)));
+        name, StoredProduct.unsold(new Item(name, new Price(cents), 5, null, null, false, setup)));
   }
 
   private String warnings(String changed) {

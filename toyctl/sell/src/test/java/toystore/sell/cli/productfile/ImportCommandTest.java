@@ -33,7 +33,7 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -274,7 +274,7 @@ class ImportCommandTest {
   @DisplayName("A file beyond the size of a catalog is refused before any of it is sent")
   void oversizedFileIsRefused() throws IOException {
     var uses =
-        new TermsChange(List.of(new PoolUse("x".repeat(1_000_000), 1)), null, null, null, null);
+        new SetupChange(List.of(new PoolUse("x".repeat(1_000_000), 1)), null, null, null, null);
     Map<String, StoredProduct> full = new HashMap<>();
     for (int i = 0; i < 50; i++) {
       var item = new ProductCsv.Item("Stay " + i, new Price(100), 5, null, null, false, uses);

@@ -14,14 +14,14 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Refund;
 import toystore.protocol.checkout.CheckoutRequest;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 
 /** Reads a request to cancel units of an order, or to give money back. */
 final class CancellationBody {
-  private static final List<String> TERMS =
+  private static final List<String> DETAILS =
       List.of("units", "if_unused", "amount", "pay_back", "once", "paid_by");
   private static final String[] FIELDS =
-      Stream.concat(Stream.of("quantity", "restock", "reason"), TERMS.stream())
+      Stream.concat(Stream.of("quantity", "restock", "reason"), DETAILS.stream())
           .toArray(String[]::new);
 
   private CancellationBody() {}
@@ -47,8 +47,8 @@ final class CancellationBody {
         quantity,
         restock && quantity > 0,
         body.optionalText("reason", InputLimits.MAX_REASON),
-        TERMS.stream().anyMatch(body::has)
-            ? new RefundTerms(
+        DETAILS.stream().anyMatch(body::has)
+            ? new RefundDetails(
                 body.has("units") ? units(body.object().path("units"), quantity) : null,
                 body.has("if_unused") && body.flag("if_unused"),
                 cents,

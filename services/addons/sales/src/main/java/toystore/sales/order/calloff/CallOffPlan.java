@@ -50,7 +50,7 @@ record CallOffPlan(
     }
     // Only the catalog knows that a pool was opened again after its call-off.
     PoolCalledOff next =
-        before != null && (before.runs() || rows.terms(pool).calledOff() != null || number != null)
+        before != null && (before.runs() || rows.setup(pool).calledOff() != null || number != null)
             ? before.with(before.state(), before.choices().and(request.choices()))
             : new PoolCalledOff(pool, 0, CallOffState.RUNNING, start, request.choices(), false);
     if (next.choices().named().size() > CallOffChoices.MAX_NAMED) {
@@ -81,7 +81,7 @@ record CallOffPlan(
    */
   Step step(PoolSurvey survey) {
     requireKnownProducts(survey);
-    CallOffState mark = rows.terms(request.pool()).calledOff();
+    CallOffState mark = rows.setup(request.pool()).calledOff();
     if (!next.runs() && mark != CallOffState.RUNNING) {
       return Step.NONE;
     } else if (request.dryRun()) {

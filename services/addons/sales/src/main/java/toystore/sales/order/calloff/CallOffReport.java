@@ -21,7 +21,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.calloff.CallOffChoices.Choice;
 import toystore.protocol.journal.PoolCalledOff;
 import toystore.protocol.message.MessageCodec;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.sales.message.CallOffMessage;
 
 /** Makes the answer to a request for a call-off. */
@@ -69,13 +69,13 @@ record CallOffReport(
   }
 
   private CallOff.Row row(String name, RefundSums whole, RefundSums refunded) {
-    SaleTerms terms = rows.terms(name);
+    SaleSetup setup = rows.setup(name);
     Choice choice = callOff.choices().of(name);
     Long each = choice == null ? null : choice.eachCents();
     return new CallOff.Row(
         name,
-        terms.described().title(),
-        terms.uses().stream()
+        setup.described().title(),
+        setup.uses().stream()
             .map(PoolUse::name)
             .filter(pool -> !pool.equals(request.pool()))
             .toList(),

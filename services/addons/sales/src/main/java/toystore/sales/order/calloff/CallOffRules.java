@@ -14,8 +14,8 @@ import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.Paid;
 import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.checkout.RefundRow;
-import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.journal.PoolCalledOff;
@@ -74,20 +74,20 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
             due.cancels ? due.tickets : 0,
             due.cancels,
             REASON,
-            terms(order, due.parts.total(), label),
+            details(order, due.parts.total(), label),
             by);
     var _ = RefundRules.decide(journal, writer, cancel, order.bought(), due.parts);
   }
 
-  private RefundTerms terms(PoolOrder order, long cents, String once) {
+  private RefundDetails details(PoolOrder order, long cents, String once) {
     if (order.bought().paid() != null) {
-      return new RefundTerms(null, false, cents, true, once, null, true);
+      return new RefundDetails(null, false, cents, true, once, null, true);
     }
     // Without its payment, all of an order goes by its label. Stored entries depend on this.
     boolean free = PaidBy.FREE.equals(order.paidBy());
     boolean payBack = callOff.start().amounts() ? order.paidBy() == null : cents == 0 || !free;
     boolean owed = callOff.start().amounts() && cents > 0 && !payBack && !free;
-    return new RefundTerms(null, false, cents, payBack, once, owed ? PaidBy.OWED : null, null);
+    return new RefundDetails(null, false, cents, payBack, once, owed ? PaidBy.OWED : null, null);
   }
 
   /** Null if the order gets nothing. */

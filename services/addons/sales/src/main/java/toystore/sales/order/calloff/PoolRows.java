@@ -17,13 +17,13 @@ import toystore.protocol.api.Spelling;
 import toystore.protocol.calloff.PoolOrder;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /** What the catalog says about a pool and its products, for one request. Not thread-safe. */
 final class PoolRows {
   private final String pool;
   private final Map<String, Stock> pools = new HashMap<>();
-  private final Map<String, SaleTerms> products = new HashMap<>();
+  private final Map<String, SaleSetup> products = new HashMap<>();
   private @Nullable UUID epoch;
   private long last;
 
@@ -59,10 +59,10 @@ final class PoolRows {
   }
 
   private void put(Stock row) {
-    if (row.saleTerms().pool()) {
+    if (row.saleSetup().pool()) {
       pools.put(row.name(), row);
-    } else if (row.saleTerms().uses().stream().anyMatch(use -> use.name().equals(pool))) {
-      products.put(row.name(), row.saleTerms());
+    } else if (row.saleSetup().uses().stream().anyMatch(use -> use.name().equals(pool))) {
+      products.put(row.name(), row.saleSetup());
     } else {
       products.remove(row.name());
     }
@@ -77,20 +77,20 @@ final class PoolRows {
     return products.keySet();
   }
 
-  /** The terms of any pool or of one of these products, and otherwise none. */
-  SaleTerms terms(String name) {
+  /** The setup of any pool or of one of these products, and otherwise none. */
+  SaleSetup setup(String name) {
     Stock row = pools.get(name);
-    return row == null ? products.getOrDefault(name, SaleTerms.NONE) : row.saleTerms();
+    return row == null ? products.getOrDefault(name, SaleSetup.NONE) : row.saleSetup();
   }
 
   boolean isEvening(String name) {
-    return terms(name).described().startsAtMs() != null;
+    return setup(name).described().startsAtMs() != null;
   }
 
   /** Whether people still get in at a pool that the fair share does not count. */
   boolean isUndatedDoor(String name) {
-    SaleTerms terms = terms(name);
-    return terms.described().hasDoor() && !isEvening(name) && terms.calledOff() == null;
+    SaleSetup setup = setup(name);
+    return setup.described().hasDoor() && !isEvening(name) && setup.calledOff() == null;
   }
 
   /** See {@link PoolOrder#evenings}. */
@@ -100,8 +100,8 @@ final class PoolRows {
     for (String name : names) {
       if (name.equals(pool) || isEvening(name)) {
         List<String> shares =
-            names.stream().filter(other -> name.equals(terms(other).described().partOf())).toList();
-        evenings.add(new PoolOrder.Evening(name, terms(name).calledOff() != null, shares));
+            names.stream().filter(other -> name.equals(setup(other).described().partOf())).toList();
+        evenings.add(new PoolOrder.Evening(name, setup(name).calledOff() != null, shares));
       }
     }
     return evenings;

@@ -164,10 +164,10 @@ public final class CheckoutRules {
       UUID id, CheckoutRequest.Create create, CheckoutStep.Held held, @Nullable QueueEntry entry) {
     List<CheckoutRow.Line> lines = new ArrayList<>();
     for (Basket.Line line : create.lines()) {
-      BasketHold.Terms terms = held.terms().get(lines.size());
+      BasketHold.Quote quoted = held.terms().get(lines.size());
       lines.add(
           new CheckoutRow.Line(
-              line.name(), line.quantity(), terms.unitPriceCents(), terms.version()));
+              line.name(), line.quantity(), quoted.unitPriceCents(), quoted.version()));
     }
     return new CheckoutRow(
         id,

@@ -131,7 +131,8 @@ public final class NewRequests {
     if (!shortage.isEmpty()) {
       return stock.mayFit(demand) ? CONTENDED : new Refuse(new CheckoutAnswer.OutOfStock(shortage));
     }
-    Verdict refused = byTerms(demand, wanted.expectedCents(), wanted.orLess() != null, customer);
+    Verdict refused =
+        byConditions(demand, wanted.expectedCents(), wanted.orLess() != null, customer);
     if (refused != null) {
       return refused;
     }
@@ -152,11 +153,11 @@ public final class NewRequests {
             .collect(Collectors.toSet());
     Set<Article> ahead = new LinkedHashSet<>();
     for (Demand.Need need : demand.needs()) {
-      List<PoolUse> uses = need.article().saleTerms().uses();
+      List<PoolUse> uses = need.article().saleSetup().uses();
       boolean takesPlaces = uses.stream().anyMatch(use -> further.contains(use.name()));
       for (PoolUse use : uses) {
         Article pool = requireNonNull(stock.row(use.name()));
-        if (pool.saleTerms().queue()
+        if (pool.saleSetup().queue()
             && (takesPlaces || stock.leavesTooFew(need, room.queue(pool.name())))) {
           ahead.add(pool);
         }
@@ -169,7 +170,7 @@ public final class NewRequests {
     return plan.obstacle(pool) != null || behindOpenHolds.contains(pool.name());
   }
 
-  private @Nullable Verdict byTerms(
+  private @Nullable Verdict byConditions(
       Demand demand, @Nullable Long expectedCents, boolean orLess, @Nullable String customer) {
     if (demand.missesTotal(expectedCents, orLess)) {
       return new Refuse(new CheckoutAnswer.PriceChanged(demand.totalCents()));
@@ -198,7 +199,7 @@ public final class NewRequests {
     if (stock.waits(customer, pool.name())) {
       return barred(Refusal.Reason.ALREADY_WAITING, pool);
     }
-    Verdict refused = byTerms(demand, create.expectedCents(), false, customer);
+    Verdict refused = byConditions(demand, create.expectedCents(), false, customer);
     if (refused != null) {
       return refused;
     }
@@ -229,8 +230,8 @@ public final class NewRequests {
   /** Whether a basket that is not open will be when the pool of its queue opens. */
   private static boolean opensWith(Article pool, CheckoutAnswer.Barred time) {
     return time.reason() == Refusal.Reason.NOT_OPEN
-        && !pool.saleTerms().opened()
-        && Objects.equals(time.opensAtMs(), pool.saleTerms().opensAtMs());
+        && !pool.saleSetup().opened()
+        && Objects.equals(time.opensAtMs(), pool.saleSetup().opensAtMs());
   }
 
   private boolean makeRoom(Article pool, List<Basket.Line> lines) {

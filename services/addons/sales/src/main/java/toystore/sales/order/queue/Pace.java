@@ -27,12 +27,12 @@ public final class Pace {
 
   /** With the slack in it, no minute has more turns than the pace. */
   private static double intervalMs(Article pool) {
-    return (60_000 + SLACK_MS) / pool.saleTerms().pace();
+    return (60_000 + SLACK_MS) / pool.saleSetup().pace();
   }
 
   /** The time of the log from which the next turn may come. */
   double dueMs(Article pool, long nowMs) {
-    if (pool.saleTerms().pace() == 0) {
+    if (pool.saleSetup().pace() == 0) {
       return 0;
     }
     double loggedMs =
@@ -51,7 +51,7 @@ public final class Pace {
 
   /** Counts a turn that is due. */
   void take(Article pool, long nowMs) {
-    if (pool.saleTerms().pace() > 0) {
+    if (pool.saleSetup().pace() > 0) {
       double dueMs = dueMs(pool, nowMs);
       lastMs.put(
           pool.name(),

@@ -68,7 +68,7 @@ final class PlannedStock {
     Article product = need.article();
     long left = free(product) - need.units();
     long allowed = Long.MAX_VALUE;
-    for (PoolUse use : product.saleTerms().uses()) {
+    for (PoolUse use : product.saleSetup().uses()) {
       allowed = Math.min(allowed, atBest(requireNonNull(row(use.name()))) / use.quantity());
     }
     return need.units() > 0

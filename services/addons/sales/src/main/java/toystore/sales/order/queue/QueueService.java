@@ -254,7 +254,7 @@ public final class QueueService implements Queues {
       return;
     }
     long nowMs = proposer.timeMs();
-    RoundPlanner plan = new RoundPlanner(room, book, stock, rows.terms(), pace, nowMs);
+    RoundPlanner plan = new RoundPlanner(room, book, stock, rows.setup(), pace, nowMs);
     plan.serve(
         attempts.stream().mapToInt(attempt -> requireNonNull(attempt.wanted()).bytes()).sum());
     PlannedRound round = new PlannedRound(plan, attempts, catalog, proposer);
@@ -297,7 +297,7 @@ public final class QueueService implements Queues {
   private void draw(Function<String, @Nullable Article> stock, Deadline deadline) throws Exception {
     while (true) {
       RoundPlanner plan =
-          new RoundPlanner(room, book, stock, rows.terms(), pace, proposer.timeMs());
+          new RoundPlanner(room, book, stock, rows.setup(), pace, proposer.timeMs());
       List<QueueRound.Opening> draws = plan.draws(rows.opened(), this::seed);
       if (draws.isEmpty()) {
         rows.opened().clear();

@@ -53,7 +53,7 @@ public final class RoundPlanner {
   private final WaitingRoom room;
   private final CheckoutBook book;
   private final PlannedStock stock;
-  private final Object terms;
+  private final Object setup;
   private final Pace pace;
   private final long nowMs;
   private final long revision;
@@ -69,20 +69,20 @@ public final class RoundPlanner {
    * Begins a plan.
    *
    * @param rows a linearizable state of the shared rows, and of all products in new requests
-   * @param terms the {@link SharedRows#terms} of that state
+   * @param setup the {@link SharedRows#setup} of that state
    * @param nowMs the time of the log
    */
   public RoundPlanner(
       WaitingRoom room,
       CheckoutBook book,
       Function<String, @Nullable Article> rows,
-      Object terms,
+      Object setup,
       Pace pace,
       long nowMs) {
     this.room = room;
     this.book = book;
     this.stock = new PlannedStock(book, rows);
-    this.terms = terms;
+    this.setup = setup;
     this.pace = pace;
     this.nowMs = nowMs;
     this.revision = book.journal().value(WaitingRoom.REVISION);
@@ -113,10 +113,10 @@ public final class RoundPlanner {
       Article pool = stock.row(name);
       if (pool != null
           && hasQueue(pool)
-          && pool.saleTerms().opened()
+          && pool.saleSetup().opened()
           && draws.size() < MAX_CHANGES) {
         long drawn = book.journal().value(WaitingRoom.drawnOpeningsOf(name));
-        long openings = pool.saleTerms().openings();
+        long openings = pool.saleSetup().openings();
         if (openings > drawn || room.queue(name).early() > 0) {
           draws.add(new QueueRound.Opening(name, seeds.get(), Math.max(openings, drawn)));
         }
@@ -126,7 +126,7 @@ public final class RoundPlanner {
   }
 
   private static boolean hasQueue(Article pool) {
-    return !pool.retired() && pool.saleTerms().queue() && !pool.saleTerms().closed();
+    return !pool.retired() && pool.saleSetup().queue() && !pool.saleSetup().closed();
   }
 
   /**
@@ -146,9 +146,9 @@ public final class RoundPlanner {
     Set<Wish> candidates = new HashSet<>();
     boolean ending = false;
     for (Wish wish : queue.wishes()) {
-      if (!terms.equals(wish.terms)) {
+      if (!setup.equals(wish.setup)) {
         wish.prospect = prospect(wish, name);
-        wish.terms = terms;
+        wish.setup = setup;
         wish.lacks = null;
       }
       if (wish.prospect == Wish.Prospect.ENDS) {
@@ -202,11 +202,11 @@ public final class RoundPlanner {
   boolean usesQueue(List<Basket.Line> lines, String name) {
     Article pool = stock.row(name);
     return pool != null
-        && pool.saleTerms().queue()
+        && pool.saleSetup().queue()
         && lines.stream()
             .allMatch(
                 line ->
-                    requireNonNull(stock.row(line.name())).saleTerms().uses().stream()
+                    requireNonNull(stock.row(line.name())).saleSetup().uses().stream()
                         .anyMatch(use -> use.name().equals(name)));
   }
 

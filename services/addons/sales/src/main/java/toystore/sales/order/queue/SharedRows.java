@@ -19,7 +19,7 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /**
  * The order leader's copy of the pools and their products ({@link PoolChanges}). One thread at a
@@ -27,7 +27,7 @@ import toystore.protocol.pool.SaleTerms;
  */
 public final class SharedRows {
 
-  /** Most products of a pool have equal terms and uses, and share one object for each. */
+  /** Most products of a pool have equal setups and uses, and share one object for each. */
   private static final int MAX_KNOWN = 10_000;
 
   private record Row(
@@ -37,7 +37,7 @@ public final class SharedRows {
       long held,
       boolean retired,
       long unitsPerCustomer,
-      SaleTerms terms)
+      SaleSetup terms)
       implements Article {}
 
   /** Sends one request to the catalog leader. */
@@ -48,7 +48,7 @@ public final class SharedRows {
 
   private final Source catalog;
   private final Map<String, Article> rows = new ConcurrentHashMap<>();
-  private final Map<SaleTerms, SaleTerms> knownTerms = new HashMap<>();
+  private final Map<SaleSetup, SaleSetup> knownSetups = new HashMap<>();
   private final Map<PoolUse, PoolUse> knownUses = new HashMap<>();
   private final Set<String> opened = new LinkedHashSet<>();
 
@@ -58,7 +58,7 @@ public final class SharedRows {
   private @Nullable UUID epoch;
   private long last;
   private long changes;
-  private Object allTerms = new Object();
+  private Object allSetups = new Object();
 
   public SharedRows(Source catalog) {
     this.catalog = catalog;
@@ -107,16 +107,16 @@ public final class SharedRows {
   }
 
   private void put(Stock stock) {
-    SaleTerms all = stock.saleTerms();
+    SaleSetup all = stock.saleSetup();
     if (all.described().hasDoor()) {
       withoutDoor.remove(stock.name());
     } else {
       withoutDoor.add(stock.name());
     }
-    SaleTerms terms =
+    SaleSetup setup =
         known(
-            knownTerms,
-            new SaleTerms(
+            knownSetups,
+            new SaleSetup(
                 all.pool(),
                 all.uses().stream().map(use -> known(knownUses, use)).toList(),
                 all.opensAtMs(),
@@ -137,12 +137,12 @@ public final class SharedRows {
                 stock.held(),
                 stock.retired(),
                 stock.unitsPerCustomer(),
-                terms));
+                setup));
     if (before == null
-        || !before.saleTerms().equals(terms)
+        || !before.saleSetup().equals(setup)
         || before.retired() != stock.retired()) {
-      allTerms = new Object();
-      if (terms.queue() && terms.opened()) {
+      allSetups = new Object();
+      if (setup.queue() && setup.opened()) {
         opened.add(stock.name());
       }
     }
@@ -161,7 +161,7 @@ public final class SharedRows {
     rows.clear();
     opened.clear();
     epoch = null;
-    allTerms = new Object();
+    allSetups = new Object();
     changes++;
   }
 
@@ -170,9 +170,9 @@ public final class SharedRows {
     return changes;
   }
 
-  /** An object that stays the same until a row comes, goes, retires or gets other terms. */
-  Object terms() {
-    return allTerms;
+  /** An object that stays the same until a row comes, goes, retires or gets another setup. */
+  Object setup() {
+    return allSetups;
   }
 
   /** The pools with a queue that may have opened. The caller removes those that need no draw. */
@@ -182,7 +182,7 @@ public final class SharedRows {
 
   List<PoolUse> uses(String product) {
     Article row = rows.get(product);
-    return row == null ? List.of() : row.saleTerms().uses();
+    return row == null ? List.of() : row.saleSetup().uses();
   }
 
   boolean hasDoor(String pool) {
@@ -192,7 +192,7 @@ public final class SharedRows {
   boolean hasQueue(String product) {
     for (PoolUse use : uses(product)) {
       Article pool = rows.get(use.name());
-      if (pool != null && pool.saleTerms().queue()) {
+      if (pool != null && pool.saleSetup().queue()) {
         return true;
       }
     }

@@ -18,7 +18,7 @@ final class Wish {
   /** The leader has seen that the checkouts with lower numbers must end. This is not replicated. */
   volatile long endsBelow;
 
-  /** What the terms of its products and pools allow a basket, whatever the stock is. */
+  /** What the setups of its products and pools allow a basket, whatever the stock is. */
   enum Prospect {
     ENDS,
     NOT_OPEN,
@@ -28,8 +28,8 @@ final class Wish {
   // What the leader's last plan has found, so that the next one need not read the lines again.
   Prospect prospect = Prospect.NOT_OPEN;
 
-  /** The {@link SharedRows#terms} for which the other findings hold. */
-  @Nullable Object terms;
+  /** The {@link SharedRows#setup} for which the other findings hold. */
+  @Nullable Object setup;
 
   /** A product or pool that had too few units, or null. */
   @Nullable String lacks;

@@ -19,8 +19,8 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.Paid;
 import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.checkout.RefundRow;
-import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 import toystore.sales.order.payment.Payments;
@@ -52,7 +52,7 @@ public final class RefundRules {
 
   private final CheckoutRequest.Cancel cancel;
   private final BoughtOrder bought;
-  private final RefundTerms terms;
+  private final RefundDetails details;
   private final OrderTickets tickets;
   private final long remainingCents;
 
@@ -71,7 +71,7 @@ public final class RefundRules {
 
     this.cancel = cancel;
     this.bought = bought;
-    this.terms = termsFor(bought, requireNonNullElse(cancel.terms(), RefundTerms.DEFAULT));
+    this.details = termsFor(bought, requireNonNullElse(cancel.terms(), RefundDetails.DEFAULT));
     this.tickets = new OrderTickets(journal, cancel.order(), bought.order().quantity());
     this.remainingCents = tickets.remainingCents(bought.order().unitPriceCents());
     this.unusedFrom = tickets.unusedFrom();
@@ -82,11 +82,11 @@ public final class RefundRules {
    * A refund without a payer counts under the label of its order. But if only the difference of an
    * exchange was free, the buyer gets real money.
    */
-  private static RefundTerms termsFor(BoughtOrder bought, RefundTerms asked) {
+  private static RefundDetails termsFor(BoughtOrder bought, RefundDetails asked) {
     Paid paid = bought.paid();
     boolean waived = paid != null && paid.money() > 0 && PaidBy.isFree(bought.paidBy());
     return waived && !asked.payBack() && asked.paidBy() == null
-        ? new RefundTerms(
+        ? new RefundDetails(
             asked.units(),
             asked.ifUnused(),
             asked.cents(),
@@ -128,7 +128,7 @@ public final class RefundRules {
     CheckoutAnswer refused =
         cancel.quantity() > tickets.remaining()
             ? new CheckoutAnswer.TooMany(tickets.remaining())
-            : take(requireNonNull(terms.units()));
+            : take(requireNonNull(details.units()));
     if (refused != null) {
       return refused;
     }
@@ -141,7 +141,7 @@ public final class RefundRules {
 
   private CheckoutAnswer decide(JournalWriter writer, @Nullable Paid parts) {
     // This comes first, so that whoever repeats a task learns that it is done.
-    String once = terms.once();
+    String once = details.once();
     if (once != null && journal.byKey(TicketIndex.withLabel(cancel.order(), once)) != null) {
       return refusal(Refusal.Reason.ALREADY_REFUNDED, 0);
     }
@@ -151,13 +151,13 @@ public final class RefundRules {
     if (journal.level() < FeatureLevel.TICKETS) {
       return append(writer, null);
     }
-    List<Integer> named = terms.units();
+    List<Integer> named = details.units();
     CheckoutAnswer refused = named == null ? choose() : take(named);
     if (refused != null) {
       return refused;
     }
     long cents =
-        requireNonNullElse(terms.cents(), Math.min(priceOf(cancel.quantity()), remainingCents));
+        requireNonNullElse(details.cents(), Math.min(priceOf(cancel.quantity()), remainingCents));
     if (cents > remainingCents) {
       return refusal(Refusal.Reason.TOO_MUCH, 0);
     }
@@ -173,13 +173,13 @@ public final class RefundRules {
   private Paid divide(long cents) {
     Paid left = Payments.left(bought, journal, Long.MAX_VALUE);
     Paid worth = cancel.quantity() == 0 ? left.moneyFirst(cents) : ofTaken(left);
-    boolean named = terms.divides() == null;
+    boolean named = details.divides() == null;
     String payer = PaidBy.of(row(cents, null), bought::paidBy);
     if (named && PaidBy.isFree(payer)) {
       return Paid.under(payer, cents);
     }
     long due = Math.min(left.money(), Math.max(worth.money(), cents - worth.free()));
-    long money = named && terms.cents() != null ? cents : Math.min(cents, due);
+    long money = named && details.cents() != null ? cents : Math.min(cents, due);
     long free = Math.min(worth.free(), Math.max(cents, worth.total()) - money);
     Paid paid =
         named
@@ -211,11 +211,11 @@ public final class RefundRules {
 
   private RefundRow firstPart(Paid parts) {
     RefundRow asked = row(parts.total(), parts);
-    if (parts.money() == 0 && parts.free() > 0 && !Objects.equals(terms.cents(), 0L)) {
+    if (parts.money() == 0 && parts.free() > 0 && !Objects.equals(details.cents(), 0L)) {
       // A refund without a label counts under that of its order.
       boolean asOrder = asked.paidBy() == null && PaidBy.isFree(bought.paidBy());
       return asked.with(parts.free(), false, asOrder ? null : PaidBy.FREE, parts);
-    } else if (terms.divides() == null) {
+    } else if (details.divides() == null) {
       return asked.with(parts.money(), asked.payBack(), asked.paidBy(), parts);
     } else if (parts.shop() == 0 && parts.staff() > 0) {
       return asked.with(parts.staff(), false, PaidBy.OWED, parts);
@@ -241,7 +241,7 @@ public final class RefundRules {
     }
     units.addAll(named);
     named.forEach(taken::set);
-    return used > 0 && terms.ifUnused() ? refusal(Refusal.Reason.ALREADY_ADMITTED, used) : null;
+    return used > 0 && details.ifUnused() ? refusal(Refusal.Reason.ALREADY_ADMITTED, used) : null;
   }
 
   /** Takes unused tickets from the highest number down, and then used ones. Returns as above. */
@@ -255,7 +255,7 @@ public final class RefundRules {
     while (chosen < cancel.quantity()) {
       TicketState ticket = tickets.ticket(--allFrom);
       if (!ticket.cancelled() && ticket.used()) {
-        if (terms.ifUnused()) {
+        if (details.ifUnused()) {
           return refusal(Refusal.Reason.ALREADY_ADMITTED, allFrom);
         }
         note(allFrom);
@@ -280,16 +280,16 @@ public final class RefundRules {
     return new RefundRow(
         last == null ? 1 : last.number() + 1,
         cancel.quantity() > Refund.MAX_UNITS ? null : units.stream().sorted().toList(),
-        terms.units() != null,
-        terms.ifUnused(),
+        details.units() != null,
+        details.ifUnused(),
         cents,
         remainingCents - cents,
-        terms.payBack(),
-        terms.once(),
+        details.payBack(),
+        details.once(),
         cancel.by(),
         unusedFrom,
         allFrom,
-        terms.paidBy(),
+        details.paidBy(),
         null,
         parts,
         null);

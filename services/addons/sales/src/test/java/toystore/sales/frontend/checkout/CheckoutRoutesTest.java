@@ -32,7 +32,7 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.PurchaseRequest;
 
@@ -200,7 +200,8 @@ class CheckoutRoutesTest {
         .returns(null, CheckoutRequest.Cancel::terms);
     assertThat((CheckoutRequest.Cancel) sent(path, all))
         .returns(
-            new RefundTerms(List.of(1, 3), true, 150L, false, "x"), CheckoutRequest.Cancel::terms);
+            new RefundDetails(List.of(1, 3), true, 150L, false, "x"),
+            CheckoutRequest.Cancel::terms);
     assertThat(
             (CheckoutRequest.Cancel) sent(path, "{\"quantity\":0,\"restock\":true,\"amount\":2}"))
         .returns(false, CheckoutRequest.Cancel::restock);
@@ -226,8 +227,8 @@ class CheckoutRoutesTest {
             sent("/orders/7/cancellations", "{\"quantity\":1,\"restock\":true," + fields + "}");
 
     assertThat(cancel.terms())
-        .returns(label, RefundTerms::paidBy)
-        .returns(divides, RefundTerms::divides);
+        .returns(label, RefundDetails::paidBy)
+        .returns(divides, RefundDetails::divides);
   }
 
   @ParameterizedTest

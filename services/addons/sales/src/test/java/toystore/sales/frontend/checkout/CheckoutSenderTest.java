@@ -33,7 +33,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.message.NodeReply;
 
 class CheckoutSenderTest {
@@ -121,7 +121,7 @@ class CheckoutSenderTest {
   @DisplayName("A leader of release 1.3.0 gets a refund as it knows it")
   void olderLeaderDividesNothing() throws InterruptedException {
     var divided =
-        new CheckoutRequest.Cancel(CHECKOUT, 1, 1, false, null, RefundTerms.DEFAULT, null);
+        new CheckoutRequest.Cancel(CHECKOUT, 1, 1, false, null, RefundDetails.DEFAULT, null);
     replies.add(error(400, "not a valid Batch message", null));
 
     assertThat(sender.decide(divided)).isEqualTo(FINAL);
@@ -335,7 +335,8 @@ class CheckoutSenderTest {
     assertThat(sender.decide(plain)).isEqualTo(FINAL);
     for (CheckoutRequest request :
         List.of(
-            new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, RefundTerms.DEFAULT, null),
+            new CheckoutRequest.Cancel(
+                Uuids.fresh(), 1, 1, false, null, RefundDetails.DEFAULT, null),
             new CheckoutRequest.Swap(
                 Uuids.fresh(), 0, List.of(1), lines, null, null, true, null))) {
       assertThatThrownBy(() -> sender.decide(request))

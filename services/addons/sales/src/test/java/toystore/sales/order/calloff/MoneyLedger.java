@@ -21,7 +21,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.calloff.PayoutMessage;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRow;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.sales.order.report.StoreTakings;
@@ -75,11 +75,11 @@ final class MoneyLedger {
       payOut(number);
     } else if (!orders.get(number).valid.isEmpty()) {
       switch (kind) {
-        case 3 -> season.cancel(number, 0, terms(null, 1L + random.nextInt(1_500), null));
+        case 3 -> season.cancel(number, 0, details(null, 1L + random.nextInt(1_500), null));
         case 4 -> season.cancel(number, 1, null);
         case 5 -> {
           List<Integer> units = someTickets(number);
-          season.cancel(number, units.size(), terms(units, null, any("cash", "card", null)));
+          season.cancel(number, units.size(), details(units, null, any("cash", "card", null)));
         }
         default -> exchange(number, lines());
       }
@@ -142,9 +142,9 @@ final class MoneyLedger {
     return valid.stream().limit(1 + random.nextInt(valid.size())).sorted().toList();
   }
 
-  private static RefundTerms terms(
+  private static RefundDetails details(
       @Nullable List<Integer> units, @Nullable Long cents, @Nullable String label) {
-    return new RefundTerms(
+    return new RefundDetails(
         units, false, cents, label == null, null, label, label == null ? true : null);
   }
 

@@ -34,13 +34,13 @@ import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.checkout.PoolShare;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.sales.message.CallOffMessage;
 import toystore.sales.order.payment.Payments;
 
@@ -119,8 +119,8 @@ final class PlayedSeason implements AutoCloseable {
     List<PoolUse> pools =
         uses.getOrDefault(name, List.of()).stream().map(pool -> new PoolUse(pool, 1)).toList();
     var described = new Description(null, null, null, startsMs, partOf, null);
-    var terms =
-        new SaleTerms(
+    var setup =
+        new SaleSetup(
             !uses.containsKey(name),
             pools,
             null,
@@ -133,7 +133,7 @@ final class PlayedSeason implements AutoCloseable {
             null,
             described,
             marks.get(name));
-    return new Stock(name, 99_999, 0, 0, held, 0, 1, false, null, null, null, null, terms);
+    return new Stock(name, 99_999, 0, 0, held, 0, 1, false, null, null, null, null, setup);
   }
 
   CheckoutStep.Held hold(String product, int tickets, long cents) {
@@ -147,17 +147,17 @@ final class PlayedSeason implements AutoCloseable {
         parts.computeIfAbsent(pool, _ -> new ArrayList<>()).add(new PoolShare.Part(i, 1));
       }
     }
-    List<BasketHold.PoolTerms> pools = new ArrayList<>();
+    List<BasketHold.HeldPool> pools = new ArrayList<>();
     parts.forEach(
         (pool, some) -> {
           int units = some.stream().mapToInt(part -> lines.get(part.line()).quantity()).sum();
-          pools.add(new BasketHold.PoolTerms(new PoolShare(pool, units, some), 0));
+          pools.add(new BasketHold.HeldPool(new PoolShare(pool, units, some), 0));
         });
     return new CheckoutStep.Held(
         Uuids.fresh(),
         log.state().logTimeMs(),
         Uuids.fresh(),
-        lines.stream().map(line -> new BasketHold.Terms(line.unitPriceCents(), 1, 0)).toList(),
+        lines.stream().map(line -> new BasketHold.Quote(line.unitPriceCents(), 1, 0)).toList(),
         pools);
   }
 
@@ -208,9 +208,9 @@ final class PlayedSeason implements AutoCloseable {
     return decide(new CheckoutStep(swap, hold(lines), Payments.addTo(old, journal())));
   }
 
-  CheckoutAnswer cancel(long order, int tickets, @Nullable RefundTerms terms) throws Exception {
+  CheckoutAnswer cancel(long order, int tickets, @Nullable RefundDetails setup) throws Exception {
     var cancel =
-        new CheckoutRequest.Cancel(Uuids.fresh(), order, tickets, false, null, terms, null);
+        new CheckoutRequest.Cancel(Uuids.fresh(), order, tickets, false, null, setup, null);
     return decide(new CheckoutStep(cancel, null, Payments.addTo(bought(order), journal())));
   }
 
@@ -223,8 +223,8 @@ final class PlayedSeason implements AutoCloseable {
   }
 
   void refund(long order, int tickets, long cents, @Nullable String once) throws Exception {
-    var terms = new RefundTerms(null, false, cents, true, once);
-    assertThat(cancel(order, tickets, terms)).isInstanceOf(CheckoutAnswer.Refunded.class);
+    var setup = new RefundDetails(null, false, cents, true, once);
+    assertThat(cancel(order, tickets, setup)).isInstanceOf(CheckoutAnswer.Refunded.class);
   }
 
   void archive(long end) throws Exception {

@@ -20,7 +20,7 @@ import toystore.protocol.api.CallOff;
 import toystore.protocol.api.Refund;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRow;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 import toystore.sales.order.report.StoreTakings;
@@ -141,7 +141,7 @@ class SameWayBackTest {
     season.cancel(
         1,
         1,
-        new RefundTerms(null, false, cents, label == null, null, label, divides ? true : null));
+        new RefundDetails(null, false, cents, label == null, null, label, divides ? true : null));
 
     assertThat(parts(1)).isEqualTo(expected);
     assertThat(new TicketValues(season.journal(), season.bought(1).order()).sum()).isEqualTo(3_000);
@@ -160,7 +160,7 @@ class SameWayBackTest {
     upgradeTickets(null, "free");
 
     season.cancel(
-        1, 1, new RefundTerms(null, false, cents, payBack, null, null, payBack ? true : null));
+        1, 1, new RefundDetails(null, false, cents, payBack, null, null, payBack ? true : null));
     season.callOff("Fri cancel");
 
     assertThat(parts(1)).isEqualTo(expected);
@@ -171,7 +171,7 @@ class SameWayBackTest {
   void answer() throws Exception {
     upgradeTickets(null, "cash");
 
-    var made = (CheckoutAnswer.Refunded) season.cancel(1, 1, RefundTerms.DEFAULT);
+    var made = (CheckoutAnswer.Refunded) season.cancel(1, 1, RefundDetails.DEFAULT);
 
     assertThat(made.shown(true).view().owed()).isEqualByComparingTo("10");
     assertThat(made.shown(false).row().parts()).isNull();

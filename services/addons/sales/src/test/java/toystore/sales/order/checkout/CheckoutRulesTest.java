@@ -109,7 +109,7 @@ class CheckoutRulesTest {
     CheckoutStep.Held plain = held();
     var held =
         new CheckoutStep.Held(
-            plain.holdId(), 0, SECRET, plain.terms(), List.of(new BasketHold.PoolTerms(share, 0)));
+            plain.holdId(), 0, SECRET, plain.terms(), List.of(new BasketHold.HeldPool(share, 0)));
     var _ = rules().decide(new CheckoutStep(create("a", false), held, null));
 
     assertThat(journal.holdsOf(requireNonNull(journal.entry(1).key()).id()))
@@ -177,7 +177,7 @@ class CheckoutRulesTest {
 
   private CheckoutStep.Held held() {
     return new CheckoutStep.Held(
-        new UUID(++holds, 0), 0, SECRET, List.of(new BasketHold.Terms(100, 1, 3)));
+        new UUID(++holds, 0), 0, SECRET, List.of(new BasketHold.Quote(100, 1, 3)));
   }
 
   private JournalWriter writer() {

@@ -51,7 +51,7 @@ import toystore.settings.StoreConfig;
 /** The leader's steps between a catalog that the test plays and a real order log. */
 class CheckoutServiceTest {
   private static final BasketHold.Answer GRANTED =
-      new BasketHold.Granted(List.of(new BasketHold.Terms(100, 1, 2)));
+      new BasketHold.Granted(List.of(new BasketHold.Quote(100, 1, 2)));
   private static final CheckoutAnswer SOLD_OUT =
       new CheckoutAnswer.OutOfStock(List.of(new Refusal.Line("Tux", 1, 0)));
 
@@ -244,7 +244,7 @@ class CheckoutServiceTest {
   void uncommittedAttemptWins() throws Exception {
     var held =
         new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
     List<CheckoutStep> earlier = List.of(new CheckoutStep(create("a", 600), held, null));
     log.delayCommits();
     assertThatThrownBy(() -> proposer.sell(earlier, List.of(), Duration.ZERO))
@@ -276,7 +276,7 @@ class CheckoutServiceTest {
     assertThat(decide(confirm)).containsExactly(new CheckoutAnswer.Lapsed());
     var held =
         new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
     var retake = new CheckoutStep(new CheckoutRequest.Retake(lapsed.id()), held, null);
     log.atBarrier(() -> log.commit(new OrderLogCommand.Sell(1, 1, List.of(retake), List.of())));
 
@@ -287,7 +287,7 @@ class CheckoutServiceTest {
   @Test
   @DisplayName("Confirms, releases and extensions are logged before a basket of their batch waits")
   void checkoutsGoBeforeBaskets() throws Exception {
-    answer = () -> new BasketHold.Granted(List.of(new BasketHold.Terms(100, 1, 0)));
+    answer = () -> new BasketHold.Granted(List.of(new BasketHold.Quote(100, 1, 0)));
     List<UUID> ids =
         List.of(
             done(create("a", 600)).id(), done(create("b", 600)).id(), done(create("c", 600)).id());
@@ -317,7 +317,7 @@ class CheckoutServiceTest {
   void earlierAttemptWins() throws Exception {
     var held =
         new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
     var earlier =
         new OrderLogCommand.Sell(
             1, 1, List.of(new CheckoutStep(create("a", 600), held, null)), List.of());
@@ -387,7 +387,7 @@ class CheckoutServiceTest {
   void reusedKeyHoldsNothing() throws Exception {
     var held =
         new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
     var first =
         new OrderLogCommand.Sell(
             1, 1, List.of(new CheckoutStep(create("a", 600), held, null)), List.of());
@@ -452,8 +452,8 @@ class CheckoutServiceTest {
         IntStream.range(0, Basket.MAX_LINES)
             .mapToObj(i -> new Basket.Line(i + "x".repeat(60), 1))
             .toList();
-    var terms = Collections.nCopies(lines.size(), new BasketHold.Terms(100, 1, 0));
-    answer = () -> new BasketHold.Granted(terms);
+    var quoted = Collections.nCopies(lines.size(), new BasketHold.Quote(100, 1, 0));
+    answer = () -> new BasketHold.Granted(quoted);
     CheckoutRow large =
         done(new CheckoutRequest.Create(CheckoutIds.of("b"), lines, null, null, 600, null, true));
     UUID wrongId =

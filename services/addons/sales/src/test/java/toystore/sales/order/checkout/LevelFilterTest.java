@@ -16,7 +16,7 @@ import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.message.FeatureLevel;
 
 class LevelFilterTest {
@@ -50,14 +50,14 @@ class LevelFilterTest {
             new CheckoutRequest.Swap(KEY, 0, List.of(1), LINES, null, null, true, null),
             new CheckoutRequest.Create(KEY, LINES, null, null, 60, null, false),
             new CheckoutRequest.Create(KEY, LINES, null, null, 60, null, true, null, "cash"),
-            new CheckoutRequest.Cancel(KEY, 1, 1, false, null, RefundTerms.DEFAULT, null),
+            new CheckoutRequest.Cancel(KEY, 1, 1, false, null, RefundDetails.DEFAULT, null),
             new CheckoutRequest.Cancel(
                 KEY,
                 1,
                 1,
                 false,
                 null,
-                new RefundTerms(null, false, null, false, null, "cash", null),
+                new RefundDetails(null, false, null, false, null, "cash", null),
                 null));
 
     assertThat(answers)
@@ -68,14 +68,14 @@ class LevelFilterTest {
   @Test
   @DisplayName("Below the level of payments, a refund is not divided, and keeps its key")
   void dropsTheDivision() throws Exception {
-    var divided = new CheckoutRequest.Cancel(KEY, 1, 1, false, null, RefundTerms.DEFAULT, null);
+    var divided = new CheckoutRequest.Cancel(KEY, 1, 1, false, null, RefundDetails.DEFAULT, null);
 
     decide(FeatureLevel.SEASONS, divided);
     decide(FeatureLevel.PAYMENTS, divided);
 
     var released =
         new CheckoutRequest.Cancel(
-            KEY, 1, 1, false, null, new RefundTerms(null, false, null, true, null), null);
+            KEY, 1, 1, false, null, new RefundDetails(null, false, null, true, null), null);
     assertThat(passed).containsExactly(released, divided);
     assertThat(divided.key()).isEqualTo(released.key());
   }

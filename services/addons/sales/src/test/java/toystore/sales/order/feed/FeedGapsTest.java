@@ -32,8 +32,8 @@ class FeedGapsTest {
     gaps = new FeedGaps(log.state().journal());
     var lines = List.of(new Basket.Line("Tux", 1));
     var create = new CheckoutRequest.Create(Uuids.fresh(), lines, null, null, 60, null, false);
-    var terms = List.of(new BasketHold.Terms(100, 1, 0));
-    var held = new CheckoutStep.Held(Uuids.fresh(), 0, UUID.randomUUID(), terms);
+    var quoted = List.of(new BasketHold.Quote(100, 1, 0));
+    var held = new CheckoutStep.Held(Uuids.fresh(), 0, UUID.randomUUID(), quoted);
     Object answer = sell(List.of(new CheckoutStep(create, held, null))).getFirst();
     checkout = ((CheckoutAnswer.Done) answer).checkout().id();
   }

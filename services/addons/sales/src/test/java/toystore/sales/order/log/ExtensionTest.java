@@ -78,9 +78,9 @@ class ExtensionTest {
   /** Asks for one unit of each product for a minute. Ann may have one of each. */
   private Object basket(int lines) {
     var wanted = IntStream.range(0, lines).mapToObj(i -> new Basket.Line("toy " + i, 1)).toList();
-    var terms = Collections.nCopies(lines, new BasketHold.Terms(100, 1, 1));
+    var quoted = Collections.nCopies(lines, new BasketHold.Quote(100, 1, 1));
     var create = new CheckoutRequest.Create(Uuids.fresh(), wanted, "ann", null, 60, null, false);
-    var held = new CheckoutStep.Held(Uuids.fresh(), NOW, UUID.randomUUID(), terms);
+    var held = new CheckoutStep.Held(Uuids.fresh(), NOW, UUID.randomUUID(), quoted);
     return sell(List.of(new CheckoutStep(create, held, null))).getFirst();
   }
 

@@ -116,7 +116,7 @@ class JournalReplicaTest {
             Uuids.fresh(),
             NOW,
             UUID.randomUUID(),
-            Collections.nCopies(lines, new BasketHold.Terms(100, 1, 5))),
+            Collections.nCopies(lines, new BasketHold.Quote(100, 1, 5))),
         null);
   }
 
@@ -283,8 +283,8 @@ class JournalReplicaTest {
             Uuids.fresh(),
             NOW,
             UUID.randomUUID(),
-            List.of(new BasketHold.Terms(100, 1, 0)),
-            List.of(new BasketHold.PoolTerms(places, 0)));
+            List.of(new BasketHold.Quote(100, 1, 0)),
+            List.of(new BasketHold.HeldPool(places, 0)));
     CheckoutRow served = waiting.remove(7);
     serve(log, List.of(), List.of(new QueueRound.Turn(served.number(), held)));
     waiting.addAll(enter(log, 5, true));

@@ -69,7 +69,7 @@ class OrderRebuildTest {
         new CheckoutRequest.Create(
             Uuids.fresh(), List.of(new Basket.Line("Fox", 1)), null, null, 60, null, true),
         new CheckoutStep.Held(
-            Uuids.fresh(), nowMs, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0))),
+            Uuids.fresh(), nowMs, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0))),
         null);
   }
 

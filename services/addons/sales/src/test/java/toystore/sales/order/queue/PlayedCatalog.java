@@ -27,7 +27,7 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 
 /** A catalog in maps, with a pool {@code Hall} that the products Adult (1) and Family (4) use. */
 final class PlayedCatalog implements SharedRows.Source, HoldIds {
@@ -74,9 +74,9 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
     hall.openings++;
   }
 
-  /** Returns an action that restores the catalog alone, with the pool's present terms. */
+  /** Returns an action that restores the catalog alone, with the pool's present setup. */
   Runnable backUp() {
-    SaleTerms then = requireNonNull(stock("Hall")).saleTerms();
+    SaleSetup then = requireNonNull(stock("Hall")).saleSetup();
     return () -> {
       hall.opensAtMs = then.opensAtMs();
       hall.closed = then.closed();
@@ -114,8 +114,8 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
             .filter(hold -> hold.name().equals(name))
             .mapToLong(Basket.Line::quantity)
             .sum();
-    var terms =
-        new SaleTerms(
+    var setup =
+        new SaleSetup(
             row.pool,
             row.uses,
             row.opensAtMs,
@@ -141,7 +141,7 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
         null,
         null,
         row.limit,
-        terms);
+        setup);
   }
 
   @Override
@@ -199,8 +199,8 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
     if (!demand.shortage().isEmpty()) {
       return new BasketHold.Denied(new CheckoutAnswer.OutOfStock(demand.shortage()));
     }
-    List<BasketHold.Terms> lines = new ArrayList<>();
-    List<BasketHold.PoolTerms> pools = new ArrayList<>();
+    List<BasketHold.Quote> lines = new ArrayList<>();
+    List<BasketHold.HeldPool> pools = new ArrayList<>();
     for (Demand.Need need : demand.needs()) {
       Row row = row(need.article().name());
       row.onHand -= need.units();
@@ -208,9 +208,9 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
           CheckoutIds.line(basket.holdId(), lines.size() + pools.size()),
           new Basket.Line(need.article().name(), need.units()));
       if (row.pool) {
-        pools.add(new BasketHold.PoolTerms(demand.shares().get(pools.size()), row.limit));
+        pools.add(new BasketHold.HeldPool(demand.shares().get(pools.size()), row.limit));
       } else {
-        lines.add(new BasketHold.Terms(row.priceCents, 1, row.limit));
+        lines.add(new BasketHold.Quote(row.priceCents, 1, row.limit));
       }
     }
     return new BasketHold.Granted(lines, pools.isEmpty() ? null : pools);

@@ -55,7 +55,7 @@ import toystore.protocol.journal.PoolDrawn;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.sales.order.checkout.CheckoutAttempt;
 import toystore.sales.order.checkout.CheckoutBook;
 import toystore.sales.order.checkout.CheckoutFeature;
@@ -339,7 +339,7 @@ class QueueServiceTest {
     List<CheckoutRow> joined = joinADraw();
     var held =
         new CheckoutStep.Held(
-            Uuids.fresh(), Long.MAX_VALUE, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+            Uuids.fresh(), Long.MAX_VALUE, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
 
     serve(new QueueRound.Turn(joined.getFirst().number(), held));
 
@@ -859,8 +859,8 @@ class QueueServiceTest {
   @DisplayName(
       "No minute has more turns than the pace, and a leader that looks ten times a second nearly reaches it")
   void paceSpreadsTurns(int perMinute) {
-    var terms = new SaleTerms(true, List.of(), null, null, true, false, true, perMinute, 0, null);
-    Article pool = new Stock("Hall", 0, 0, 0, 0, 0, 1, false, null, null, null, null, terms);
+    var setup = new SaleSetup(true, List.of(), null, null, true, false, true, perMinute, 0, null);
+    Article pool = new Stock("Hall", 0, 0, 0, 0, 0, 1, false, null, null, null, null, setup);
     Pace pace = new Pace(log.state().journal());
     List<Long> turns = new ArrayList<>();
     for (long nowMs = 1_000_000; nowMs < 1_125_000; nowMs += 103) {

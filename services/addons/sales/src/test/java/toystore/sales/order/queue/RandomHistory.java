@@ -34,7 +34,7 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.QueueEntry;
 import toystore.protocol.checkout.QueueRound;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.PoolCalledOff;
@@ -254,8 +254,10 @@ final class RandomHistory implements AutoCloseable {
     }
     if (step == Step.REFUND) {
       List<Integer> units = random.nextBoolean() ? List.of(unit) : null;
-      var terms = new RefundTerms(units, random.nextBoolean(), 1L, true, "l" + random.nextInt(3));
-      decide(new CheckoutRequest.Cancel(Uuids.fresh(), order.number(), 1, false, null, terms, "t"));
+      var details =
+          new RefundDetails(units, random.nextBoolean(), 1L, true, "l" + random.nextInt(3));
+      decide(
+          new CheckoutRequest.Cancel(Uuids.fresh(), order.number(), 1, false, null, details, "t"));
       return;
     }
     TicketState ticket =

@@ -25,7 +25,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.journal.JournalRecord;
@@ -51,8 +51,8 @@ class RefundRulesTest {
     writer().raise(level);
   }
 
-  private CheckoutAnswer cancel(int units, @Nullable RefundTerms terms) {
-    var cancel = new CheckoutRequest.Cancel(Uuids.fresh(), 0, units, false, null, terms, "ann");
+  private CheckoutAnswer cancel(int units, @Nullable RefundDetails details) {
+    var cancel = new CheckoutRequest.Cancel(Uuids.fresh(), 0, units, false, null, details, "ann");
     var order = new OrdersSince.Sale(0, Uuids.fresh(), "Pass", quantity, PRICE, 1);
     return RefundRules.decide(journal, writer(), cancel, new BoughtOrder(order, null));
   }
@@ -148,7 +148,7 @@ class RefundRulesTest {
       before = journal.count();
       switch (parts[0]) {
         case "old" -> assertThat(cancel(number, null)).isInstanceOf(CheckoutAnswer.Cancelled.class);
-        case "cancel" -> answer = describe(cancel(number, terms(parts)));
+        case "cancel" -> answer = describe(cancel(number, details(parts)));
         default ->
             assertThat(scan(number, parts[0].equals("undo")))
                 .isInstanceOf(TicketRules.Changed.class);
@@ -160,14 +160,14 @@ class RefundRulesTest {
     return answer;
   }
 
-  private static RefundTerms terms(String[] parts) {
+  private static RefundDetails details(String[] parts) {
     Map<String, String> fields = new HashMap<>();
     Stream.of(parts)
         .map(part -> (part + "=").split("=", -1))
         .forEach(pair -> fields.put(pair[0], pair[1]));
     String units = fields.get("units");
     String cents = fields.get("cents");
-    return new RefundTerms(
+    return new RefundDetails(
         units == null ? null : Stream.of(units.split(",", -1)).map(Integer::valueOf).toList(),
         fields.containsKey("unused"),
         cents == null ? null : Long.valueOf(cents),
@@ -204,7 +204,7 @@ class RefundRulesTest {
     begin(FeatureLevel.TICKETS);
     var _ = scan(4_000, false);
 
-    assertThat(describe(cancel(3_000, RefundTerms.DEFAULT))).isEqualTo("1: null 30000.00");
+    assertThat(describe(cancel(3_000, RefundDetails.DEFAULT))).isEqualTo("1: null 30000.00");
 
     assertThat(CborWriter.bytes(requireNonNull(journal.last()))).hasSizeLessThan(400);
     OrderTickets tickets = new OrderTickets(journal, 0, quantity);
@@ -258,7 +258,7 @@ class RefundRulesTest {
     List<Integer> units = candidates.stream().limit(1 + random.nextInt(3)).sorted().toList();
     boolean ifUnused = random.nextBoolean();
     CheckoutAnswer answer =
-        cancel(units.size(), new RefundTerms(named ? units : null, ifUnused, null, true, null));
+        cancel(units.size(), new RefundDetails(named ? units : null, ifUnused, null, true, null));
     if (ifUnused && units.stream().anyMatch(used::contains)) {
       assertThat(describe(answer)).startsWith("already_admitted");
     } else {

@@ -42,7 +42,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.PoolShare;
-import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.codec.Json;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalChain;
@@ -77,9 +77,9 @@ class TicketServiceTest {
             Uuids.fresh(),
             1,
             Uuids.fresh(),
-            List.of(new BasketHold.Terms(6_000, 1, 0), new BasketHold.Terms(500, 1, 0)),
+            List.of(new BasketHold.Quote(6_000, 1, 0), new BasketHold.Quote(500, 1, 0)),
             Stream.of("Friday", "Saturday")
-                .map(pool -> new BasketHold.PoolTerms(new PoolShare(pool, 4, parts), 0))
+                .map(pool -> new BasketHold.HeldPool(new PoolShare(pool, 4, parts), 0))
                 .toList());
     var lines = List.of(new Basket.Line("Pass", 2), new Basket.Line("Poster", 3));
     var create = new CheckoutRequest.Create(Uuids.fresh(), lines, "ann", null, 60, null, true);
@@ -105,8 +105,8 @@ class TicketServiceTest {
         new CheckoutStep(cancel, null, new FullOrders(log.state().journal()).bought(order)));
   }
 
-  private static CheckoutRequest.Cancel refund(int quantity, @Nullable RefundTerms terms) {
-    return new CheckoutRequest.Cancel(Uuids.fresh(), 0, quantity, false, null, terms, "office");
+  private static CheckoutRequest.Cancel refund(int quantity, @Nullable RefundDetails details) {
+    return new CheckoutRequest.Cancel(Uuids.fresh(), 0, quantity, false, null, details, "office");
   }
 
   private void buyPoster() {
@@ -385,7 +385,7 @@ class TicketServiceTest {
         new FeedReader(log.state(), new FeedGaps(log.state().journal()), FeedReader.NOW).id();
     TicketCode pass = code(0, 1);
     var _ = answers(admit(pass, "Friday"), undo(pass, "Friday"), replace(0, 1));
-    var _ = cancel(refund(0, new RefundTerms(null, false, 2_000L, false, "rain")));
+    var _ = cancel(refund(0, new RefundDetails(null, false, 2_000L, false, "rain")));
     var _ = cancel(refund(1, null));
 
     for (FeedView view : List.of(FeedView.PLAIN, FeedView.FULL)) {
@@ -418,13 +418,13 @@ class TicketServiceTest {
   @DisplayName("A cancellation is repeated in its own form, whether or not it names its client")
   void repeatedCancellation() throws Exception {
     CheckoutRequest.Cancel plain = refund(1, null);
-    CheckoutRequest.Cancel withTerms = refund(1, RefundTerms.DEFAULT);
+    CheckoutRequest.Cancel withSetup = refund(1, RefundDetails.DEFAULT);
     var _ = cancel(plain);
-    Refund first = ((CheckoutAnswer.Refunded) cancel(withTerms)).view();
+    Refund first = ((CheckoutAnswer.Refunded) cancel(withSetup)).view();
 
     assertThat(cancel(plain.anonymous()))
         .isEqualTo(new CheckoutAnswer.Cancelled(new Cancellation(0, 1, false, null, 0), true));
-    assertThat((CheckoutAnswer.Refunded) cancel(withTerms))
+    assertThat((CheckoutAnswer.Refunded) cancel(withSetup))
         .returns(first, CheckoutAnswer.Refunded::view)
         .returns(true, CheckoutAnswer.Refunded::replayed);
   }

@@ -246,7 +246,7 @@ class TakeoverTest {
             new CheckoutRequest.Purchase(
                 Uuids.fromIdempotencyKey("late"), new Basket.Line("Tux", 1), "ann"),
             new CheckoutStep.Held(
-                Uuids.fresh(), NOW, UUID.randomUUID(), List.of(new BasketHold.Terms(100, 1, 0))),
+                Uuids.fresh(), NOW, UUID.randomUUID(), List.of(new BasketHold.Quote(100, 1, 0))),
             null);
     assertThat(commit(new OrderLogCommand.Sell(NOW, NOW, List.of(step), List.of())).getFirst())
         .isInstanceOf(CheckoutAnswer.Undecided.class);

@@ -10,21 +10,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
-import toystore.catalog.times.Terms;
+import toystore.catalog.times.Setups;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.Description;
-import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleSetup;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /**
  * The rules for requested changes of pools, of their use, and of sale times. One object serves one
  * request.
  */
-public final class TermsRules {
+public final class SetupRules {
   /** The products and pools before the request. */
   public interface Rows {
     @Nullable ProductRow get(String name);
@@ -42,7 +42,7 @@ public final class TermsRules {
    *
    * @param changed the rows that the request has changed so far, which the table does not have yet
    */
-  public TermsRules(Rows products, Map<String, ProductRow> changed) {
+  public SetupRules(Rows products, Map<String, ProductRow> changed) {
     this.products = products;
     this.changed = changed;
   }
@@ -53,29 +53,29 @@ public final class TermsRules {
     return row == null ? products.get(name) : row;
   }
 
-  /** Gives a row the terms that a change sets, at a time of the leader's wall clock. */
-  public ProductRow apply(ProductRow row, TermsChange change, long wallMs) {
-    ProductRow timed = row.withTerms(Terms.changed(row.saleTerms(), change, wallMs));
+  /** Gives a row the setup that a change sets, at a time of the leader's wall clock. */
+  public ProductRow apply(ProductRow row, SetupChange change, long wallMs) {
+    ProductRow timed = row.withSetup(Setups.changed(row.saleSetup(), change, wallMs));
     List<PoolUse> uses = change.uses();
     return uses == null ? timed : EffectiveProduct.withUses(timed, uses, this::row);
   }
 
   /** Why a change has a field that does not fit a pool, or a product, or null. */
   public static @Nullable ApiProblem misfit(boolean pool, ProductChanges.Change change) {
-    TermsChange terms = requireNonNullElse(change.terms(), TermsChange.NONE);
-    Description described = terms.described();
+    SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
+    Description described = setup.described();
     if (pool) {
       String field =
           change.action() == ProductChanges.Action.PRICE
               ? "price"
               : change.restock() != null
                   ? "restock"
-                  : terms.uses() != null ? "uses" : described.listed() != null ? "listed" : null;
+                  : setup.uses() != null ? "uses" : described.listed() != null ? "listed" : null;
       return field == null
           ? null
           : invalid(change.name(), "is a pool, and only a product has the field " + field);
     }
-    if (terms.queue() != null || terms.pace() != null) {
+    if (setup.queue() != null || setup.pace() != null) {
       return invalid(
           change.name(),
           "is a product, and only a pool has a queue and a pace; set them for a pool that it uses");
@@ -85,7 +85,7 @@ public final class TermsRules {
           change.name(),
           "is a product, and only a pool has starts_at, part_of and door; set them for a pool that it uses");
     }
-    List<PoolUse> uses = requireNonNullElse(terms.uses(), List.of());
+    List<PoolUse> uses = requireNonNullElse(setup.uses(), List.of());
     return uses.size() > PoolUse.MAX_POOLS
             || uses.stream().filter(use -> use.quantity() > 0).map(PoolUse::name).distinct().count()
                 < uses.size()
@@ -99,10 +99,10 @@ public final class TermsRules {
 
   /** Why a row must not be as a change has left it, or null. */
   public @Nullable ApiProblem problem(ProductRow row, ProductChanges.Change change) {
-    SaleTerms terms = row.saleTerms();
-    TermsChange given = requireNonNullElse(change.terms(), TermsChange.NONE);
-    Long opens = terms.opensAtMs();
-    Long closes = terms.closesAtMs();
+    SaleSetup setup = row.saleSetup();
+    SetupChange given = requireNonNullElse(change.terms(), SetupChange.NONE);
+    Long opens = setup.opensAtMs();
+    Long closes = setup.closesAtMs();
     if (opens != null && closes != null && closes <= opens) {
       return invalid(
           row.name(),
@@ -112,16 +112,16 @@ public final class TermsRules {
               + SaleTimes.format(closes)
               + "; closes_at must be after opens_at, so change the other time too, or remove it with none");
     }
-    String ofShare = terms.described().shareProblem(given.described(), this::isEvening);
+    String ofShare = setup.described().shareProblem(given.described(), this::isEvening);
     if (ofShare != null) {
       return invalid(row.name(), ofShare);
     }
-    if (change.restock() == RestockPolicy.AUTO && !terms.uses().isEmpty()) {
+    if (change.restock() == RestockPolicy.AUTO && !setup.uses().isEmpty()) {
       return invalid(
           row.name(), "uses a pool, and nothing in a pool refills itself; restock must be never");
     }
     if (given.uses() != null || change.action() == ProductChanges.Action.ADD) {
-      return first(terms.uses().stream().map(this::unusable)).orElseGet(() -> twoQueues(row));
+      return first(setup.uses().stream().map(this::unusable)).orElseGet(() -> twoQueues(row));
     }
     return Boolean.TRUE.equals(given.queue())
         ? first(users(row.name()).map(this::twoQueues)).orElse(null)
@@ -130,7 +130,7 @@ public final class TermsRules {
 
   private boolean isEvening(String name) {
     ProductRow row = row(name);
-    return row != null && !row.retired() && row.saleTerms().described().startsAtMs() != null;
+    return row != null && !row.retired() && row.saleSetup().described().startsAtMs() != null;
   }
 
   private static Optional<ApiProblem> first(Stream<@Nullable ApiProblem> problems) {
@@ -150,10 +150,10 @@ public final class TermsRules {
 
   private @Nullable ApiProblem twoQueues(ProductRow product) {
     List<String> queues =
-        product.saleTerms().uses().stream()
+        product.saleSetup().uses().stream()
             .map(use -> row(use.name()))
             .flatMap(Stream::ofNullable)
-            .filter(pool -> pool.saleTerms().queue())
+            .filter(pool -> pool.saleSetup().queue())
             .map(ProductRow::name)
             .toList();
     return queues.size() < 2
@@ -174,7 +174,7 @@ public final class TermsRules {
         .filter(
             row ->
                 !row.retired()
-                    && row.saleTerms().uses().stream().anyMatch(use -> use.name().equals(pool)));
+                    && row.saleSetup().uses().stream().anyMatch(use -> use.name().equals(pool)));
   }
 
   public static ApiProblem notFound(String pool, @Nullable String suggestion) {

@@ -11,7 +11,7 @@ import toystore.protocol.codec.Added;
  * @param cents null for the price of the tickets, or what is left of the order's total
  * @param divides true if the request names no payer, so that the store chooses; otherwise null
  */
-public record RefundTerms(
+public record RefundDetails(
     @Nullable List<Integer> units,
     boolean ifUnused,
     @Nullable Long cents,
@@ -20,10 +20,10 @@ public record RefundTerms(
     @Added @Nullable String paidBy,
     @Added @Nullable Boolean divides) {
   /** What a request without these fields means. */
-  public static final RefundTerms DEFAULT =
-      new RefundTerms(null, false, null, true, null, null, true);
+  public static final RefundDetails DEFAULT =
+      new RefundDetails(null, false, null, true, null, null, true);
 
-  public RefundTerms(
+  public RefundDetails(
       @Nullable List<Integer> units,
       boolean ifUnused,
       @Nullable Long cents,
@@ -32,8 +32,8 @@ public record RefundTerms(
     this(units, ifUnused, cents, payBack, once, null, null);
   }
 
-  /** These terms as a store below feature level 6 takes them. */
-  RefundTerms undivided() {
-    return new RefundTerms(units, ifUnused, cents, payBack, once, paidBy, null);
+  /** These details as a store below feature level 6 takes them. */
+  RefundDetails undivided() {
+    return new RefundDetails(units, ifUnused, cents, payBack, once, paidBy, null);
   }
 }

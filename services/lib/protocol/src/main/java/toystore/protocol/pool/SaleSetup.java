@@ -11,7 +11,8 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 
 /**
- * What a row of the catalog has besides price and stock. A plain product has no terms.
+ * What a row of the catalog has besides price and stock. A plain product has no setup. Stored
+ * records call this value {@code terms}.
  *
  * @param pool whether the row is a pool, which never changes
  * @param opensAtMs a time of the wall clock, in milliseconds since 1970
@@ -23,7 +24,7 @@ import toystore.protocol.codec.CborRecord;
  *     has never used a pool
  * @param calledOff null unless a call-off has closed the pool, and nobody has opened it since
  */
-public record SaleTerms(
+public record SaleSetup(
     boolean pool,
     List<PoolUse> uses,
     @Nullable Long opensAtMs,
@@ -38,18 +39,18 @@ public record SaleTerms(
     @Added @Nullable CallOffState calledOff)
     implements CborRecord {
 
-  /** The terms of a plain product. */
-  public static final SaleTerms NONE =
-      new SaleTerms(false, List.of(), null, null, true, false, false, 0, 0, null);
+  /** The setup of a plain product. */
+  public static final SaleSetup NONE =
+      new SaleSetup(false, List.of(), null, null, true, false, false, 0, 0, null);
 
-  public SaleTerms {
+  public SaleSetup {
     // Each of 100,000 products can name several pools, and a node has all of them in memory.
-    uses = uses.stream().map(SaleTerms::withSharedName).toList();
+    uses = uses.stream().map(SaleSetup::withSharedName).toList();
     description = Description.NONE.equals(description) ? null : description;
   }
 
-  /** Terms without a description. */
-  public SaleTerms(
+  /** A setup without a description. */
+  public SaleSetup(
       boolean pool,
       List<PoolUse> uses,
       @Nullable Long opensAtMs,

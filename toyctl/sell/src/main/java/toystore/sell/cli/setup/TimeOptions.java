@@ -1,4 +1,4 @@
-package toystore.sell.cli.terms;
+package toystore.sell.cli.setup;
 
 import java.time.ZoneId;
 import java.util.List;
@@ -7,7 +7,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import toystore.productfile.TimeText;
 import toystore.protocol.api.PoolUse;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.toyctl.cluster.TextTable;
 
 /** The options for the times at which the sale of a product or pool opens and closes. */
@@ -47,8 +47,8 @@ public final class TimeOptions {
     }
   }
 
-  public TermsChange terms(
+  public SetupChange setup(
       @Nullable List<PoolUse> uses, @Nullable Boolean queue, @Nullable Integer pace) {
-    return new TermsChange(uses, opensAtMs, closesAtMs, queue, pace);
+    return new SetupChange(uses, opensAtMs, closesAtMs, queue, pace);
   }
 }

@@ -11,22 +11,22 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /** Reads the fields of a change that concern pools, sale times, queues and descriptions. */
-final class TermsFields {
+final class SetupFields {
 
-  private TermsFields() {}
+  private SetupFields() {}
 
   /** Returns null if the change has none of these fields. */
-  static @Nullable TermsChange read(BodyFields change) {
-    TermsChange terms =
-        new TermsChange(
+  static @Nullable SetupChange read(BodyFields change) {
+    SetupChange setup =
+        new SetupChange(
             change.has("uses") ? uses(change.object().path("uses")) : null,
             time(change, "opens_at"),
             time(change, "closes_at"),
             flag(change, "queue"),
-            change.has("pace") ? (int) change.number("pace", 0, TermsChange.MAX_PACE) : null,
+            change.has("pace") ? (int) change.number("pace", 0, SetupChange.MAX_PACE) : null,
             new Description(
                 text(change, "title", Description.MAX_TITLE),
                 text(change, "group", Description.MAX_GROUP),
@@ -34,7 +34,7 @@ final class TermsFields {
                 time(change, "starts_at"),
                 text(change, "part_of", ProductName.MAX_LENGTH),
                 flag(change, "door")));
-    return terms.equals(TermsChange.NONE) ? null : terms;
+    return setup.equals(SetupChange.NONE) ? null : setup;
   }
 
   private static @Nullable Boolean flag(BodyFields change, String field) {

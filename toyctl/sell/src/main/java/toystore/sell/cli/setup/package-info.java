@@ -1,5 +1,5 @@
 /** What the commands for products, pools and product files share: pools and sale times. */
 @NullMarked
-package toystore.sell.cli.terms;
+package toystore.sell.cli.setup;
 
 import org.jspecify.annotations.NullMarked;

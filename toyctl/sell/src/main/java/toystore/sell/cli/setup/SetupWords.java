@@ -1,4 +1,4 @@
-package toystore.sell.cli.terms;
+package toystore.sell.cli.setup;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -16,40 +16,40 @@ import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /** Pools, sale times and queues in the forms of the API and of people. */
-public final class TermsWords {
-  private TermsWords() {}
+public final class SetupWords {
+  private SetupWords() {}
 
-  /** The fields of a change in the API; only those that the terms set. */
-  public static Map<String, Object> fields(TermsChange terms) {
-    Map<String, Object> fields = terms.described().fields();
-    fields = with(fields, "uses", terms.uses());
-    fields = with(fields, "opens_at", SaleTimes.format(terms.opensAtMs()));
-    fields = with(fields, "closes_at", SaleTimes.format(terms.closesAtMs()));
-    return with(with(fields, "queue", terms.queue()), "pace", terms.pace());
+  /** The fields of a change in the API; only those that the setup sets. */
+  public static Map<String, Object> fields(SetupChange setup) {
+    Map<String, Object> fields = setup.described().fields();
+    fields = with(fields, "uses", setup.uses());
+    fields = with(fields, "opens_at", SaleTimes.format(setup.opensAtMs()));
+    fields = with(fields, "closes_at", SaleTimes.format(setup.closesAtMs()));
+    return with(with(fields, "queue", setup.queue()), "pace", setup.pace());
   }
 
-  /** What the terms set, such as {@code opens_at 2030-01-31T10:00:00+01:00} and {@code pace 5}. */
-  public static List<String> words(TermsChange terms) {
+  /** What the setup sets, such as {@code opens_at 2030-01-31T10:00:00+01:00} and {@code pace 5}. */
+  public static List<String> words(SetupChange setup) {
     List<String> words = new ArrayList<>();
-    if (terms.uses() != null) {
-      words.add("uses " + UsesText.format(terms.uses()));
+    if (setup.uses() != null) {
+      words.add("uses " + UsesText.format(setup.uses()));
     }
-    if (terms.opensAtMs() != null) {
-      words.add("opens_at " + local(terms.opensAtMs()));
+    if (setup.opensAtMs() != null) {
+      words.add("opens_at " + local(setup.opensAtMs()));
     }
-    if (terms.closesAtMs() != null) {
-      words.add("closes_at " + local(terms.closesAtMs()));
+    if (setup.closesAtMs() != null) {
+      words.add("closes_at " + local(setup.closesAtMs()));
     }
-    if (terms.queue() != null) {
-      words.add("queue " + (terms.queue() ? "yes" : "no"));
+    if (setup.queue() != null) {
+      words.add("queue " + (setup.queue() ? "yes" : "no"));
     }
-    if (terms.pace() != null) {
-      words.add("pace " + terms.pace());
+    if (setup.pace() != null) {
+      words.add("pace " + setup.pace());
     }
-    terms.described().fields().forEach((name, value) -> words.add(name + " " + word(name, value)));
+    setup.described().fields().forEach((name, value) -> words.add(name + " " + word(name, value)));
     return words;
   }
 
@@ -86,7 +86,7 @@ public final class TermsWords {
   public static @Nullable String cell(Description row) {
     return row.equals(Description.NONE)
         ? null
-        : String.join(", ", words(TermsChange.NONE.with(row)));
+        : String.join(", ", words(SetupChange.NONE.with(row)));
   }
 
   public static String local(long timeMs) {
@@ -98,13 +98,13 @@ public final class TermsWords {
     return time == null ? null : local(ms(time));
   }
 
-  /** A time of the API, or {@link TermsChange#NO_TIME} for null. */
+  /** A time of the API, or {@link SetupChange#NO_TIME} for null. */
   public static long ms(@Nullable String time) {
-    return time == null ? TermsChange.NO_TIME : Instant.parse(time).toEpochMilli();
+    return time == null ? SetupChange.NO_TIME : Instant.parse(time).toEpochMilli();
   }
 
   /** Whether a product uses a pool, or has a sale time or a description. */
-  public static boolean hasTerms(FullProduct product) {
+  public static boolean hasSetup(FullProduct product) {
     return !uses(product).isEmpty()
         || product.opensAt() != null
         || product.closesAt() != null

@@ -1,4 +1,4 @@
-package toystore.sell.cli.terms;
+package toystore.sell.cli.setup;
 
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

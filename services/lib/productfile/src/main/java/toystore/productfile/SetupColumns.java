@@ -11,10 +11,10 @@ import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 
 /** Reads and writes the columns of a product file for pools, sale times and queues. */
-final class TermsColumns {
+final class SetupColumns {
   static final String IS_POOL = "is_pool";
   static final String USES = "uses";
   static final String OPENS_AT = "opens_at";
@@ -40,13 +40,13 @@ final class TermsColumns {
     return isYes(text);
   }
 
-  /** The terms of a row, or null if it has none. */
-  @Nullable TermsChange read(RowCells cells, boolean pool, ToLongFunction<String> paceOf) {
+  /** The setup of a row, or null if it has none. */
+  @Nullable SetupChange read(RowCells cells, boolean pool, ToLongFunction<String> paceOf) {
     List<PoolUse> uses =
         cells.optional(USES, text -> UsesText.parse(SpreadsheetText.unescape(text)));
     Long opens = cells.optional(OPENS_AT, text -> time(text, cells, "opens at "));
     Long closes = cells.optional(CLOSES_AT, text -> time(text, cells, "closes at "));
-    Boolean queue = cells.optional(QUEUE, TermsColumns::yesOrNo);
+    Boolean queue = cells.optional(QUEUE, SetupColumns::yesOrNo);
     Integer pace = cells.optional(PACE, text -> (int) paceOf.applyAsLong(text));
     if (pool && uses != null && !uses.isEmpty()) {
       cells.refuse(USES, "a pool cannot use another pool");
@@ -59,11 +59,11 @@ final class TermsColumns {
     }
     Description described =
         DescriptionColumns.read(cells, pool, text -> time(text, cells, "starts at "));
-    TermsChange terms =
+    SetupChange setup =
         pool
-            ? new TermsChange(null, opens, closes, queue, pace, described)
-            : new TermsChange(uses, opens, closes, null, null, described);
-    return terms.equals(TermsChange.NONE) ? null : terms;
+            ? new SetupChange(null, opens, closes, queue, pace, described)
+            : new SetupChange(uses, opens, closes, null, null, described);
+    return setup.equals(SetupChange.NONE) ? null : setup;
   }
 
   private long time(String text, RowCells cells, String verb) {
@@ -79,15 +79,15 @@ final class TermsColumns {
 
   /** The cells for {@link #ALL}. */
   static List<Object> cells(Item item, CsvForm form) {
-    TermsChange terms = requireNonNullElse(item.terms(), TermsChange.NONE);
+    SetupChange setup = requireNonNullElse(item.setup(), SetupChange.NONE);
     return List.of(
         item.pool() ? "yes" : "no",
-        item.pool() || terms.uses() == null
+        item.pool() || setup.uses() == null
             ? ""
-            : SpreadsheetText.escape(UsesText.format(terms.uses()), form),
-        requireNonNullElse(SaleTimes.format(terms.opensAtMs()), ""),
-        requireNonNullElse(SaleTimes.format(terms.closesAtMs()), ""),
-        !item.pool() || terms.queue() == null ? "" : terms.queue() ? "yes" : "no",
-        !item.pool() || terms.pace() == null ? "" : terms.pace());
+            : SpreadsheetText.escape(UsesText.format(setup.uses()), form),
+        requireNonNullElse(SaleTimes.format(setup.opensAtMs()), ""),
+        requireNonNullElse(SaleTimes.format(setup.closesAtMs()), ""),
+        !item.pool() || setup.queue() == null ? "" : setup.queue() ? "yes" : "no",
+        !item.pool() || setup.pace() == null ? "" : setup.pace());
   }
 }

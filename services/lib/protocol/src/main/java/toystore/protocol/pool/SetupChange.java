@@ -9,11 +9,11 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 
 /**
- * New values for {@link SaleTerms}. Each field that is null stays as it is.
+ * New values for {@link SaleSetup}. Each field that is null stays as it is.
  *
  * @param opensAtMs milliseconds since 1970, or {@link #NO_TIME}
  */
-public record TermsChange(
+public record SetupChange(
     @Nullable List<PoolUse> uses,
     @Nullable Long opensAtMs,
     @Nullable Long closesAtMs,
@@ -28,14 +28,14 @@ public record TermsChange(
   public static final int MAX_PACE = 1_000_000;
 
   /** Changes nothing. */
-  public static final TermsChange NONE = new TermsChange(null, null, null, null, null);
+  public static final SetupChange NONE = new SetupChange(null, null, null, null, null);
 
-  public TermsChange {
+  public SetupChange {
     description = Description.NONE.equals(description) ? null : description;
   }
 
   /** A change that leaves the description as it is. */
-  public TermsChange(
+  public SetupChange(
       @Nullable List<PoolUse> uses,
       @Nullable Long opensAtMs,
       @Nullable Long closesAtMs,
@@ -49,7 +49,7 @@ public record TermsChange(
     return requireNonNullElse(description, Description.NONE);
   }
 
-  public TermsChange with(Description other) {
-    return new TermsChange(uses, opensAtMs, closesAtMs, queue, pace, other);
+  public SetupChange with(Description other) {
+    return new SetupChange(uses, opensAtMs, closesAtMs, queue, pace, other);
   }
 }

@@ -28,12 +28,12 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
 
 /** Changes of pools, of their use and of sale times. The wall clock begins at 1000. */
-class TermsRulesTest {
+class SetupRulesTest {
 
   private final Path directory;
   private final CatalogFixture catalog;
 
-  TermsRulesTest(@TempDir Path directory) {
+  SetupRulesTest(@TempDir Path directory) {
     this.directory = directory;
     catalog = new CatalogFixture(directory.resolve("catalog"));
     catalog.edit(
@@ -116,7 +116,7 @@ adjust Bar -6                          | 409 has only 5 units
   }
 
   private long openings() {
-    return catalog.row("Hall").saleTerms().openings();
+    return catalog.row("Hall").saleSetup().openings();
   }
 
   @Test
@@ -174,7 +174,7 @@ adjust Bar -6                          | 409 has only 5 units
     assertThat(state()).isEqualTo(SaleState.UPCOMING);
     catalog.edit("set Hall opens=none, add-pool Yard 1 queue=true opens=1");
     assertThat(openings()).isEqualTo(2);
-    assertThat(catalog.row("Yard").saleTerms().openings()).as("it starts open").isZero();
+    assertThat(catalog.row("Yard").saleSetup().openings()).as("it starts open").isZero();
     assertThat(catalog.state.products().isDue(Long.MAX_VALUE)).isFalse();
   }
 
@@ -203,7 +203,7 @@ adjust Bar -6                          | 409 has only 5 units
 
       again.passTo(5000);
       assertThat(again.seen("Adult").state()).isEqualTo(SaleState.CLOSED);
-      assertThat(again.row("Hall").saleTerms().openings()).isZero();
+      assertThat(again.row("Hall").saleSetup().openings()).isZero();
     }
   }
 

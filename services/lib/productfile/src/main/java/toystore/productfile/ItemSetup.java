@@ -14,28 +14,28 @@ import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.pool.SaleTimes;
-import toystore.protocol.pool.TermsChange;
+import toystore.protocol.pool.SetupChange;
 import toystore.settings.BadRows;
 
 /** Combines and checks the pools, sale times and queues that the rows of a file describe. */
-public final class ItemTerms {
-  /** The terms of a row that has none, with a value for each field. */
-  public static final TermsChange PLAIN =
-      new TermsChange(List.of(), TermsChange.NO_TIME, TermsChange.NO_TIME, false, 0);
+public final class ItemSetup {
+  /** The setup of a row that has none, with a value for each field. */
+  public static final SetupChange PLAIN =
+      new SetupChange(List.of(), SetupChange.NO_TIME, SetupChange.NO_TIME, false, 0);
 
-  private ItemTerms() {}
+  private ItemSetup() {}
 
   /**
-   * The terms after some rows have been applied in turn, with a value for each field.
+   * The setup after some rows have been applied in turn, with a value for each field.
    *
    * @param rows null for a row that does not exist
    */
-  public static TermsChange after(@Nullable Item... rows) {
-    TermsChange all = PLAIN;
+  public static SetupChange after(@Nullable Item... rows) {
+    SetupChange all = PLAIN;
     for (Item row : rows) {
-      TermsChange next = row == null || row.terms() == null ? TermsChange.NONE : row.terms();
+      SetupChange next = row == null || row.setup() == null ? SetupChange.NONE : row.setup();
       all =
-          new TermsChange(
+          new SetupChange(
               requireNonNullElse(next.uses(), all.uses()),
               requireNonNullElse(next.opensAtMs(), all.opensAtMs()),
               requireNonNullElse(next.closesAtMs(), all.closesAtMs()),
@@ -46,9 +46,9 @@ public final class ItemTerms {
     return all;
   }
 
-  /** The fields of some terms that differ from others. The order of the pools does not count. */
-  public static TermsChange changed(TermsChange from, TermsChange to) {
-    return new TermsChange(
+  /** The fields of a setup that differ from another one. The order of the pools does not count. */
+  public static SetupChange changed(SetupChange from, SetupChange to) {
+    return new SetupChange(
         Set.copyOf(uses(from)).equals(Set.copyOf(uses(to))) ? null : to.uses(),
         Objects.equals(from.opensAtMs(), to.opensAtMs()) ? null : to.opensAtMs(),
         Objects.equals(from.closesAtMs(), to.closesAtMs()) ? null : to.closesAtMs(),
@@ -57,8 +57,8 @@ public final class ItemTerms {
         from.described().changeTo(to.described()));
   }
 
-  public static List<PoolUse> uses(TermsChange terms) {
-    return requireNonNullElse(terms.uses(), List.of());
+  public static List<PoolUse> uses(SetupChange setup) {
+    return requireNonNullElse(setup.uses(), List.of());
   }
 
   /**
@@ -76,7 +76,7 @@ public final class ItemTerms {
       Map<String, Item> stored,
       Set<String> retired) {
     Map<String, Item> result = new LinkedHashMap<>();
-    rows.forEach(row -> result.put(row.name(), row.withTerms(after(stored.get(row.name()), row))));
+    rows.forEach(row -> result.put(row.name(), row.withSetup(after(stored.get(row.name()), row))));
     stored.values().stream()
         .filter(item -> !retired.contains(item.name()))
         .forEach(item -> result.putIfAbsent(item.name(), item));
@@ -111,27 +111,27 @@ public final class ItemTerms {
           "the store has a %s '%s', and pools and products share their names; correct is_pool or the name"
               .formatted(stored.pool() ? "pool" : "product", row.name()));
     }
-    TermsChange terms = after(row);
-    long opens = requireNonNull(terms.opensAtMs());
-    long closes = requireNonNull(terms.closesAtMs());
-    if (closes != TermsChange.NO_TIME && closes <= opens) {
+    SetupChange setup = after(row);
+    long opens = requireNonNull(setup.opensAtMs());
+    long closes = requireNonNull(setup.closesAtMs());
+    if (closes != SetupChange.NO_TIME && closes <= opens) {
       problems.add(
           "'%s' would close at %s, which is not after its opening at %s"
               .formatted(row.name(), SaleTimes.format(closes), SaleTimes.format(opens)));
     }
-    if (row.restock() == RestockPolicy.AUTO && !uses(terms).isEmpty()) {
+    if (row.restock() == RestockPolicy.AUTO && !uses(setup).isEmpty()) {
       problems.add("'" + row.name() + "' uses a pool, so its restock must be never or empty");
     }
     String ofShare =
-        terms
+        setup
             .described()
             .shareProblem(
-                changed(after(stored), terms).described(),
+                changed(after(stored), setup).described(),
                 name -> after(result.get(name)).described().startsAtMs() != null);
     if (ofShare != null) {
       problems.add("'" + row.name() + "' " + ofShare);
     }
-    for (PoolUse use : uses(terms)) {
+    for (PoolUse use : uses(setup)) {
       Item pool = result.get(use.name());
       if (pool == null || !pool.pool()) {
         problems.add(
