@@ -127,11 +127,6 @@ final class CatalogRoutes {
             ProductChanges.class,
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::changeProducts))
-        .message(
-            CheckoutPaths.DESCRIBED + CheckoutPaths.POOL_EDITS,
-            ProductChanges.class,
-            Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::changeProducts))
         .get(
             CheckoutPaths.FULL + ApiPaths.PRODUCTS + "/{name}",
             replica.readGuard().leaderOnly(this::product))

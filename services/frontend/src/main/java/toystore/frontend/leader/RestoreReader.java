@@ -37,12 +37,9 @@ public final class RestoreReader {
     return last.restores();
   }
 
-  /** A replica of release 1.3.0 tells none. */
   public List<LostPeriod> lostPeriods() throws IOException, InterruptedException {
-    NodeReply reply = all().isEmpty() ? null : orders.get(ApiPaths.LOST_PERIODS);
-    return reply == null || reply.status() == 404
+    return all().isEmpty()
         ? List.of()
-        : List.of(
-            Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.LOST_PERIODS, reply), LostPeriod[].class));
+        : List.of(Json.fromJson(orders.read(ApiPaths.LOST_PERIODS), LostPeriod[].class));
   }
 }

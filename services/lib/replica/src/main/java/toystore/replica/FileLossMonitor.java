@@ -165,10 +165,7 @@ final class FileLossMonitor implements AutoCloseable {
 
   private static boolean hasFiles(NodeReply reply) {
     try {
-      // An earlier release lacks the path. It would not refuse changes, so staying would not help.
-      return reply.ok()
-          ? MessageCodec.fromCbor(reply.body(), Answer.class).hasFiles()
-          : reply.status() == 404;
+      return reply.ok() && MessageCodec.fromCbor(reply.body(), Answer.class).hasFiles();
     } catch (IOException _) {
       return false;
     }

@@ -31,9 +31,8 @@ record CallStamp(long term, long expiresMs, long caller, long number, List<Long>
   record LeaderTime(long term, long clockMs) {
     static final int BYTES = 2 * Long.BYTES;
 
-    /** Without the last byte, a caller of release 1.3.0 would send no arrivals. */
     byte[] encode() {
-      return ByteBuffer.allocate(BYTES + 1).putLong(term).putLong(clockMs).put((byte) 1).array();
+      return ByteBuffer.allocate(BYTES).putLong(term).putLong(clockMs).array();
     }
 
     static LeaderTime read(ByteBuffer in) {

@@ -33,6 +33,6 @@ class ReleasedStampBytesTest {
     assertThat(Arrivals.read(in)).isEqualTo(arrivals);
     assertThat(CallStamp.PREFIX + Arrivals.PREFIX).isEqualTo("/stamped/arrived");
     assertThat(HEX.formatHex(new CallStamp.LeaderTime(1, 2).encode()))
-        .isEqualTo("0000000000000001000000000000000201");
+        .isEqualTo("00000000000000010000000000000002");
   }
 }

@@ -5,12 +5,6 @@ public final class CheckoutPaths {
   /** The order leader decides a {@link CheckoutRequest.Batch}. */
   public static final String REQUESTS = "/season-requests";
 
-  /** Only a leader of release 1.3.0 has this path. Below level 5, it refuses {@link #REQUESTS}. */
-  public static final String RELEASE_1_3_REQUESTS = "/pool-requests";
-
-  /** Like {@link #RELEASE_1_3_REQUESTS}, for cancellations with the fields of level 4. */
-  public static final String RELEASE_1_3_REFUNDS = "/refund-requests";
-
   /** The catalog leader changes products and pools. */
   public static final String POOL_EDITS = "/pool-edits";
 
@@ -50,7 +44,7 @@ public final class CheckoutPaths {
   /** Comes before the path of a list of products or pools with a filter. */
   public static final String FILTERED = "/filtered";
 
-  /** A front end of release 1.3.0 puts this before a path for a description or a group. */
+  /** No node sends this any more, but its routes are labels of released metrics. */
   public static final String DESCRIBED = "/described";
 
   /** The status with which a node says that not all replicas are upgraded. Nobody retries it. */

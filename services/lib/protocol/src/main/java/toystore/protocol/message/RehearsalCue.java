@@ -13,7 +13,7 @@ public record RehearsalCue(String frontEnd, int portBase, long millis) {
   /** The catalog leader tells the milliseconds until a near opening of an idle store, or else 0. */
   public static final String NEXT_OPENING = "/next-opening";
 
-  /** The same, also while the store sells. An older catalog ignores the parameter. */
+  /** The same, also while the store sells. */
   public static final String NEXT_OPENING_AT_ANY_LOAD = NEXT_OPENING + "?load=any";
 
   /** The directory for the files of a rehearsal, within that of the node. */

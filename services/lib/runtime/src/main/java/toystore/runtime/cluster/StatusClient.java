@@ -119,7 +119,7 @@ public final class StatusClient {
     return get(config.url(node), ApiPaths.STATUS, NodeStatus.class, limit);
   }
 
-  /** Requests the settings of a node. Empty if it does not answer, or runs an earlier release. */
+  /** Requests the settings of a node. Empty if it does not answer, or lacks the path. */
   public Optional<NodeSettings> settings(Node node, Duration limit) {
     return get(config.observeUrl(node), NodeSettings.PATH, NodeSettings.class, limit);
   }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -29,7 +28,6 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
-import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrderProof;
@@ -67,11 +65,6 @@ public final class CheckoutSender implements AutoCloseable {
 
   /** Whether a leader has accepted a batch, so that a later refusal can follow an effect. */
   private volatile boolean accepted;
-
-  /**
-   * Whether the store may have level 5, so that a refusal can come from a leader that is behind.
-   */
-  private volatile boolean mayHaveSeasons;
 
   public CheckoutSender(LeaderClient orders, StoreConfig config) {
     this.orders = orders;
@@ -179,66 +172,11 @@ public final class CheckoutSender implements AutoCloseable {
       List<ProvenWrite<CheckoutRequest>> writes, Deadline deadline) throws IOException {
     return ProvenWrite.send(
         writes,
-        (requests, proofs) -> send(CheckoutPaths.REQUESTS, requests, proofs, deadline),
-        (reply, requests) -> {
-          if (reply.ok()) {
-            mayHaveSeasons = true;
-          }
-          return reply.status() == CheckoutPaths.NOT_UPGRADED
-              ? callRelease13(requests, NodeErrors.ofMessage(reply), deadline)
-              : attempts(reply, requests.size());
-        });
-  }
-
-  /**
-   * A leader of release 1.3.0 refuses every batch while its store is below level 5. It has a path
-   * for cancellations at level 4, and one that checks no level.
-   */
-  private List<Attempt<CheckoutAnswer>> callRelease13(
-      List<CheckoutRequest> requests, ApiException why, Deadline deadline) throws IOException {
-    Attempt<CheckoutAnswer> tooNew =
-        mayHaveSeasons
-            ? new Attempt.Undecided<>(why.problem().message())
-            : new Attempt.Refused<>(why.problem());
-    List<CheckoutRequest> known = upTo(FeatureLevel.TICKETS, requests);
-    NodeReply reply =
-        known.stream().anyMatch(CheckoutRequest.Cancel.class::isInstance)
-            ? send(CheckoutPaths.RELEASE_1_3_REFUNDS, known, null, deadline)
-            : null;
-    if (reply == null || reply.status() == CheckoutPaths.NOT_UPGRADED) {
-      known = upTo(FeatureLevel.CHECKOUTS, requests);
-      if (known.isEmpty()) {
-        return Collections.nCopies(requests.size(), tooNew);
-      }
-      List<CheckoutRequest> anonymous = known.stream().map(CheckoutRequest::anonymous).toList();
-      reply = send(CheckoutPaths.RELEASE_1_3_REQUESTS, anonymous, null, deadline);
-    }
-    if (reply.status() == 404) {
-      throw new IOException("an upgraded leader has taken over");
-    }
-    Set<CheckoutRequest> sent = Set.copyOf(known);
-    Iterator<Attempt<CheckoutAnswer>> ofSent = attempts(reply, known.size()).iterator();
-    return requests.stream().map(each -> sent.contains(each) ? ofSent.next() : tooNew).toList();
-  }
-
-  private static List<CheckoutRequest> upTo(int level, List<CheckoutRequest> requests) {
-    return requests.stream().filter(request -> request.level() <= level).toList();
-  }
-
-  /** A leader of release 1.3.0 cannot read that it may divide a refund, and never does. */
-  private NodeReply send(
-      String path,
-      List<CheckoutRequest> requests,
-      @Nullable List<OrderProof> proofs,
-      Deadline deadline)
-      throws IOException {
-    var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests, proofs);
-    NodeReply reply = orders.call(path, MessageCodec.toCbor(batch), deadline);
-    if (!NodeErrors.isUnreadable(reply)) {
-      return reply;
-    }
-    List<CheckoutRequest> known = requests.stream().map(CheckoutRequest::undivided).toList();
-    return known.equals(requests) ? reply : send(path, known, proofs, deadline);
+        (requests, proofs) -> {
+          var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests, proofs);
+          return orders.call(CheckoutPaths.REQUESTS, MessageCodec.toCbor(batch), deadline);
+        },
+        (reply, requests) -> attempts(reply, requests.size()));
   }
 
   private List<Attempt<CheckoutAnswer>> attempts(NodeReply reply, int count) throws IOException {

@@ -33,7 +33,6 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
-import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.message.NodeReply;
 
 class CheckoutSenderTest {
@@ -47,20 +46,14 @@ class CheckoutSenderTest {
   private final List<List<CheckoutRequest>> received = new CopyOnWriteArrayList<>();
   private final Queue<CompletableFuture<NodeReply>> replies = new ConcurrentLinkedQueue<>();
 
-  /** Whether the leader runs release 1.3.0 in a store below level 5. */
-  private volatile boolean belowSeasons;
-
-  /** The paths on which that leader decides. */
-  private volatile List<String> olderPaths = List.of("/pool-requests");
-
   /** Its leader first gives the prepared replies, and then final answers. */
   private final CheckoutSender sender =
       new CheckoutSender(
           orderLeader(
               CheckoutRequest.Batch.class,
               (path, batch) -> {
-                if (!(belowSeasons ? olderPaths : List.of("/season-requests")).contains(path)) {
-                  return error(belowSeasons ? 501 : 404, "order-2 does not answer", null);
+                if (!path.equals("/season-requests")) {
+                  return error(404, "there is no handler", null);
                 }
                 CompletableFuture<NodeReply> prepared = replies.poll();
                 received.add(batch.requests());
@@ -85,7 +78,6 @@ class CheckoutSenderTest {
   @ValueSource(ints = {403, 404, 501})
   @DisplayName("A request that a node refuses at the first attempt gets status 503 at once")
   void firstRefusalIsFinal(int status) {
-    belowSeasons = status == 501;
     replies.add(error(status, "not now", null));
 
     assertThatThrownBy(() -> sender.decide(RELEASE))
@@ -97,7 +89,6 @@ class CheckoutSenderTest {
   @ValueSource(ints = {403, 404, 501})
   @DisplayName("A node's refusal does not end a request whose earlier attempt is undecided")
   void laterRefusalIsNotFinal(int status) throws InterruptedException {
-    belowSeasons = status == 501;
     replies.add(error(500, "internal error", null));
     replies.add(error(status, "not now", null));
     replies.add(answer(new CheckoutAnswer.Undecided("the leader has changed")));
@@ -118,17 +109,6 @@ class CheckoutSenderTest {
   }
 
   @Test
-  @DisplayName("A leader of release 1.3.0 gets a refund as it knows it")
-  void olderLeaderDividesNothing() throws InterruptedException {
-    var divided =
-        new CheckoutRequest.Cancel(CHECKOUT, 1, 1, false, null, RefundDetails.DEFAULT, null);
-    replies.add(error(400, "not a valid Batch message", null));
-
-    assertThat(sender.decide(divided)).isEqualTo(FINAL);
-    assertThat(received).containsExactly(List.of(divided), List.of(divided.undivided()));
-  }
-
-  @Test
   @DisplayName("A confirm of an expired checkout goes on as an attempt to take its units again")
   void lapsedCheckoutIsRetaken() throws InterruptedException {
     CheckoutRequest confirm = new CheckoutRequest.Confirm(CHECKOUT, true);
@@ -138,78 +118,6 @@ class CheckoutSenderTest {
     assertThat(sender.decide(confirm)).isEqualTo(FINAL);
     List<CheckoutRequest> retake = List.of(new CheckoutRequest.Retake(CHECKOUT));
     assertThat(received).containsExactly(List.of(confirm), retake, retake);
-  }
-
-  @Test
-  @DisplayName(
-      "Below level 5, a leader of release 1.3.0 decides all requests but those that need it")
-  void olderLeaderDecidesWhatItKnows() throws Exception {
-    belowSeasons = true;
-    CompletableFuture<NodeReply> held = new CompletableFuture<>();
-    replies.add(held);
-    var _ = start(sender, BASKET);
-    await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
-    CheckoutRequest paid =
-        new CheckoutRequest.Create(
-            Uuids.fresh(),
-            List.of(new Basket.Line("Adult", 1)),
-            "ada",
-            null,
-            60,
-            null,
-            false,
-            null,
-            "cash");
-    FutureTask<CheckoutAnswer> refused = start(sender, paid);
-    FutureTask<CheckoutAnswer> decided = start(sender, BASKET);
-
-    held.complete(answer(FINAL).join());
-
-    assertThat(decided.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
-    assertThatThrownBy(() -> refused.get(1, TimeUnit.MINUTES))
-        .hasMessageContaining("needs all replicas upgraded");
-    assertThat(received).containsOnly(List.of(BASKET));
-
-    belowSeasons = false;
-
-    assertThat(sender.decide(paid)).isEqualTo(FINAL);
-  }
-
-  @Test
-  @DisplayName(
-      "A request goes on if an upgraded leader replaces one of release 1.3.0 below level 5")
-  void leaderChangesBetweenThePaths() throws InterruptedException {
-    replies.add(error(501, "order-2 does not answer", null));
-
-    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
-    assertThat(received).containsExactly(List.of(RELEASE), List.of(RELEASE));
-  }
-
-  @Test
-  @DisplayName("A leader of release 1.3.0 gets the name of who cancels, unless it is below level 4")
-  void olderLeaderLearnsWhoCancels() throws InterruptedException {
-    CheckoutRequest cancel = new CheckoutRequest.Cancel(CHECKOUT, 7, 1, false, null, null, "ada");
-    belowSeasons = true;
-    assertThat(sender.decide(cancel)).isEqualTo(FINAL);
-    olderPaths = List.of("/pool-requests", "/refund-requests");
-    assertThat(sender.decide(cancel)).isEqualTo(FINAL);
-
-    assertThat(received).containsExactly(List.of(cancel.anonymous()), List.of(cancel));
-  }
-
-  @Test
-  @DisplayName("After an accepted batch, an older leader that is behind refuses no labelled sale")
-  void olderLeaderThatIsBehindRefusesNothing() throws InterruptedException {
-    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
-    replies.add(CompletableFuture.failedFuture(new IOException("connection reset")));
-    replies.add(error(501, "not all have answered yet", null));
-    List<Basket.Line> lines = List.of(new Basket.Line("Adult", 1));
-
-    assertThat(
-            sender.decide(
-                new CheckoutRequest.Create(
-                    Uuids.fresh(), lines, "ada", null, 60, null, false, null, "cash")))
-        .isEqualTo(FINAL);
   }
 
   /** Returns when the request waits for its answer. */
@@ -323,26 +231,5 @@ class CheckoutSenderTest {
     assertThat(buying).isNotDone();
     slow.complete(answer(FINAL).get());
     assertThat(buying.get()).isEqualTo(FINAL);
-  }
-
-  @Test
-  @DisplayName("The path of release 1.3.0 gets no name of a client, no terms and no exchange")
-  void olderPathGetsOnlyPlainRequests() throws InterruptedException {
-    belowSeasons = true;
-    var plain = new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, null, "office");
-    List<Basket.Line> lines = List.of(new Basket.Line("Tux", 1));
-
-    assertThat(sender.decide(plain)).isEqualTo(FINAL);
-    for (CheckoutRequest request :
-        List.of(
-            new CheckoutRequest.Cancel(
-                Uuids.fresh(), 1, 1, false, null, RefundDetails.DEFAULT, null),
-            new CheckoutRequest.Swap(
-                Uuids.fresh(), 0, List.of(1), lines, null, null, true, null))) {
-      assertThatThrownBy(() -> sender.decide(request))
-          .hasMessageContaining("needs all replicas upgraded: order-2 does not answer");
-    }
-
-    assertThat(received).containsExactly(List.of(plain.anonymous()));
   }
 }
