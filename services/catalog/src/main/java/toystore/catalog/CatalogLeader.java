@@ -61,7 +61,9 @@ record CatalogLeader(
     service.onUnknownHold(comparison::start);
     replica.onLeadership(opening);
     replica.onLeadership(comparison);
-    replica.onLeadership(new TransferPreparation(opening, sessions, replica.state(), proposer));
+    replica.onLeadership(
+        new TransferPreparation(
+            opening, sessions, replica.state(), proposer, TransferPreparation.GIVEN_UP));
     node.onStop(
         "maintenance",
         new CatalogMaintenance(

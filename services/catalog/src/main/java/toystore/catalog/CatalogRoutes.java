@@ -237,7 +237,7 @@ final class CatalogRoutes {
     readCheck.await();
     int limit = Math.clamp(page.limit(), 1, ApiPaths.PRODUCT_PAGE);
     return new ProductReadRequest.Answers(
-        views.page(page.after(), limit).stream()
+        views.page(page.after(), limit, RowFilter.ALL).stream()
             .map(shown -> new ProductReadRequest.Answer(shown.product(), false, null))
             .toList());
   }

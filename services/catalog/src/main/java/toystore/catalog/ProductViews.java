@@ -89,12 +89,10 @@ final class ProductViews {
     return shown;
   }
 
-  /** The products on sale after the named one. Fewer than {@code limit} only if no more follow. */
-  List<Shown> page(@Nullable String after, int limit) {
-    return page(after, limit, RowFilter.ALL);
-  }
-
-  /** Like {@link #page(String, int)}, for the products that a filter selects. */
+  /**
+   * The products on sale after the named one that a filter selects. Fewer than {@code limit} only
+   * if no more follow.
+   */
   List<Shown> page(@Nullable String after, int limit, RowFilter filter) {
     List<Shown> page = new ArrayList<>();
     int place = place(after);

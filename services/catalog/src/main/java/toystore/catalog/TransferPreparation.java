@@ -22,7 +22,7 @@ final class TransferPreparation implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(TransferPreparation.class.getName());
 
   /** The log has given up a transfer if it has not asked for this time. */
-  private static final Duration GIVEN_UP = Duration.ofSeconds(2);
+  static final Duration GIVEN_UP = Duration.ofSeconds(2);
 
   private static final Duration POLL = Duration.ofMillis(50);
 
@@ -39,14 +39,6 @@ final class TransferPreparation implements LeadershipListener {
 
   private boolean ready;
   private long askedNanos;
-
-  TransferPreparation(
-      CatalogOpening opening,
-      CacheSessions sessions,
-      CatalogState state,
-      CatalogProposer proposer) {
-    this(opening, sessions, state, proposer, GIVEN_UP);
-  }
 
   TransferPreparation(
       CatalogOpening opening,

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.catalog.product.RowFilter;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogFixture;
 import toystore.catalog.state.CatalogState;
@@ -266,7 +267,8 @@ class CatalogServiceTest {
     List<Hold.Answer> granted = service.hold(last);
     long before = log.status().commitIndex();
 
-    assertThat(service.hold(batch("Tux", 101))).containsExactly(new Hold.InsufficientStock(0));
+    assertThat(service.hold(batch("Tux", 101)))
+        .containsExactly(new Hold.InsufficientStock(0, null));
     assertThat(service.doubtBeforeMs()).isZero();
     assertThat(service.hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
     assertThat(service.doubtBeforeMs()).as("old holds get resolved").isPositive();
@@ -279,7 +281,17 @@ class CatalogServiceTest {
   private BasketHold.Answer basket(int quantity, BasketHold.Claim... claims) throws Exception {
     List<Basket.Line> lines = List.of(new Basket.Line("Tux", quantity));
     BasketHold hold =
-        new BasketHold(Uuids.fresh(), Uuids.fresh(), lines, true, null, List.of(claims));
+        new BasketHold(
+            Uuids.fresh(),
+            Uuids.fresh(),
+            lines,
+            true,
+            null,
+            List.of(claims),
+            null,
+            null,
+            null,
+            null);
     StockMove.Page none = new StockMove.Page(0, List.of(), 0);
     return service
         .baskets(new BasketHold.Batch(none, List.of(), List.of(hold), Long.MAX_VALUE))
@@ -290,7 +302,7 @@ class CatalogServiceTest {
   @Test
   @DisplayName("A basket puts old holds in doubt if it waits for units, not for its own customer")
   void onlyContendedUnitsPutHoldsInDoubt() throws Exception {
-    restartWith(List.of(new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L)));
+    restartWith(List.of(new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L, false, null)));
     assertThat(basket(2)).isInstanceOf(BasketHold.Granted.class);
 
     assertUndecided(basket(1, new BasketHold.Claim(0, 0, 2)));
@@ -327,7 +339,7 @@ class CatalogServiceTest {
     long opensMs = Instant.parse("3000-01-01T00:00:00Z").toEpochMilli();
     restartWith(
         List.of(
-            new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L),
+            new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L, false, null),
             item("Fox", false, new SetupChange(null, opensMs, opensMs + 1, null, null))));
     long before = log.status().commitIndex();
     BasketHold greedy =
@@ -344,7 +356,7 @@ class CatalogServiceTest {
                 wants("Fox", 1, null)))
         .containsExactly(
             soldOut(4, 3),
-            new BasketHold.Denied(new CheckoutAnswer.PriceChanged(1599)),
+            new BasketHold.Denied(new CheckoutAnswer.PriceChanged(1599, null)),
             new BasketHold.Denied(
                 new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("Tux", 1, 0)))),
             new BasketHold.Denied(new CheckoutAnswer.NoProduct("Gnu")),
@@ -378,14 +390,15 @@ class CatalogServiceTest {
         .singleElement()
         .isInstanceOf(BasketHold.Granted.class);
     List<CheckoutRow.Line> lines = List.of(new CheckoutRow.Line("Tux", 100, 1599, 4));
-    var reserved = new StockMove(StockMove.Way.HELD_TO_RESERVED, second.holdId(), 0, lines, null);
+    var reserved =
+        new StockMove(StockMove.Way.HELD_TO_RESERVED, second.holdId(), 0, lines, null, null);
     assertThat(
             baskets(new StockMove.Page(0, List.of(reserved), 1), List.of(), wants("Tux", 1, null)))
         .containsExactly(soldOut(1, 0));
 
     assertUndecided(baskets(noMoves(2), List.of(), wants("Tux", 1, null)).getFirst());
     var returned =
-        new StockMove(StockMove.Way.RESERVED_TO_ON_HAND, second.holdId(), 0, lines, null);
+        new StockMove(StockMove.Way.RESERVED_TO_ON_HAND, second.holdId(), 0, lines, null, null);
     assertThat(
             baskets(new StockMove.Page(1, List.of(returned), 2), List.of(), wants("Tux", 1, null)))
         .singleElement()
@@ -485,7 +498,9 @@ class CatalogServiceTest {
   void doesNotInvalidateForARefusedHold() {
     startFrontEnd();
 
-    assertThat(hold("Tux", 101)).succeedsWithin(SOON).isEqualTo(new Hold.InsufficientStock(100));
+    assertThat(hold("Tux", 101))
+        .succeedsWithin(SOON)
+        .isEqualTo(new Hold.InsufficientStock(100, null));
     assertThat(invalidations).isEmpty();
     assertPublished(100, 1, true);
   }
@@ -588,7 +603,7 @@ class CatalogServiceTest {
   }
 
   private void reachLevel(int level) throws Exception {
-    var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null);
+    var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null, null);
     var page = new StockMove.Page(0, List.of(none), 1, FeatureLevel.asAdded(level));
     var _ = service.baskets(new BasketHold.Batch(page, List.of(), List.of(), 0));
   }
@@ -905,7 +920,7 @@ class CatalogServiceTest {
 
   /** Calls the catalog as an order leader that knows pools, and whose journal has one record. */
   private List<BasketHold.Answer> holdWithPools(String... names) throws Exception {
-    StockMove begun = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null);
+    StockMove begun = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null, null);
     List<BasketHold> holds =
         Stream.of(names)
             .map(
@@ -952,14 +967,14 @@ class CatalogServiceTest {
     assertThat(holdWithPools("Fox", "Tux")).hasOnlyElementsOfType(BasketHold.Granted.class);
     var tux = new Product.Versioned(new Product("Tux", new Price(1599), 3), 5);
     assertThat(views.read("Tux")).isEqualTo(new ProductReadRequest.Answer(tux, false, null));
-    assertThat(views.page(null, 9))
+    assertThat(views.page(null, 9, RowFilter.ALL))
         .extracting(ProductViews.Shown::product)
         .containsExactly(tux, new Product.Versioned(new Product("Fox", new Price(1599), 3), 4));
     assertThat(invalidations).isEmpty();
 
     assertThat(views.read("Hall").product()).isNull();
     assertThat(views.read("Hal").suggestion()).isNull();
-    assertThatThrownBy(() -> views.page("Hall", 9)).hasMessage("product not found");
+    assertThatThrownBy(() -> views.page("Hall", 9, RowFilter.ALL)).hasMessage("product not found");
   }
 
   @Test

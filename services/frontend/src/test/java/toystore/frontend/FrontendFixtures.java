@@ -45,7 +45,8 @@ public final class FrontendFixtures {
 
   /** The default settings with a limit of one request in a second for each client. */
   public static StoreConfig rateLimited() {
-    SecuritySettings limit = new SecuritySettings("", SecuritySettings.Anonymous.NONE, 1, 0);
+    SecuritySettings limit =
+        new SecuritySettings("", SecuritySettings.Anonymous.NONE, 1, 0, "", "");
     return config(Duration.ofMinutes(1), SHIPPED.batch(), SHIPPED.cache(), limit);
   }
 

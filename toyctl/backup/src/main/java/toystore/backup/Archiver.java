@@ -76,7 +76,7 @@ public record Archiver(
     awaitCopies(end);
     BackupFiles archive =
         new BackupCreator(config, client, timeout, BackupCreator.ORDERS_PER_FILE, progress)
-            .create(directory, directory);
+            .create(directory, directory, config);
     progress.accept("reading the archive back");
     Map<Long, String> steps = new LinkedHashMap<>();
     long _ =

@@ -76,15 +76,10 @@ public final class BackupCreator {
    * Creates a backup, and reads it back. Reuses the full files of earlier backups in the directory.
    *
    * @param archive provides the archived orders if no earlier backup has them
+   * @param original the settings of the running store, or of the store of which it is a copy
    * @throws ToyctlException if the store does not answer, or if neither directory has the archived
    *     orders
    */
-  public BackupFiles create(BackupDirectory directory, BackupDirectory archive)
-      throws IOException, InterruptedException {
-    return create(directory, archive, config);
-  }
-
-  /** Creates a backup with the settings of another store, of which the running one is a copy. */
   public BackupFiles create(
       BackupDirectory directory, BackupDirectory archive, StoreConfig original)
       throws IOException, InterruptedException {

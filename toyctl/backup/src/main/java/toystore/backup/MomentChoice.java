@@ -133,7 +133,9 @@ public record MomentChoice(BackupDirectory directory) {
       long piece = hasPiece ? Long.parseLong(parts.group(2)) : 0;
       if (piece == 0 || piece <= pieces.last()) {
         Moment moment = pieces.newestUpTo(piece);
-        return moment.piece() == piece ? moment : pieces.replay(piece);
+        return moment.piece() == piece
+            ? moment
+            : pieces.replay(piece, Long.MAX_VALUE, PieceFile.Sink.NONE);
       }
     }
     throw new ToyctlException(

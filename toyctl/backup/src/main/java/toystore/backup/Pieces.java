@@ -143,11 +143,6 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
     return reached;
   }
 
-  /** Checks the pieces up to a number. */
-  Moment replay(long last) throws IOException {
-    return replay(last, Long.MAX_VALUE, PieceFile.Sink.NONE);
-  }
-
   /** Checks the pieces after a checked moment, and that the earlier ones are still there. */
   Moment checkAfter(Moment checked, long last) throws IOException {
     Set<String> names = Set.of();

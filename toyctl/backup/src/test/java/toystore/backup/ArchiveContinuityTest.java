@@ -60,7 +60,10 @@ class ArchiveContinuityTest {
               new BackupManifest.Orders(
                   archive.size(), archive.getLast().hash(), 1, List.of(file.finish())),
               BackupFiles.writeProducts(directory, List.of(), 1),
-              ChangesFile.write(directory, _ -> List.of())));
+              ChangesFile.write(directory, _ -> List.of()),
+              null,
+              null,
+              null));
     }
     List<LoggedOrder> read = new ArrayList<>();
     ArchiveContinuity.require(BackupFiles.open(directory), dropped, List.of(firstKept), read::add);

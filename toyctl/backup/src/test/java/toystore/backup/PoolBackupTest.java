@@ -17,10 +17,21 @@ import toystore.toyctl.cluster.verify.VerifyReport;
 
 class PoolBackupTest {
   private static final SaleSetup POOL =
-      new SaleSetup(true, List.of(), 5L, null, true, false, true, 0, 1, null);
+      new SaleSetup(true, List.of(), 5L, null, true, false, true, 0, 1, null, null, null);
   private static final SaleSetup USES =
       new SaleSetup(
-          false, List.of(new PoolUse("Hall", 4)), null, null, true, false, false, 0, 0, 0L);
+          false,
+          List.of(new PoolUse("Hall", 4)),
+          null,
+          null,
+          true,
+          false,
+          false,
+          0,
+          0,
+          0L,
+          null,
+          null);
 
   /** The catalog has sold more since the fence, and holds units. */
   private static final Stock HALL =

@@ -72,10 +72,6 @@ public final class ThrowingStoreClient {
   private final Supplier<@Nullable String> obstacle;
   private final boolean repeatsReads;
 
-  public ThrowingStoreClient(StoreClient client) {
-    this(client, () -> null);
-  }
-
   /**
    * @param obstacle says what the store lacks after it has not served a request, or returns null
    */

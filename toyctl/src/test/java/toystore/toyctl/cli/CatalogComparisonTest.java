@@ -57,7 +57,7 @@ class CatalogComparisonTest {
 
   private static Stock.Fenced fenced(long sold, String hash) {
     return new Stock.Fenced(
-        FENCE, List.of(new Stock("Tux", 1599, 100, 100 - sold, 0, sold, 7)), 0, hash);
+        FENCE, List.of(TestStock.plain("Tux", 1599, 100, 100 - sold, 0, sold, 7)), 0, hash);
   }
 
   private Reply answer(String node, Request request) {

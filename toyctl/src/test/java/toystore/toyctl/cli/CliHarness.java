@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -125,7 +126,8 @@ public final class CliHarness {
         null,
         1,
         1.0,
-        1);
+        1,
+        NodeDetails.NONE);
   }
 
   public RunFiles runs() {

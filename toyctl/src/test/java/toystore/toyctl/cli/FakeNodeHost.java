@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.GroupMembers;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.runtime.cluster.NodeSettings;
 import toystore.runtime.cluster.ReleaseCheck;
@@ -144,6 +145,7 @@ final class FakeNodeHost {
             : null,
         Long.parseLong(required("pid")),
         4.2,
-        System.currentTimeMillis());
+        System.currentTimeMillis(),
+        NodeDetails.NONE);
   }
 }

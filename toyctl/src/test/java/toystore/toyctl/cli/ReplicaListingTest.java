@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
@@ -53,7 +54,8 @@ class ReplicaListingTest {
             null,
             1,
             1.0,
-            1);
+            1,
+            NodeDetails.NONE);
     UUID id = new UUID(1, 1);
     servers.add(
         new FakeServer(

@@ -50,11 +50,7 @@ class StatusReportTest {
   @DisplayName("A stopped replica makes the store degraded")
   void stoppedReplicaDegradesTheStore() {
     StatusReport report =
-        report(
-            s ->
-                is(s, "order-1")
-                    ? new NodeObservation(s.node(), true, null, false, REFUSED, null)
-                    : s);
+        report(s -> is(s, "order-1") ? observed(s.node(), true, null, false, REFUSED) : s);
 
     assertThat(report.health()).isEqualTo(Health.DEGRADED);
     assertThat(view(report, "order-1").state()).isEqualTo(State.STOPPED);
@@ -69,7 +65,7 @@ class StatusReportTest {
         report(
             s ->
                 is(s, "order-1")
-                    ? new NodeObservation(s.node(), true, run(s), false, s.answer().result(), null)
+                    ? observed(s.node(), true, run(s), false, s.answer().result())
                     : s);
 
     assertThat(view(report, "order-1").state()).isEqualTo(State.CRASHED);
@@ -86,9 +82,8 @@ class StatusReportTest {
         report(
             s ->
                 switch (s.node().name()) {
-                  case "order-1" -> new NodeObservation(s.node(), true, run(s), true, SILENT, null);
-                  case "order-2" ->
-                      new NodeObservation(s.node(), true, run(s), true, REFUSED, null);
+                  case "order-1" -> observed(s.node(), true, run(s), true, SILENT);
+                  case "order-2" -> observed(s.node(), true, run(s), true, REFUSED);
                   default -> s;
                 });
 
@@ -105,10 +100,8 @@ class StatusReportTest {
         report(
             s ->
                 switch (s.node().name()) {
-                  case "order-1" ->
-                      new NodeObservation(s.node(), false, null, false, s.answer().result(), null);
-                  case "order-2" ->
-                      new NodeObservation(s.node(), false, null, false, REFUSED, null);
+                  case "order-1" -> observed(s.node(), false, null, false, s.answer().result());
+                  case "order-2" -> observed(s.node(), false, null, false, REFUSED);
                   default -> s;
                 });
 
@@ -124,7 +117,7 @@ class StatusReportTest {
         report(
             s ->
                 is(s, "order-3") || is(s, "order-2")
-                    ? new NodeObservation(s.node(), true, null, false, REFUSED, null)
+                    ? observed(s.node(), true, null, false, REFUSED)
                     : s);
 
     assertThat(report.health()).isEqualTo(Health.NO_QUORUM);
@@ -162,10 +155,7 @@ class StatusReportTest {
   @DisplayName("If no node is running, the store is down")
   void storeWithoutRunningNodesIsDown() {
     StatusReport report =
-        report(
-            s ->
-                new NodeObservation(
-                    s.node(), true, is(s, "order-1") ? run(s) : null, false, REFUSED, null));
+        report(s -> observed(s.node(), true, is(s, "order-1") ? run(s) : null, false, REFUSED));
 
     assertThat(report.health()).isEqualTo(Health.DOWN);
     assertThat(view(report, "order-1").state()).isEqualTo(State.CRASHED);
@@ -283,11 +273,9 @@ class StatusReportTest {
                 switch (s.node().name()) {
                   case "frontend" ->
                       answered(s.node(), status("frontend", "frontend", "starting", 4));
-                  case "order-1" ->
-                      new NodeObservation(s.node(), false, null, false, REFUSED, null);
+                  case "order-1" -> observed(s.node(), false, null, false, REFUSED);
                   case "order-2" ->
-                      new NodeObservation(
-                          s.node(), false, null, false, new ProbeResult.Silent("slow"), null);
+                      observed(s.node(), false, null, false, new ProbeResult.Silent("slow"));
                   default -> stopped(s);
                 });
 
@@ -308,7 +296,7 @@ class StatusReportTest {
   }
 
   private static NodeObservation stopped(NodeObservation observation) {
-    return new NodeObservation(observation.node(), true, null, false, REFUSED, null);
+    return observed(observation.node(), true, null, false, REFUSED);
   }
 
   private static NodeObservation withClock(NodeObservation s, long aheadMs) {
@@ -408,7 +396,16 @@ class StatusReportTest {
         s.clockMs(),
         leads
             ? new NodeDetails(
-                "builtin", null, null, "order-3 lacks 5 entries", null, null, null, null)
+                "builtin",
+                null,
+                null,
+                "order-3 lacks 5 entries",
+                null,
+                null,
+                null,
+                null,
+                null,
+                null)
             : NodeDetails.NONE);
   }
 
@@ -432,9 +429,14 @@ class StatusReportTest {
     return StatusReport.of(config, observations, null);
   }
 
+  private static NodeObservation observed(
+      Node node, boolean local, @Nullable RunFile run, boolean alive, ProbeResult probe) {
+    return new NodeObservation(node, local, run, alive, new NodeAnswer(node, probe, 0, null), null);
+  }
+
   private static NodeObservation answered(Node node, NodeStatus status) {
-    NodeObservation bare = new NodeObservation(node, true, null, false, REFUSED, null);
-    return new NodeObservation(node, true, run(bare), true, new ProbeResult.Answered(status), null);
+    NodeObservation bare = observed(node, true, null, false, REFUSED);
+    return observed(node, true, run(bare), true, new ProbeResult.Answered(status));
   }
 
   private NodeStatus status(String node, String role, String state, long term) {
@@ -460,7 +462,8 @@ class StatusReportTest {
         role.equals("leader") ? List.of(new NodeStatus.PeerLag("order-1", 7)) : null,
         99,
         4.9,
-        1);
+        1,
+        NodeDetails.NONE);
   }
 
   private static RunFile run(NodeObservation observation) {
@@ -490,7 +493,18 @@ class StatusReportTest {
   void busyIsNoFailure() {
     NodeStatus busy =
         status("frontend", "frontend", "ready", 4)
-            .withDetails(NodeDetails.NONE.withBusy(new NodeDetails.Busy(312)));
+            .withDetails(
+                new NodeDetails(
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    new NodeDetails.Busy(312),
+                    null));
     StatusReport report = report(s -> is(s, "frontend") ? answered(s.node(), busy) : s);
 
     assertThat(report.busyNodes()).isEqualTo("\nfrontend is busy; sales that wait: 312");

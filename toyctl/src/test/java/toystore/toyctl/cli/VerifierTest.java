@@ -31,6 +31,7 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.Stock;
 import toystore.settings.StoreConfig;
@@ -131,7 +132,7 @@ class VerifierTest {
   @DisplayName("The replicas of a store without orders are equal")
   void storeWithoutOrdersIsEqual() {
     logs.values().forEach(List::clear);
-    stockChange = stock -> new Stock("Tux", 1599, 100, 100, 0, 0, 0);
+    stockChange = stock -> TestStock.plain("Tux", 1599, 100, 100, 0, 0, 0);
 
     assertThat(verify().exitCode()).isZero();
   }
@@ -306,7 +307,7 @@ class VerifierTest {
   @Test
   @DisplayName("The stock is not exact if a unit was sold without an order")
   void stockSoldWithoutOrderIsNotExact() {
-    stockChange = stock -> new Stock("Tux", 1599, 100, 75, 0, 25, 26);
+    stockChange = stock -> TestStock.plain("Tux", 1599, 100, 75, 0, 25, 26);
 
     CliHarness.Result result = verify();
 
@@ -318,7 +319,7 @@ class VerifierTest {
   @Test
   @DisplayName("Stock is not exact if the quantities of a product do not add up")
   void stockThatDoesNotAddUpIsNotExact() {
-    stockChange = stock -> new Stock("Tux", 1599, 101, 76, 0, 24, 26);
+    stockChange = stock -> TestStock.plain("Tux", 1599, 101, 76, 0, 24, 26);
 
     assertThat(verify().exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
   }
@@ -326,7 +327,7 @@ class VerifierTest {
   @Test
   @DisplayName("Stock is not exact if an order refers to a product that the catalog does not have")
   void orderForUnknownProductIsNotExact() {
-    stockChange = stock -> new Stock("Whale", 1599, 100, 100, 0, 0, 0);
+    stockChange = stock -> TestStock.plain("Whale", 1599, 100, 100, 0, 0, 0);
 
     CliHarness.Result result = verify();
 
@@ -338,7 +339,7 @@ class VerifierTest {
   @DisplayName("The command waits until open holds are settled")
   void openHoldsAreAwaited() {
     stockChange =
-        stock -> stockReads.get() < 4 ? new Stock("Tux", 1599, 100, 76, 4, 20, 26) : stock;
+        stock -> stockReads.get() < 4 ? TestStock.plain("Tux", 1599, 100, 76, 4, 20, 26) : stock;
 
     CliHarness.Result result = verify();
 
@@ -355,7 +356,7 @@ class VerifierTest {
           if (stockReads.get() > 2) {
             clock.staySilent();
           }
-          return new Stock("Tux", 1599, 100, 76, 4, 20, 26);
+          return TestStock.plain("Tux", 1599, 100, 76, 4, 20, 26);
         };
 
     CliHarness.Result result = verify("--timeout", "10");
@@ -371,7 +372,7 @@ class VerifierTest {
     stockChange =
         _ -> {
           int read = stockReads.get();
-          return new Stock("Tux", 1599, 100, 76 - read, 2 + read, 22, 26);
+          return TestStock.plain("Tux", 1599, 100, 76 - read, 2 + read, 22, 26);
         };
 
     CliHarness.Result result = verify("--timeout", "600");
@@ -414,7 +415,7 @@ class VerifierTest {
                   new JournalRecord.Page(List.of(requireNonNull(journals.get(node))))));
       case ApiPaths.ARCHIVE -> Reply.ok(archived.getOrDefault(node, ArchivedOrders.NONE));
       case ApiPaths.STOCK -> {
-        Stock exact = new Stock("Tux", 1599, 100, 76, 0, 24, 25);
+        Stock exact = TestStock.plain("Tux", 1599, 100, 76, 0, 24, 25);
         Reply reply =
             Reply.ok(
                 new Stock.Report(
@@ -432,7 +433,8 @@ class VerifierTest {
     logs.keySet().forEach(node -> journals.put(node, reservation("ann")));
     assertThat(verify().err()).contains("the stock of Tux does not match");
 
-    stockChange = _ -> new Stock("Tux", 1599, 100, 73, 0, 24, 25, false, 3L, null, null, null);
+    stockChange =
+        _ -> new Stock("Tux", 1599, 100, 73, 0, 24, 25, false, 3L, null, null, null, null);
     assertThat(verify().exitCode()).isZero();
 
     journals.put("order-1", reservation("bob"));
@@ -490,7 +492,8 @@ class VerifierTest {
         null,
         1,
         1.0,
-        1);
+        1,
+        NodeDetails.NONE);
   }
 
   private static LoggedOrder row(long number) {

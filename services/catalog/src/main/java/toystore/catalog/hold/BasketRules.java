@@ -53,12 +53,6 @@ public final class BasketRules {
     return answer.equals(CONTENDED);
   }
 
-  /** Holds a basket that is alone in its command, at the newest feature level. */
-  public static BasketHold.Answer hold(
-      HoldRules.Inventory inventory, BasketHold basket, long timeMs) {
-    return hold(inventory, basket, timeMs, FeatureLevel.NEWEST, new ByteBudget());
-  }
-
   /**
    * Holds each line and each pool under a hold of its own, or none. A repetition has no further
    * effect.
@@ -182,7 +176,7 @@ public final class BasketRules {
       return demand.holdsMayCover() ? CONTENDED : denied(new CheckoutAnswer.OutOfStock(lacking));
     }
     return demand.missesTotal(basket.expectedCents(), basket.orLess() != null)
-        ? denied(new CheckoutAnswer.PriceChanged(demand.totalCents()))
+        ? denied(new CheckoutAnswer.PriceChanged(demand.totalCents(), null))
         : limitObstacle(basket, demand);
   }
 

@@ -67,30 +67,9 @@ public record ProductRow(
     terms = SaleSetup.NONE.equals(terms) ? null : terms;
   }
 
-  /** A product that refills itself, and has neither a limit nor reservations. */
-  public ProductRow(
-      String name,
-      int position,
-      long priceCents,
-      long stocked,
-      long onHand,
-      long held,
-      long sold,
-      long version) {
-    this(
-        name,
-        position,
-        priceCents,
-        stocked,
-        onHand,
-        held,
-        sold,
-        version,
-        null,
-        null,
-        null,
-        null,
-        null);
+  /** A new product that refills itself, and has no limit. */
+  public static ProductRow added(String name, int position, long priceCents, long quantity) {
+    return unknown(name, position, priceCents).restockTo(quantity);
   }
 
   private static long units(@Nullable Long number) {
@@ -185,24 +164,24 @@ public record ProductRow(
   }
 
   public ProductRow withPrice(long newPriceCents) {
-    return at(name, position, newPriceCents, version + 1);
+    return at(name, position, newPriceCents, version + 1, shortfall);
   }
 
   public ProductRow retire() {
-    return at(name, -1 - place(), priceCents, version + 1);
+    return at(name, -1 - place(), priceCents, version + 1, shortfall);
   }
 
   /** Ends the retirement. */
   public ProductRow sellAgain(long newPriceCents, long quantity) {
-    return at(name, place(), newPriceCents, version).restock(quantity);
+    return at(name, place(), newPriceCents, version, shortfall).restock(quantity);
   }
 
   public ProductRow withName(String newName) {
-    return at(newName, position, priceCents, version);
+    return at(newName, position, priceCents, version, shortfall);
   }
 
   public ProductRow withVersionFrom(long least) {
-    return at(name, position, priceCents, Math.max(version, least));
+    return at(name, position, priceCents, Math.max(version, least), shortfall);
   }
 
   public ProductRow nextVersion() {
@@ -211,24 +190,17 @@ public record ProductRow(
 
   /** Sets the rules that are not null. */
   public ProductRow withRules(@Nullable RestockPolicy policy, @Nullable Long limit) {
-    return new ProductRow(
-        name,
-        position,
-        priceCents,
-        stocked,
-        onHand,
-        held,
-        sold,
-        version,
-        reserved,
-        shortfall,
-        policy == null ? restock : policy,
-        limit == null ? customerLimit : limit,
-        terms);
+    return under(policy == null ? restock : policy, limit == null ? customerLimit : limit, terms);
   }
 
   /** Sets the setup, and keeps the version. Nothing in a pool refills itself. */
   public ProductRow withSetup(SaleSetup next) {
+    boolean inPool = next.pool() || !next.uses().isEmpty();
+    return under(inPool ? RestockPolicy.NEVER : restock, customerLimit, next);
+  }
+
+  private ProductRow under(
+      @Nullable RestockPolicy policy, @Nullable Long limit, @Nullable SaleSetup next) {
     return new ProductRow(
         name,
         position,
@@ -240,8 +212,8 @@ public record ProductRow(
         version,
         reserved,
         shortfall,
-        next.pool() || !next.uses().isEmpty() ? RestockPolicy.NEVER : restock,
-        customerLimit,
+        policy,
+        limit,
         next);
   }
 
@@ -250,7 +222,7 @@ public record ProductRow(
    * the catalog does not have.
    */
   public static ProductRow unknown(String name, int position, long priceCents) {
-    return new ProductRow(name, position, priceCents, 0, 0, 0, 0, 0);
+    return new ProductRow(name, position, priceCents, 0, 0, 0, 0, 0, null, null, null, null, null);
   }
 
   /**
@@ -293,7 +265,8 @@ public record ProductRow(
         terms);
   }
 
-  private ProductRow at(String newName, int newPosition, long newPriceCents, long newVersion) {
+  private ProductRow at(
+      String newName, int newPosition, long newPriceCents, long newVersion, @Nullable Long debt) {
     return new ProductRow(
         newName,
         newPosition,
@@ -304,27 +277,14 @@ public record ProductRow(
         sold,
         newVersion,
         reserved,
-        shortfall,
+        debt,
         restock,
         customerLimit,
         terms);
   }
 
   private ProductRow changed(long newVersion, @Nullable Long newShortfall) {
-    return new ProductRow(
-        name,
-        position,
-        priceCents,
-        stocked,
-        onHand,
-        held,
-        sold,
-        newVersion,
-        reserved,
-        newShortfall,
-        restock,
-        customerLimit,
-        terms);
+    return at(name, position, priceCents, newVersion, newShortfall);
   }
 
   /** What clients see of a product that has never used a pool; see {@link EffectiveProduct}. */

@@ -78,13 +78,10 @@ public sealed interface CatalogCommand extends CborRecord {
       @Added @Nullable Long limit,
       @Added @Nullable SaleSetup terms)
       implements CborRecord {
-    public Line(String name, long priceCents, long quantity) {
-      this(name, priceCents, quantity, null, null, null);
-    }
 
     /** The row of a newly imported product, of which nothing was sold yet. */
     ProductRow firstRow(int position) {
-      return new ProductRow(name, position, priceCents, quantity, quantity, 0, 0, 1)
+      return ProductRow.added(name, position, priceCents, quantity)
           .withRules(restock, limit)
           .withSetup(requireNonNullElse(terms, SaleSetup.NONE));
     }
@@ -193,18 +190,6 @@ public sealed interface CatalogCommand extends CborRecord {
       @Added @Nullable Boolean ownKey,
       @Added @Nullable Long wallMs)
       implements CatalogCommand {
-    public Edit(
-        long timeMs,
-        UUID id,
-        String user,
-        List<ProductChanges.Change> changes,
-        @Nullable Boolean ownKey) {
-      this(timeMs, id, user, changes, ownKey, null);
-    }
-
-    public Edit(long timeMs, UUID id, String user, List<ProductChanges.Change> changes) {
-      this(timeMs, id, user, changes, null);
-    }
 
     public Edit {
       changes = List.copyOf(changes);

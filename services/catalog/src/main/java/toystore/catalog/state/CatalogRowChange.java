@@ -30,11 +30,7 @@ public sealed interface CatalogRowChange {
    * @param followed the number of records of the journal that the stock reflects; null for none
    */
   record Time(long nowMs, long prunedBeforeMs, long ordersBelow, @Added @Nullable Long followed)
-      implements CatalogRowChange {
-    Time(long nowMs, long prunedBeforeMs, long ordersBelow) {
-      this(nowMs, prunedBeforeMs, ordersBelow, null);
-    }
-  }
+      implements CatalogRowChange {}
 
   /** New products and open holds, which replace all products and open holds of this catalog. */
   record Replaced(List<ProductRow> products, List<HoldRow> openHolds) implements CatalogRowChange {

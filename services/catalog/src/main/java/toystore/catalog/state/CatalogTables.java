@@ -139,6 +139,6 @@ public final class CatalogTables {
 
   static CatalogRowChange.Time time(Connection connection) throws SQLException {
     return Objects.requireNonNullElse(
-        TIME.find(connection, ""), new CatalogRowChange.Time(0, 0, 0));
+        TIME.find(connection, ""), new CatalogRowChange.Time(0, 0, 0, null));
   }
 }

@@ -234,7 +234,8 @@ final class ProductEdits {
     var change =
         new ProductChanges.Change(ProductChanges.Action.RESTOCK, full.name(), 0, full.onHand());
     var recorded =
-        new ProductChanges.Recorded(nextNumber, timeMs, "(automatic)", change, full.version());
+        new ProductChanges.Recorded(
+            nextNumber, timeMs, "(automatic)", change, full.version(), null);
     add(
         List.of(new ProductChangeRow(position.index(), ProductChanges.AUTOMATIC, recorded)),
         changes);

@@ -14,7 +14,7 @@ import toystore.protocol.pool.SetupChange;
 public final class Setups {
   /** The setup of a new pool. */
   public static final SaleSetup POOL =
-      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null);
+      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null, null, null);
 
   /** The setup of a pool that only the journal knows. Removing its close opens it. */
   public static final SaleSetup UNKNOWN_POOL = withState(POOL, true, true, null);

@@ -13,8 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.catalog.product.ProductRow;
 import toystore.protocol.api.Basket;
 import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.StockMove;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 
@@ -26,8 +28,8 @@ class BasketRulesTest {
   private final MapInventory inventory = new MapInventory(5);
 
   BasketRulesTest() {
-    inventory.put(new ProductRow("Gnu", 1, 100, 2, 2, 0, 0, 1).withRules(null, 3L), false);
-    inventory.put(new ProductRow("Dodo", 2, 100, 2, 2, 0, 0, 1).retire(), false);
+    inventory.put(ProductRow.added("Gnu", 1, 100, 2).withRules(null, 3L), false);
+    inventory.put(ProductRow.added("Dodo", 2, 100, 2).retire(), false);
   }
 
   /** Lines such as {@code Tux:2 Gnu:1}. */
@@ -37,7 +39,12 @@ class BasketRulesTest {
             .map(line -> line.split(":"))
             .map(line -> new Basket.Line(line[0], Integer.parseInt(line[1])))
             .toList();
-    return BasketRules.hold(inventory, new BasketHold(HOLD, KEY, parsed, customer, total), 1_000);
+    return BasketRules.hold(
+        inventory,
+        new BasketHold(HOLD, KEY, parsed, customer, total),
+        1_000,
+        FeatureLevel.NEWEST,
+        new ByteBudget());
   }
 
   /** The units of Tux on hand, held, reserved and sold. */
@@ -77,7 +84,7 @@ class BasketRulesTest {
   void repeatsItsTerms() {
     var granted =
         new BasketHold.Granted(
-            List.of(new BasketHold.Quote(1599, 2, 0), new BasketHold.Quote(100, 2, 3)));
+            List.of(new BasketHold.Quote(1599, 2, 0), new BasketHold.Quote(100, 2, 3)), null);
     assertThat(hold("Tux:5 Gnu:1", true, 8095L)).isEqualTo(granted);
 
     inventory.put(inventory.tux().withPrice(1), true);
@@ -93,7 +100,7 @@ class BasketRulesTest {
     var lines = List.of(new CheckoutRow.Line("Tux", 2, 1599, 2));
     List<StockMove> moves =
         Stream.of(ways.split(" "))
-            .map(way -> new StockMove(StockMove.Way.valueOf(way), HOLD, 0, lines, null))
+            .map(way -> new StockMove(StockMove.Way.valueOf(way), HOLD, 0, lines, null, null))
             .toList();
     return BasketRules.follow(inventory, followed, 0, new StockMove.Page(from, moves, 9));
   }
@@ -145,7 +152,8 @@ class BasketRulesTest {
             null,
             1,
             List.of(new CheckoutRow.Line("Tux", 1, 1599, 2)),
-            order);
+            order,
+            null);
 
     BasketRules.follow(inventory, 0, 0, new StockMove.Page(0, List.of(move), 1));
 
@@ -167,12 +175,18 @@ class BasketRulesTest {
           """)
   @DisplayName("A basket holds nothing if the customer's other units leave no room under a limit")
   void checksLimitsBeforeItHolds(int wanted, long owned, long pending, long limit, String answer) {
-    inventory.put(new ProductRow("Gnu", 1, 100, 2, 2, 0, 0, 1).withRules(null, limit), false);
+    inventory.put(ProductRow.added("Gnu", 1, 100, 2).withRules(null, limit), false);
     var lines = List.of(new Basket.Line("Tux", 5), new Basket.Line("Gnu", wanted));
     List<BasketHold.Claim> claims =
         owned == 0 ? List.of() : List.of(new BasketHold.Claim(1, owned, pending));
 
-    assertThat(BasketRules.hold(inventory, new BasketHold(HOLD, KEY, lines, true, null, claims), 1))
+    assertThat(
+            BasketRules.hold(
+                inventory,
+                new BasketHold(HOLD, KEY, lines, true, null, claims, null, null, null, null),
+                1,
+                FeatureLevel.NEWEST,
+                new ByteBudget()))
         .asString()
         .contains(answer);
     assertThat(inventory.visibleChanges).isEqualTo(answer.equals("Granted") ? 2 : 0);

@@ -150,7 +150,7 @@ class HoldRulesTest {
         .as("the open hold could cover the shortage")
         .isEqualTo(new Hold.InsufficientStock(6, true));
     assertThat(HoldRules.hold(inventory, new Hold(id(1), "Tux", 11, null), 1_000))
-        .isEqualTo(new Hold.InsufficientStock(6));
+        .isEqualTo(new Hold.InsufficientStock(6, null));
     assertThat(HoldRules.hold(inventory, new Hold(id(1), "Tux", 6, null), 1_000))
         .isInstanceOf(Hold.Granted.class);
   }
@@ -182,9 +182,11 @@ class HoldRulesTest {
   @DisplayName("A product whose quantities do not add up cannot be created")
   void rejectsARowThatDoesNotAddUp() {
     assertThatIllegalStateException()
-        .isThrownBy(() -> new ProductRow("Tux", 0, 1599, 10, 5, 4, 2, 1));
+        .isThrownBy(
+            () -> new ProductRow("Tux", 0, 1599, 10, 5, 4, 2, 1, null, null, null, null, null));
     assertThatIllegalStateException()
-        .isThrownBy(() -> new ProductRow("Tux", 0, 1599, 10, 11, -1, 0, 1));
+        .isThrownBy(
+            () -> new ProductRow("Tux", 0, 1599, 10, 11, -1, 0, 1, null, null, null, null, null));
     assertThatIllegalStateException().isThrownBy(() -> new MapInventory(1).tux().hold(2));
     assertThatIllegalStateException().isThrownBy(() -> new MapInventory(1).tux().settle(1));
   }

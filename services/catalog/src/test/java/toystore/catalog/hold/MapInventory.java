@@ -22,7 +22,7 @@ public class MapInventory implements HoldRules.Inventory {
   boolean olderFiles;
 
   MapInventory(int stock) {
-    this(List.of(new ProductRow("Tux", 0, 1599, stock, stock, 0, 0, 1)));
+    this(List.of(ProductRow.added("Tux", 0, 1599, stock)));
   }
 
   protected MapInventory(List<ProductRow> rows) {

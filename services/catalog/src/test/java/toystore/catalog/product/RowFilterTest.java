@@ -11,8 +11,7 @@ class RowFilterTest {
   @CsvFileSource(resources = "searches.csv")
   @DisplayName("The catalog finds the same names as a search in the browser")
   void namesAreFound(String typed, String name, boolean found) {
-    assertThat(
-            RowFilter.of(typed, null, null, null).test(new ProductRow(name, 0, 0, 0, 0, 0, 0, 1)))
+    assertThat(RowFilter.of(typed, null, null, null).test(ProductRow.added(name, 0, 0, 0)))
         .isEqualTo(found);
   }
 }

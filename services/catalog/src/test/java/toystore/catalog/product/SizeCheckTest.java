@@ -43,7 +43,8 @@ class SizeCheckTest {
           1L,
           RestockPolicy.NEVER,
           10L,
-          new SaleSetup(false, DAYS, 1L << 41, 1L << 42, true, false, false, 0, 0, -(1L << 50)));
+          new SaleSetup(
+              false, DAYS, 1L << 41, 1L << 42, true, false, false, 0, 0, -(1L << 50), null, null));
 
   private long bytes;
   private final SizeCheck check = new SizeCheck(Map.of("Week", WEEK)::get, () -> bytes);

@@ -244,7 +244,11 @@ public class CatalogFixture implements AutoCloseable {
         uses(lines).stream().map(line -> new Basket.Line(line.name(), line.quantity())).toList(),
         true,
         null,
-        List.of());
+        List.of(),
+        null,
+        null,
+        null,
+        null);
   }
 
   Asked hold(String lines) {

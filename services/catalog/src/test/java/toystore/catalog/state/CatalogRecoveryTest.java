@@ -24,7 +24,8 @@ class CatalogRecoveryTest {
   private static final long LATER = CatalogBackup.VERSIONS_AFTER_BACKUP;
 
   /** Ten were stocked: three are on hand, two held and five sold. */
-  private static final ProductRow TUX = new ProductRow("Tux", 0, 100, 10, 3, 2, 5, 7);
+  private static final ProductRow TUX =
+      new ProductRow("Tux", 0, 100, 10, 3, 2, 5, 7, null, null, null, null, null);
 
   private final List<String> warnings = new ArrayList<>();
 
@@ -40,7 +41,8 @@ class CatalogRecoveryTest {
   @DisplayName("Held units are sold if an order has them, and are otherwise on hand")
   void holdsEnd() {
     assertThat(recounted(TUX, Map.of("Tux", new Units(6, 0, 100))))
-        .containsExactly(new ProductRow("Tux", 0, 100, 10, 4, 0, 6, 7 + LATER));
+        .containsExactly(
+            new ProductRow("Tux", 0, 100, 10, 4, 0, 6, 7 + LATER, null, null, null, null, null));
     assertThat(warnings).isEmpty();
   }
 
@@ -48,7 +50,8 @@ class CatalogRecoveryTest {
   @DisplayName("Units that only the catalog counts as sold are on hand again, with a warning")
   void catalogAhead() {
     assertThat(recounted(TUX, Map.of()))
-        .containsExactly(new ProductRow("Tux", 0, 100, 10, 10, 0, 0, 7 + LATER));
+        .containsExactly(
+            new ProductRow("Tux", 0, 100, 10, 10, 0, 0, 7 + LATER, null, null, null, null, null));
     assertThat(warnings).singleElement().asString().contains("5 more units of Tux");
   }
 
@@ -93,7 +96,7 @@ class CatalogRecoveryTest {
   @DisplayName(
       "A pool is recounted, and a product that has joined it since sells no more than the pool allows")
   void catalogLacksUses() {
-    ProductRow hall = new ProductRow("Hall", 1, 0, 15, 15, 0, 0, 1).withSetup(Setups.POOL);
+    ProductRow hall = ProductRow.added("Hall", 1, 0, 15).withSetup(Setups.POOL);
 
     List<ProductRow> rows = withHall(3, TUX, hall);
 
@@ -138,7 +141,7 @@ class CatalogRecoveryTest {
   @DisplayName(
       "A catalog that has missed a call-off closes the pool, but one that has reopened it does not")
   void catalogLacksCallOff() throws Exception {
-    var hall = List.of(new ProductRow("Hall", 0, 0, 15, 15, 0, 0, 1).withSetup(Setups.POOL));
+    var hall = List.of(ProductRow.added("Hall", 0, 0, 15).withSetup(Setups.POOL));
     var marks = Map.of("Hall", new RecoveryFiles.Mark(3, CallOffState.DONE, 500));
     var sales = new RecoveryFiles.Sales(0, 4, 0, Map.of(), Map.of(), Map.of(), marks);
 

@@ -140,7 +140,10 @@ class CatalogStateTest {
 
   private static CatalogCommand.Import products(long quantity) {
     return CatalogCommand.Import.whole(
-        NOW, NAMES.stream().map(name -> new CatalogCommand.Line(name, 1599, quantity)).toList());
+        NOW,
+        NAMES.stream()
+            .map(name -> new CatalogCommand.Line(name, 1599, quantity, null, null, null))
+            .toList());
   }
 
   /** Creates a hold id in the format that leaders use, but without random bits. */
@@ -183,7 +186,7 @@ class CatalogStateTest {
     assertThat(catalog.state.products().all())
         .extracting(ProductRow::name)
         .containsExactlyElementsOf(NAMES);
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 10, 0, 0, 1));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 10, 10, 0, 0, 1));
   }
 
   private static CatalogCommand.Import part(int total, int position, String... names) {
@@ -191,7 +194,9 @@ class CatalogStateTest {
         NOW,
         total,
         position,
-        Stream.of(names).map(name -> new CatalogCommand.Line(name, 100, 5)).toList());
+        Stream.of(names)
+            .map(name -> new CatalogCommand.Line(name, 100, 5, null, null, null))
+            .toList());
   }
 
   private List<String> listing() {
@@ -256,7 +261,10 @@ class CatalogStateTest {
   void restocksUpToTheLimit() {
     catalog.apply(
         CatalogCommand.Import.whole(
-            NOW, Stream.of("A", "B", "C").map(n -> new CatalogCommand.Line(n, 100, 0)).toList()));
+            NOW,
+            Stream.of("A", "B", "C")
+                .map(n -> new CatalogCommand.Line(n, 100, 0, null, null, null))
+                .toList()));
 
     assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 7, 2)).visible())
         .containsOnlyKeys("A", "B");
@@ -280,7 +288,7 @@ class CatalogStateTest {
     assertThat(after.holds().doubtful(NOW + 1, 10)).containsExactly(inDoubt(id(2)), inDoubt(id(3)));
     assertThat(after.logTimeMs()).isEqualTo(NOW);
     assertThat(after.recoveredPosition()).isEqualTo(new LogPosition(1, 4));
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 5, 2, 3, 3));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 10, 5, 2, 3, 3));
   }
 
   @Test
@@ -382,7 +390,7 @@ class CatalogStateTest {
         .as("other changes with the same id")
         .extracting(ApiProblem::code)
         .isEqualTo(422);
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 15, 15, 0, 0, 2));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 15, 15, 0, 0, 2));
 
     CatalogCommand.Result refused = catalog.apply(edit(2, Action.PRICE, "Tux", "Owl"));
     assertThat(refused.refusal()).isEqualTo(new ApiProblem(404, "product not found", "Owl", null));
@@ -434,7 +442,7 @@ class CatalogStateTest {
 
     catalog.apply(edit(3, Action.ADD, "Tux"));
     assertThat(catalog.hold(id(3), "Tux", 1)).isInstanceOf(Hold.Granted.class);
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1799, 10, 4, 1, 5, 5));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1799, 10, 4, 1, 5, 5));
     assertThat(catalog.state.products().all()).extracting(ProductRow::name).isEqualTo(NAMES);
   }
 
@@ -452,7 +460,7 @@ class CatalogStateTest {
     CatalogCommand.Result result = catalog.apply(new CatalogCommand.Restock(NOW, 100, 9));
 
     assertThat(result.visible()).containsOnlyKeys("Tux");
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 105, 100, 5, 0, 3));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 105, 100, 5, 0, 3));
     assertThat(catalog.stock("Fox").onHand()).isEqualTo(1);
     assertThat(catalog.state.products().outOfStock(true, 9)).isEmpty();
     assertThat(catalog.state.products().outOfStock(false, 9)).isEmpty();
@@ -512,7 +520,7 @@ class CatalogStateTest {
         .isEqualTo(new Hold.AlreadyEnded());
     assertThat(catalog.hold(id(0), "Tux", 1)).as("it is still open").isEqualTo(open);
     assertThat(catalog.hold(id(2), "Tux", 1)).isInstanceOf(Hold.Granted.class);
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 50, 46, 2, 2, 4));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 50, 46, 2, 2, 4));
   }
 
   @Test
@@ -526,7 +534,7 @@ class CatalogStateTest {
     Stock.Fenced fenced = Objects.requireNonNull(catalog.state.fenced(3));
 
     assertThat(fenced.openHolds()).isEqualTo(2);
-    assertThat(fenced.stock().getFirst()).isEqualTo(new Stock("Tux", 1599, 10, 7, 3, 0, 2));
+    assertThat(fenced.stock().getFirst()).isEqualTo(plainStock("Tux", 1599, 10, 7, 3, 0, 2));
     assertThat(catalog.state.fenced(4)).isNull();
     try (Open other = new Open(directory.resolve("other"))) {
       other.apply(products(10));
@@ -669,7 +677,7 @@ class CatalogStateTest {
     }
     catalog.settle(id(1));
     assertThat(catalog.hold(id(2), "Bär", 1)).isInstanceOf(Hold.Granted.class);
-    assertThat(catalog.stock("Bär")).isEqualTo(new Stock("Bär", 1599, 10, 6, 1, 3, 3));
+    assertThat(catalog.stock("Bär")).isEqualTo(plainStock("Bär", 1599, 10, 6, 1, 3, 3));
   }
 
   @Test
@@ -917,14 +925,15 @@ class CatalogStateTest {
 
   /** The requests 0 to 3, each followed by a restock. The journal has begun. */
   private static List<CatalogCommand> editsAndRestocks() {
-    var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null);
+    var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null, null);
     List<CatalogCommand> log = new ArrayList<>(List.of(products(1)));
     log.add(
         new CatalogCommand.Baskets(
             NOW, new StockMove.Page(0, List.of(none), 1), List.of(), List.of()));
     for (int request = 0; request < 4; request++) {
       var all = new ProductChanges.Change(Action.ADJUST, "Tux", 0, -1);
-      log.add(new CatalogCommand.Edit(NOW, id(1_000_000 + request), "ada", List.of(all)));
+      log.add(
+          new CatalogCommand.Edit(NOW, id(1_000_000 + request), "ada", List.of(all), null, null));
       log.add(new CatalogCommand.Restock(NOW, 1, 1));
     }
     return log;
@@ -1035,7 +1044,9 @@ class CatalogStateTest {
         NOW,
         id(1_000_000 + request),
         "ada",
-        Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1799, 5)).toList());
+        Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1799, 5)).toList(),
+        null,
+        null);
   }
 
   private static Map<String, Stock> byName(Stock.Report report) {
@@ -1095,7 +1106,7 @@ class CatalogStateTest {
     catalog.apply(products(10));
     assertThat(account(sale(8, id(1), "Tux", 3)).unknown()).containsExactly(id(1));
     // Clients have seen version 40 of the product; they must see a later one now.
-    Stock sold = new Stock("Tux", 1599, 10, 7, 0, 3, 41);
+    Stock sold = plainStock("Tux", 1599, 10, 7, 0, 3, 41);
     assertThat(catalog.stock("Tux")).isEqualTo(sold);
     assertThat(account(sale(8, id(1), "Tux", 3)).unknown()).isEmpty();
     catalog.settle(id(1));
@@ -1127,7 +1138,7 @@ class CatalogStateTest {
     catalog.hold(id(2), "Tux", 2);
     catalog.settle(id(2));
     assertThat(account(sale(0, id(1), "Tux", 3), sale(1, id(2), "Tux", 2)).unknown()).isEmpty();
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 5, 0, 5, 3));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 10, 5, 0, 5, 3));
   }
 
   @Test
@@ -1137,8 +1148,8 @@ class CatalogStateTest {
     catalog.apply(products(10));
     catalog.hold(id(1), "Tux", 8);
     account(sale(0, id(2), "Tux", 7), sale(1, id(3), "unknown", 4));
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 15, 0, 8, 7, 41));
-    assertThat(catalog.stock("unknown")).isEqualTo(new Stock("unknown", 1599, 4, 0, 0, 4, 41));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 15, 0, 8, 7, 41));
+    assertThat(catalog.stock("unknown")).isEqualTo(plainStock("unknown", 1599, 4, 0, 0, 4, 41));
     catalog.settle(id(1));
     assertThat(reopen().stock("Tux").sold()).isEqualTo(15);
   }
@@ -1163,7 +1174,7 @@ class CatalogStateTest {
     CatalogCommand.Result result =
         catalog.apply(batch(List.of(), List.of(id(1), id(2)), List.of()));
     assertThat(result.unknown()).containsExactly(id(2));
-    assertThat(catalog.stock("Tux")).isEqualTo(new Stock("Tux", 1599, 10, 7, 0, 3, 2));
+    assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 10, 7, 0, 3, 2));
   }
 
   @Test
@@ -1174,10 +1185,10 @@ class CatalogStateTest {
     List<ProductChangeLine> lines = new ArrayList<>();
     for (int n = 0; n < 1_001; n++) {
       var retire = new ProductChanges.Change(Action.RETIRE, "Owl", 0, 0);
-      changes.add(new ProductChanges.Recorded(n, NOW, "ada", retire, 3));
+      changes.add(new ProductChanges.Recorded(n, NOW, "ada", retire, 3, null));
       lines.add(
           new ProductChangeLine(
-              n, NOW, "ada", "retire", "Owl", 0, 0, 3, null, null, null, null, null));
+              n, NOW, "ada", "retire", "Owl", 0, 0, 3, null, null, null, null, null, null, null));
     }
     BackupFiles.writeManifest(
         directory,
@@ -1189,11 +1200,14 @@ class CatalogStateTest {
             BackupFiles.writeProducts(
                 directory,
                 List.of(
-                    new Stock("Tux", 1599, 100, 76, 0, 24, 9),
-                    new Stock("Owl", 299, 7, 6, 0, 1, 3, true),
-                    new Stock("Fox", 99, 5, 5, 0, 0, 1)),
+                    plainStock("Tux", 1599, 100, 76, 0, 24, 9),
+                    new Stock("Owl", 299, 7, 6, 0, 1, 3, true, null, null, null, null, null),
+                    plainStock("Fox", 99, 5, 5, 0, 0, 1)),
                 20),
-            ChangesFile.write(directory, last -> last < 0 ? lines : List.of())));
+            ChangesFile.write(directory, last -> last < 0 ? lines : List.of()),
+            null,
+            null,
+            null));
     try (Open restored = new Open(directory.resolve("restored"), new CatalogBackup(directory))) {
       assertThat(restored.state.install("the backup")).isEqualTo(new LogPosition(1, 20));
 
@@ -1201,9 +1215,22 @@ class CatalogStateTest {
       assertThat(restored.state.ordersBelow()).isEqualTo(25);
       assertThat(restored.state.report().stock())
           .containsExactly(
-              new Stock("Tux", 1599, 100, 76, 0, 24, 9 + CatalogBackup.VERSIONS_AFTER_BACKUP),
-              new Stock("Owl", 299, 7, 6, 0, 1, 4 + CatalogBackup.VERSIONS_AFTER_BACKUP, true),
-              new Stock("Fox", 99, 5, 5, 0, 0, 1 + CatalogBackup.VERSIONS_AFTER_BACKUP));
+              plainStock("Tux", 1599, 100, 76, 0, 24, 9 + CatalogBackup.VERSIONS_AFTER_BACKUP),
+              new Stock(
+                  "Owl",
+                  299,
+                  7,
+                  6,
+                  0,
+                  1,
+                  4 + CatalogBackup.VERSIONS_AFTER_BACKUP,
+                  true,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null),
+              plainStock("Fox", 99, 5, 5, 0, 0, 1 + CatalogBackup.VERSIONS_AFTER_BACKUP));
       assertThat(restored.state.file().changesAfter(-1, 20, 2_000))
           .extracting(ProductChangeRow::recorded)
           .isEqualTo(changes);
@@ -1238,5 +1265,11 @@ class CatalogStateTest {
           .isEqualTo(state.report().stock());
     }
     assertThat(copy.mark().changes()).isPositive();
+  }
+
+  private static Stock plainStock(
+      String name, long cents, long stocked, long onHand, long held, long sold, long version) {
+    return new Stock(
+        name, cents, stocked, onHand, held, sold, version, false, null, null, null, null, null);
   }
 }

@@ -214,7 +214,7 @@ class PoolStockTest {
     assertThat(catalog.hold("Adult:11").answer()).isEqualTo(BasketHold.NOT_IN_TURN);
     BasketHold turn = CatalogFixture.basket("Adult:1");
     turn = new BasketHold(turn.holdId(), turn.keyId(), turn.lines(), true, 101L).withTurn();
-    assertThat(catalog.hold(turn).denied()).isEqualTo(new CheckoutAnswer.PriceChanged(100));
+    assertThat(catalog.hold(turn).denied()).isEqualTo(new CheckoutAnswer.PriceChanged(100, null));
     catalog.hold(turn.orCheaper()).granted();
   }
 

@@ -57,9 +57,9 @@ class PurchaseRouteTest {
 
   private static PurchaseRequest.Answer answer(PurchaseRequest purchase) {
     return switch (purchase.name()) {
-      case "new" -> new PurchaseRequest.Placed(4, 17, false);
-      case "again" -> new PurchaseRequest.Placed(4, 17, true);
-      case "scarce" -> new PurchaseRequest.OutOfStock(1);
+      case "new" -> new PurchaseRequest.Placed(4, 17, false, null);
+      case "again" -> new PurchaseRequest.Placed(4, 17, true, null);
+      case "scarce" -> new PurchaseRequest.OutOfStock(1, null);
       case "ended" ->
           new PurchaseRequest.OutOfStock(
               0, new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null).toPurchase());

@@ -38,7 +38,8 @@ import toystore.tests.support.polling.Background;
 
 class PurchaseSenderTest {
   private static final PurchaseRequest TUX = new PurchaseRequest(Uuids.fresh(), "Tux", 10);
-  private static final PurchaseRequest.Placed PLACED = new PurchaseRequest.Placed(4, 17, false);
+  private static final PurchaseRequest.Placed PLACED =
+      new PurchaseRequest.Placed(4, 17, false, null);
   private static final Duration SHORT = Duration.ofMillis(100);
 
   private final List<PurchaseRequest.Batch> received = new CopyOnWriteArrayList<>();
@@ -96,7 +97,7 @@ class PurchaseSenderTest {
     List<PurchaseRequest.Answer> all =
         List.of(
             PLACED,
-            new PurchaseRequest.OutOfStock(3),
+            new PurchaseRequest.OutOfStock(3, null),
             new PurchaseRequest.UnknownProduct(),
             new PurchaseRequest.OrderIdReused(2));
     PurchaseSender forwarder =
@@ -217,7 +218,7 @@ class PurchaseSenderTest {
 
     for (int i = 0; i < bought.size(); i++) {
       assertThat(bought.get(i).get(20, TimeUnit.SECONDS))
-          .isEqualTo(new PurchaseRequest.Placed(i + 1, 1, false));
+          .isEqualTo(new PurchaseRequest.Placed(i + 1, 1, false, null));
     }
   }
 
@@ -248,8 +249,10 @@ class PurchaseSenderTest {
     untilRefused(forwarder, 100);
     open.complete(status(200).join());
 
-    assertThat(bought.get(20, TimeUnit.SECONDS)).isEqualTo(new PurchaseRequest.Placed(1, 1, false));
-    assertThat(second.get(20, TimeUnit.SECONDS)).isEqualTo(new PurchaseRequest.Placed(2, 1, false));
+    assertThat(bought.get(20, TimeUnit.SECONDS))
+        .isEqualTo(new PurchaseRequest.Placed(1, 1, false, null));
+    assertThat(second.get(20, TimeUnit.SECONDS))
+        .isEqualTo(new PurchaseRequest.Placed(2, 1, false, null));
   }
 
   private static ConditionFactory poll() {
@@ -280,7 +283,7 @@ class PurchaseSenderTest {
   private static CompletableFuture<NodeReply> answersByQuantity(PurchaseRequest.Batch batch) {
     return answers(
         batch.purchases().stream()
-            .map(p -> new PurchaseRequest.Placed(p.quantity(), 1, false))
+            .map(p -> new PurchaseRequest.Placed(p.quantity(), 1, false, null))
             .toArray(PurchaseRequest.Answer[]::new));
   }
 }

@@ -59,17 +59,8 @@ public final class ProductCsv {
       boolean pool,
       @Nullable SetupChange setup) {
 
-    public Item(
-        String name,
-        Price price,
-        long quantity,
-        @Nullable RestockPolicy restock,
-        @Nullable Long limit) {
-      this(name, price, quantity, restock, limit, false, null);
-    }
-
     public Item(String name, Price price, long quantity) {
-      this(name, price, quantity, null, null);
+      this(name, price, quantity, null, null, false, null);
     }
 
     /** The same row with another setup. One without any value becomes null. */

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.ReplicatedLog;
 
 /**
  * Makes a member decline leadership for as long as an operator's change of the leader needs it. The
@@ -22,10 +21,6 @@ final class LeadershipDecline implements AutoCloseable {
 
   /** Ends the present declining. Null if the member accepts leadership. */
   private @Nullable Thread end;
-
-  LeadershipDecline(ReplicatedLog log) {
-    this(log::setDeclinesLeadership, () -> log.status().leader());
-  }
 
   /**
    * Creates an instance for a member that accepts leadership.

@@ -112,7 +112,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
             () -> started.status().leader() != null,
             () -> peers.poll(node.config()).values());
     this.readGuard = new ReadGuard(node.name(), log, this::isOfStore, this::differs);
-    this.decline = new LeadershipDecline(log);
+    this.decline = new LeadershipDecline(log::setDeclinesLeadership, () -> log.status().leader());
     this.disk = new DiskUsage(node.directory(), node.directory().resolve(LogDirectory.NAME));
     this.status = new ReplicaStatus(node, log, catchUp, events, disk);
   }

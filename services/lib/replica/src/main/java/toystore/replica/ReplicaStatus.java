@@ -62,10 +62,10 @@ final class ReplicaStatus {
         ProcessHandle.current().pid(),
         node.uptimeSeconds(),
         System.currentTimeMillis(),
-        details(now, contact).withLostFiles(lostFiles));
+        details(now, contact, lostFiles));
   }
 
-  private NodeDetails details(LogStatus now, GroupContact contact) {
+  private NodeDetails details(LogStatus now, GroupContact contact, @Nullable String lostFiles) {
     ReplicaEvents.LeaderChange change = events.lastChange();
     return new NodeDetails(
         EngineChange.name(node.config().replication().engine()),
@@ -75,7 +75,9 @@ final class ReplicaStatus {
         disk.latest(),
         null,
         null,
-        null);
+        null,
+        null,
+        lostFiles);
   }
 
   private static List<NodeStatus.PeerLag> peers(Map<String, Long> lag, GroupContact contact) {

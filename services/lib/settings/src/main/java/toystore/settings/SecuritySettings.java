@@ -59,12 +59,6 @@ public record SecuritySettings(
             + "' is not the name of a user, such as caddy, or its id");
   }
 
-  /** Settings without a socket for a proxy. */
-  public SecuritySettings(
-      String certificates, Anonymous anonymous, int requestsPerClient, int connectionsPerClient) {
-    this(certificates, anonymous, requestsPerClient, connectionsPerClient, "", "");
-  }
-
   /** Without certificates there is no socket, because every visitor would be an operator. */
   public boolean hasProxySockets() {
     return encrypted() && !proxySockets.isEmpty();
@@ -90,7 +84,7 @@ public record SecuritySettings(
   }
 
   SecuritySettings withoutCertificates() {
-    return new SecuritySettings("", anonymous, requestsPerClient, connectionsPerClient);
+    return new SecuritySettings("", anonymous, requestsPerClient, connectionsPerClient, "", "");
   }
 
   /** Whether all connections to and between nodes are encrypted. */

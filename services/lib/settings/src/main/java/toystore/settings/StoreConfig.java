@@ -201,7 +201,8 @@ public record StoreConfig(
         currency,
         zone,
         office,
-        new SecuritySettings(security.certificates(), SecuritySettings.Anonymous.NONE, 0, 0),
+        new SecuritySettings(
+            security.certificates(), SecuritySettings.Anonymous.NONE, 0, 0, "", ""),
         http,
         batch,
         cache,

@@ -61,7 +61,8 @@ public final class FullOrders {
   public static BoughtOrder bought(LoggedOrder order, CheckoutRow checkout) {
     List<PoolUse> uses =
         PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()));
-    return new BoughtOrder(order.sale(), checkout.customer(), uses.isEmpty() ? null : uses);
+    return new BoughtOrder(
+        order.sale(), checkout.customer(), uses.isEmpty() ? null : uses, null, null);
   }
 
   /** Whether an order has taken units of a pool. */

@@ -20,7 +20,7 @@ record BasketPurchases(BatchDecider<CheckoutRequest, CheckoutAnswer> baskets) {
             .<CheckoutRequest>map(
                 each ->
                     new CheckoutRequest.Purchase(
-                        each.orderId(), new Basket.Line(each.name(), each.quantity()), null))
+                        each.orderId(), new Basket.Line(each.name(), each.quantity()), null, null))
             .toList();
     try {
       List<CheckoutAnswer> answers = baskets.decide(requests, deadline);

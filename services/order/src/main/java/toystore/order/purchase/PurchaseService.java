@@ -177,7 +177,7 @@ public final class PurchaseService
             when notEnough.contended() != null ->
             pending.answer().complete(CONTENDED);
         case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough) ->
-            refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left()));
+            refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left(), null));
         case AwaitedResult.Value<Hold.Answer>(Hold.NeedsCustomer _) ->
             refused.put(pending, new PurchaseRequest.NeedsCustomer());
         case AwaitedResult.Value<Hold.Answer>(Hold.NeedsBasket _) -> asBaskets.add(pending);

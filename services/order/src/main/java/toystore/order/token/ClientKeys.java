@@ -77,7 +77,7 @@ public final class ClientKeys {
         request ->
             request instanceof CheckoutRequest.Purchase p
                 ? new CheckoutRequest.Purchase(
-                    orderId(before, p.keyId(), p.client()), p.line(), p.customer())
+                    orderId(before, p.keyId(), p.client()), p.line(), p.customer(), null)
                 : request,
         service,
         deadline,

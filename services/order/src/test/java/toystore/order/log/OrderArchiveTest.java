@@ -322,7 +322,7 @@ class OrderArchiveTest {
 
     Copy copy = old.restart();
 
-    assertThat(entries.stream().map(entry -> copy.log.lookup().byOrderId(entry.orderId())))
+    assertThat(entries.stream().map(entry -> copy.log.lookup().byOrderIdForLog(entry.orderId())))
         .map(order -> Objects.requireNonNull(order).number())
         .isEqualTo(LongStream.range(0, 3_000).boxed().toList());
     String indexes = "SELECT COUNT(*) FROM information_schema.indexes WHERE index_name LIKE '%ID'";

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
@@ -327,7 +328,7 @@ class OrderLogTest {
 
     Open upgraded = open("old", NEVER, NO_OTHER_REPLICA);
     assertThat(indexes(upgraded.database)).doesNotContain("ORDERS_BY_ID", "ORDERS_BY_HOLD");
-    assertThat(upgraded.log.lookup().byOrderId(entry.orderId())).isEqualTo(row);
+    assertThat(upgraded.log.lookup().byOrderIdForLog(entry.orderId())).isEqualTo(row);
     assertThat(upgraded.log.lookup().after(-1, 9)).containsExactly(row);
     assertThat(upgraded.resolve(new Hold.InDoubt(entry.holdId(), null)).settled())
         .containsExactly(entry.holdId());
@@ -993,8 +994,7 @@ class OrderLogTest {
       LoggedOrder row = log.lookup().byNumber(number);
       assertThat(row).as("order %d of %d", number, orders).isNotNull();
       UUID id = Objects.requireNonNull(row).orderId();
-      assertThat(log.lookup().byOrderId(id)).isEqualTo(row);
-      assertThat(log.lookup().existing(List.of(id, Uuids.fresh()))).containsOnlyKeys(id);
+      assertThat(log.lookup().existing(List.of(id, Uuids.fresh()))).isEqualTo(Map.of(id, row));
       reads.incrementAndGet();
     }
   }

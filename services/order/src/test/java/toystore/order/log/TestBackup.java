@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.JournalFileWriter;
 import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 
 /** Writes the backup of an order log, without products. */
@@ -43,6 +46,20 @@ public final class TestBackup {
             BackupFiles.writeProducts(directory, List.of(), 0),
             ChangesFile.write(directory, _ -> List.of()),
             journal,
+            null,
             null));
+  }
+
+  /** Writes a whole journal into one file. */
+  public static BackupManifest.Journal journal(Path directory, List<JournalRecord> records)
+      throws IOException {
+    JournalChain chain = new JournalChain();
+    try (JournalFileWriter out = new JournalFileWriter(directory, 0)) {
+      for (JournalRecord record : records) {
+        chain.add(record);
+        out.write(record);
+      }
+      return BackupManifest.Journal.of(List.of(out.finish()), chain.hash());
+    }
   }
 }

@@ -47,7 +47,7 @@ class PurchaseServiceTest {
 
   private Hold.Answer answer(Hold hold) {
     return hold.name().equals(SOLD_OUT)
-        ? new Hold.InsufficientStock(0)
+        ? new Hold.InsufficientStock(0, null)
         : Objects.requireNonNull(answer);
   }
 
@@ -157,7 +157,7 @@ class PurchaseServiceTest {
   @DisplayName("A purchase is not refused for lack of stock while its earlier log entry is pending")
   void doesNotRefuseForStockIfAnEntryIsPending() {
     leaveAPendingEntry(TUX);
-    answer = new Hold.InsufficientStock(3);
+    answer = new Hold.InsufficientStock(3, null);
 
     assertThat(buyWhileAnEntryIsPending(TUX)).isEqualTo(placed(0, 7, true));
     // Later repetitions get the same answer.
@@ -179,7 +179,7 @@ class PurchaseServiceTest {
       "A different purchase with the order id of a pending entry is refused because of this id")
   void reportsAnotherBodyIfAnEntryIsPending() {
     leaveAPendingEntry(TUX);
-    answer = new Hold.InsufficientStock(3);
+    answer = new Hold.InsufficientStock(3, null);
 
     PurchaseRequest other = new PurchaseRequest(TUX.orderId(), "Tux", 11);
     assertThat(buyWhileAnEntryIsPending(other)).isEqualTo(new PurchaseRequest.OrderIdReused(0));
@@ -188,10 +188,10 @@ class PurchaseServiceTest {
   @Test
   @DisplayName("If no entry is pending, the refusal of a purchase adds nothing to the log")
   void refusesWithoutAnEntry() {
-    answer = new Hold.InsufficientStock(3);
+    answer = new Hold.InsufficientStock(3, null);
     long before = committed();
 
-    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.OutOfStock(3));
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.OutOfStock(3, null));
 
     answer = new Hold.NoSuchProduct();
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.UnknownProduct());
@@ -227,7 +227,7 @@ class PurchaseServiceTest {
     soon().during(Duration.ofMillis(200)).until(() -> !refused.isDone());
     gated.open();
 
-    assertThat(refused.join()).isEqualTo(new PurchaseRequest.OutOfStock(0));
+    assertThat(refused.join()).isEqualTo(new PurchaseRequest.OutOfStock(0, null));
     assertThat(committed()).isEqualTo(before + 1);
   }
 
@@ -236,18 +236,18 @@ class PurchaseServiceTest {
       "The key that bought the last units gets its order again, and another key is refused")
   void replaysWhenSoldOut() {
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, false));
-    answer = new Hold.InsufficientStock(0);
+    answer = new Hold.InsufficientStock(0, null);
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, true));
     assertThat(buy(new PurchaseRequest(Uuids.fresh(), "Tux", 10), Duration.ofSeconds(30)))
-        .isEqualTo(new PurchaseRequest.OutOfStock(0));
+        .isEqualTo(new PurchaseRequest.OutOfStock(0, null));
   }
 
   /** A replica that no longer leads cannot know whether an earlier entry is in the log. */
   @Test
   @DisplayName("A leader that cannot commit an entry does not refuse a purchase")
   void doesNotRefuseIfTheFenceFails() {
-    answer = new Hold.InsufficientStock(3);
+    answer = new Hold.InsufficientStock(3, null);
     replicated.close();
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isInstanceOf(PurchaseRequest.Undecided.class);
@@ -278,7 +278,7 @@ class PurchaseServiceTest {
   void pausesBetweenAttempts() throws InterruptedException {
     // The first purchase loads classes, which can take longer than all attempts.
     assertThat(buy(new PurchaseRequest(Uuids.fresh(), SOLD_OUT, 1), Duration.ofSeconds(30)))
-        .isEqualTo(new PurchaseRequest.OutOfStock(0));
+        .isEqualTo(new PurchaseRequest.OutOfStock(0, null));
     while (!catalog.hasNoMoreCalls()) {
       var _ = catalog.next();
     }
@@ -299,7 +299,7 @@ class PurchaseServiceTest {
 
     assertThat(service.decide(List.of(TUX, soldOut, more), Deadline.in(Duration.ofSeconds(30))))
         .containsExactly(
-            placed(0, 7, false), new PurchaseRequest.OutOfStock(0), placed(1, 7, false));
+            placed(0, 7, false), new PurchaseRequest.OutOfStock(0, null), placed(1, 7, false));
   }
 
   /** If the repetition were refused, the pending entry could become an order after the refusal. */
@@ -314,7 +314,7 @@ class PurchaseServiceTest {
       soon().until(() -> committed() > before);
     }
     assertThat(buy(TUX, Duration.ofSeconds(2))).isInstanceOf(PurchaseRequest.Undecided.class);
-    answer = new Hold.InsufficientStock(3);
+    answer = new Hold.InsufficientStock(3, null);
 
     assertThat(buy(TUX, Duration.ofMillis(300))).isInstanceOf(PurchaseRequest.Undecided.class);
     CompletableFuture<PurchaseRequest.Answer> repeated = buyAsync(TUX);

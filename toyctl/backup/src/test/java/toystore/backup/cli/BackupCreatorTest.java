@@ -21,12 +21,12 @@ import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.message.Stock;
 import toystore.runtime.cluster.NodeSettings;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
+import toystore.toyctl.cli.TestStock;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -58,7 +58,7 @@ class BackupCreatorTest extends FakeBackupSource {
     assertThat(backup.manifest().format()).as("one that release 1.1.0 refuses").isGreaterThan(3);
     assertThat(read(backup)).isEqualTo(orders.subList(0, 11));
     assertThat(backup.products())
-        .containsExactly(new Stock("Tux", 1599, STOCKED, STOCKED - 11, 0, 11, 9));
+        .containsExactly(TestStock.plain("Tux", 1599, STOCKED, STOCKED - 11, 0, 11, 9));
     List<ProductChangeLine> changes;
     try (ChangesFile file = backup.changes()) {
       changes = file.nextPage();
@@ -71,7 +71,8 @@ class BackupCreatorTest extends FakeBackupSource {
                 7,
                 "ada",
                 new ProductChanges.Change(ProductChanges.Action.PRICE, "Tux", 1599, 0),
-                9));
+                9,
+                null));
     BackupManifest.Orders described = backup.manifest().orders();
     assertThat(described.count()).isEqualTo(11);
     assertThat(described.hash()).isEqualTo(orders.get(10).hash());

@@ -38,6 +38,7 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
+import toystore.toyctl.cli.TestStock;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Neither damage nor the text of users gives a backup that cannot be restored. */
@@ -218,7 +219,7 @@ class BackupDamageTest extends FakeBackupSource {
     Node bad = leads ? catalogs.getFirst() : catalogs.getLast();
     requireNonNull(servers.remove("catalog")).close();
     for (Node node : catalogs) {
-      var stock = new Stock("Tux", node.equals(bad) ? 1598 : 1599, 1, 1, 0, 0, 9);
+      var stock = TestStock.plain("Tux", node.equals(bad) ? 1598 : 1599, 1, 1, 0, 0, 9);
       servers.put(
           node.name(),
           new FakeServer(

@@ -21,7 +21,7 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
-import toystore.protocol.backup.JournalFile;
+import toystore.protocol.backup.JournalFileWriter;
 import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.QueueEntry;
@@ -102,8 +102,9 @@ class BackupRestoreTest {
                 orders.length(), orders.isEmpty() ? RunningHash.START : orders, 1, files),
             BackupFiles.writeProducts(target, List.of(), 0),
             ChangesFile.write(target, _ -> List.of()),
-            JournalFile.write(target, records.size(), _ -> records, new JournalChain()),
-            BackupFiles.writeSettings(target, settings)));
+            journal(target, records),
+            BackupFiles.writeSettings(target, settings),
+            null));
     return target;
   }
 
@@ -344,5 +345,17 @@ class BackupRestoreTest {
 
     cli.succeeds("down", "--wipe", "--yes");
     assertThat(cli.data.resolve("all.restoring-999999999")).doesNotExist();
+  }
+
+  private static BackupManifest.Journal journal(Path directory, List<JournalRecord> records)
+      throws IOException {
+    JournalChain chain = new JournalChain();
+    try (JournalFileWriter out = new JournalFileWriter(directory, 0)) {
+      for (JournalRecord record : records) {
+        chain.add(record);
+        out.write(record);
+      }
+      return BackupManifest.Journal.of(List.of(out.finish()), chain.hash());
+    }
   }
 }

@@ -44,6 +44,7 @@ import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.cli.TestStock;
 import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -127,7 +128,9 @@ public abstract class FakeBackupSource {
         yield Reply.ok(
             new Stock.Report(
                 12,
-                List.of(new Stock(product, priceCents, STOCKED, STOCKED - sold - 1, 1, sold, 9))));
+                List.of(
+                    TestStock.plain(product, priceCents, STOCKED, STOCKED - sold - 1, 1, sold, 9)),
+                null));
       }
       // The second change came after the catalog had reported its stock.
       case ApiPaths.PRODUCT_CHANGES ->
@@ -176,7 +179,8 @@ public abstract class FakeBackupSource {
 
   private NodeStatus status(String node) {
     return plainStatus(node)
-        .withDetails(new NodeDetails(null, null, null, null, storage, null, null, null));
+        .withDetails(
+            new NodeDetails(null, null, null, null, storage, null, null, null, null, null));
   }
 
   private NodeStatus plainStatus(String node) {
@@ -195,7 +199,8 @@ public abstract class FakeBackupSource {
         null,
         1,
         uptimeS,
-        1);
+        1,
+        NodeDetails.NONE);
   }
 
   /** Places orders, which have other hashes than those of another history. */
@@ -305,7 +310,8 @@ public abstract class FakeBackupSource {
               progress -> {})
           .create(
               new BackupDirectory(directory.resolve(name), warnings::add),
-              new BackupDirectory(directory.resolve("archive"), warning -> {}));
+              new BackupDirectory(directory.resolve("archive"), warning -> {}),
+              cli.config());
     }
   }
 

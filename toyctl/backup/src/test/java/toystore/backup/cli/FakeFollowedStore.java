@@ -38,6 +38,7 @@ import toystore.protocol.message.Stock;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.cli.TestStock;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** Fake replicas that an updater can follow, one round at a time. */
@@ -109,7 +110,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
       }
       case CatalogEdits.PATH -> {
         boolean whole = !request.query().contains(process.toString());
-        List<Stock> rows = List.of(new Stock(product, priceCents, STOCKED, STOCKED, 0, 0, 9));
+        List<Stock> rows = List.of(TestStock.plain(product, priceCents, STOCKED, STOCKED, 0, 0, 9));
         yield Reply.ok(
             glance
                 ? mark
@@ -191,7 +192,10 @@ abstract class FakeFollowedStore extends FakeBackupSource {
               public BackupFiles create(BackupDirectory place, StoreConfig config)
                   throws IOException, InterruptedException {
                 return new BackupCreator(config, client(config), timeout, ORDERS_PER_FILE, _ -> {})
-                    .create(place, new BackupDirectory(directory.resolve("archive"), told::add));
+                    .create(
+                        place,
+                        new BackupDirectory(directory.resolve("archive"), told::add),
+                        config);
               }
 
               @Override
@@ -240,7 +244,8 @@ abstract class FakeFollowedStore extends FakeBackupSource {
     assertThat(records(files)).isEqualTo(journal);
     assertThat(files.products())
         .containsExactly(
-            new Stock(product, priceCents, STOCKED, STOCKED - orders.size(), 0, orders.size(), 9));
+            TestStock.plain(
+                product, priceCents, STOCKED, STOCKED - orders.size(), 0, orders.size(), 9));
     try (ChangesFile changes = files.changes()) {
       assertThat(changes.nextPage()).map(ProductChangeLine::priceCents).isEqualTo(prices);
     }

@@ -29,13 +29,13 @@ import toystore.backup.Moment;
 import toystore.backup.MomentChoice;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.journal.JournalEntry;
-import toystore.protocol.message.Stock;
 import toystore.runtime.notes.BackupState;
 import toystore.runtime.notes.LossNote;
 import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.CliHarness;
+import toystore.toyctl.cli.TestStock;
 import toystore.toyctl.cluster.ExitCode;
 
 /** What an operator learns about sales that a store has lost, or that a restore drops. */
@@ -431,7 +431,7 @@ class LostSalesTest extends FakeFollowedStore {
     BackupFiles files = at(time);
     assertThat(read(files)).isEqualTo(orders.subList(0, 6));
     assertThat(files.products())
-        .containsExactly(new Stock(product, 1599, STOCKED, STOCKED - 6, 0, 6, 9));
+        .containsExactly(TestStock.plain(product, 1599, STOCKED, STOCKED - 6, 0, 6, 9));
     assertThat(find(BackupDirectory.name(files)).manifest()).isEqualTo(files.manifest());
     CliHarness.Result result = restore("--at", time);
     assertThat(dropped(result, "order")).containsExactly("6", "7");

@@ -134,13 +134,7 @@ public final class ChaosRun {
       PoolLedger.Totals pools = events.finish();
       TicketLedger.Totals tickets = doors.finish(0);
       ExchangeLedger.Totals exchanges = hall.finish();
-      PromiseReport proof =
-          experiment
-              .finish()
-              .with(checkouts)
-              .withPools(pools)
-              .withTickets(tickets)
-              .withExchanges(exchanges);
+      PromiseReport proof = experiment.finish().with(checkouts, pools, tickets, exchanges);
       WorkloadMonitor monitor = experiment.monitor();
       return new ChaosReport(
           seed,

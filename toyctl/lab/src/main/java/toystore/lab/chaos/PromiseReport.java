@@ -61,33 +61,12 @@ public record PromiseReport(
     this(ledger, replicasEqual, stockExact, findings, findingCount, null, null, null, null);
   }
 
-  public PromiseReport with(CheckoutLedger.@Nullable Totals checked) {
-    return new PromiseReport(
-        ledger,
-        replicasEqual,
-        stockExact,
-        findings,
-        findingCount,
-        checked,
-        pools,
-        tickets,
-        exchanges);
-  }
-
-  public PromiseReport withPools(PoolLedger.Totals checked) {
-    return new PromiseReport(
-        ledger,
-        replicasEqual,
-        stockExact,
-        findings,
-        findingCount,
-        sales,
-        checked,
-        tickets,
-        exchanges);
-  }
-
-  public PromiseReport withTickets(TicketLedger.Totals checked) {
+  /** The same report with the totals of further checks. */
+  public PromiseReport with(
+      CheckoutLedger.@Nullable Totals sales,
+      PoolLedger.@Nullable Totals pools,
+      TicketLedger.@Nullable Totals tickets,
+      ExchangeLedger.@Nullable Totals exchanges) {
     return new PromiseReport(
         ledger,
         replicasEqual,
@@ -96,13 +75,8 @@ public record PromiseReport(
         findingCount,
         sales,
         pools,
-        checked,
+        tickets,
         exchanges);
-  }
-
-  public PromiseReport withExchanges(ExchangeLedger.Totals checked) {
-    return new PromiseReport(
-        ledger, replicasEqual, stockExact, findings, findingCount, sales, pools, tickets, checked);
   }
 
   /** Whether all promises held. */

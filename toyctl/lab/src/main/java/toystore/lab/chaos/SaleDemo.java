@@ -132,9 +132,10 @@ public final class SaleDemo {
                       checkouts.confirmedLate(),
                       hall.reserved(),
                       hall.sold(),
-                      hall.mostPerCustomer()))
-              .withPools(hall)
-              .withTickets(evening);
+                      hall.mostPerCustomer()),
+                  hall,
+                  evening,
+                  null);
       return new SaleReport(
           seed,
           buyers,

@@ -147,7 +147,7 @@ public final class CheckoutChecker implements AutoCloseable {
                       .expiringIn(1);
               Shopper.Fate fate = Shopper.Fate.any(random);
               Duration think = Duration.ofMillis(random.nextInt(100));
-              Checkout checkout = shopper.reserve(basket);
+              Checkout checkout = shopper.reserve(basket, _ -> {});
               if (checkout != null) {
                 shopper.finish(checkout, fate, think);
               } else {

@@ -44,11 +44,7 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
   }
 
   /** Returns null if the store refuses the basket, whose reference is also its key. */
-  public @Nullable Checkout reserve(Basket basket) throws InterruptedException {
-    return reserve(basket, _ -> {});
-  }
-
-  @Nullable Checkout reserve(Basket basket, Consumer<Refusal.Reason> onRefusal)
+  public @Nullable Checkout reserve(Basket basket, Consumer<Refusal.Reason> onRefusal)
       throws InterruptedException {
     ledger.requested(basket);
     Deadline firstRequest = Deadline.in(FIRST_REQUEST);

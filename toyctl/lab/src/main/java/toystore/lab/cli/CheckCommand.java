@@ -129,7 +129,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
     PromiseReport proof =
         PromiseReport.of(config, context.nodeClient(config), monitor, false, context.timeout())
-            .with(checkouts);
+            .with(checkouts, null, null, null);
     Checked checked =
         new Checked(
             seed.value(),

@@ -104,7 +104,7 @@ final class MixedTrainingLoad implements TrainingLoad {
 
   private static void runMixed(LoadRun load, AtomicBoolean ending) {
     try {
-      var _ = load.run(new LoadStatistics(), () -> !ending.get(), () -> true);
+      var _ = load.run(new LoadStatistics(), () -> !ending.get(), () -> true, _ -> {});
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -142,7 +142,8 @@ public final class Evaluation {
     progress.accept("warming up both stores");
     for (ThrowawayStore store : inTurns(stores)) {
       Deadline end = Deadline.in(plan.warmUp().dividedBy(ROUNDS));
-      findings.addAll(load(store, 0.5).run(new LoadStatistics(), () -> !end.passed(), () -> true));
+      findings.addAll(
+          load(store, 0.5).run(new LoadStatistics(), () -> !end.passed(), () -> true, _ -> {}));
     }
   }
 
@@ -181,7 +182,7 @@ public final class Evaluation {
     long begin = System.nanoTime();
     Deadline end = Deadline.in(length);
     findings.addAll(
-        load.run(statistics, () -> !end.passed() || !mayEnd.getAsBoolean(), () -> true));
+        load.run(statistics, () -> !end.passed() || !mayEnd.getAsBoolean(), () -> true, _ -> {}));
     Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
     LoadReport report = statistics.report(plan.clients(), load.seed(), elapsed);
     measurement.add(statistics, report, before, CacheReads.of(store.config()));

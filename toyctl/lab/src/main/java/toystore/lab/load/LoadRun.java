@@ -35,15 +35,9 @@ public record LoadRun(
    * Runs all clients until the first condition is false, and then lets them check their orders
    * while the second condition is true.
    *
+   * @param trace receives a line for the outcome of each request
    * @return the first error of each client, without duplicates
    */
-  public List<String> run(
-      LoadStatistics statistics, BooleanSupplier shouldContinue, BooleanSupplier shouldCheck)
-      throws InterruptedException {
-    return run(statistics, shouldContinue, shouldCheck, _ -> {});
-  }
-
-  /** Like the other method, and passes on a line for the outcome of each request. */
   public List<String> run(
       LoadStatistics statistics,
       BooleanSupplier shouldContinue,

@@ -47,7 +47,7 @@ public final class RecordedExperiment {
     this.store = store;
     this.listener = listener;
     this.http = http;
-    this.client = new ThrowingStoreClient(new StoreClient(http, store.frontEnds(), 0));
+    this.client = new ThrowingStoreClient(new StoreClient(http, store.frontEnds(), 0), () -> null);
   }
 
   /** A store with the products of the recorded experiment. */

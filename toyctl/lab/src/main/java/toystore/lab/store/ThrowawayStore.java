@@ -22,6 +22,7 @@ import toystore.lab.faults.DiskFaultShim;
 import toystore.lab.faults.FaultyNetwork;
 import toystore.lab.faults.LoopDisk;
 import toystore.lab.faults.StoreProcesses;
+import toystore.lab.store.ThrowawayStorePlan.Support;
 import toystore.protocol.message.ReplicaHashes;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -76,7 +77,10 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     List<Node> planned = settings.plannedNodes();
     this.config = NodePorts.withFreePorts(settings.writeCommon(planned).withoutCertificates());
     this.client = new NodeClient(http, config);
-    this.network = plan.networkFaults() ? FaultyNetwork.between(config, plan.seed()) : null;
+    this.network =
+        plan.support().contains(Support.NETWORK_FAULTS)
+            ? FaultyNetwork.between(config, plan.seed())
+            : null;
     this.disks = new FaultyDisks(directory, data);
     for (Node node : planned) {
       settings.write(node, network == null ? planned : network.addressesFor(node.name()));
@@ -146,10 +150,10 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
             .filter(node -> node.role() != Role.FRONTEND)
             .map(Node::name)
             .toList();
-    if (plan.loopDisks()) {
+    if (plan.support().contains(Support.LOOP_DISKS)) {
       disks.mountLoopDisks(withData);
     }
-    if (plan.diskFaults()) {
+    if (plan.support().contains(Support.DISK_FAULTS)) {
       disks.compileLibraries(withData);
     }
     Path catalog = Files.writeString(directory.resolve("catalog.csv"), plan.catalog(), UTF_8);

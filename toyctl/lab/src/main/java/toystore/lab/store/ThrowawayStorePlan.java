@@ -2,8 +2,10 @@ package toystore.lab.store;
 
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.settings.Role;
 
@@ -15,12 +17,7 @@ import toystore.settings.Role;
  * @param frontEnds the number of front ends, from 1 to 9
  * @param catalog the initial products as CSV text
  * @param seed the seed for jitter and packet loss in the network
- * @param networkFaults whether all connections between nodes pass through proxies, which can inject
- *     network faults
- * @param diskFaults whether the nodes load a library that can inject faults into writes and syncs;
- *     needs a C compiler
- * @param loopDisks whether each node that stores data has its own small file system, if the machine
- *     allows mounting
+ * @param support what the store needs for faults other than those of processes
  * @param overridingClasses for each role, directories whose classes take precedence over the
  *     classes of the distribution
  */
@@ -30,10 +27,20 @@ public record ThrowawayStorePlan(
     int frontEnds,
     String catalog,
     long seed,
-    boolean networkFaults,
-    boolean diskFaults,
-    boolean loopDisks,
+    Set<Support> support,
     Map<Role, List<Path>> overridingClasses) {
+
+  /** A means to inject faults. */
+  public enum Support {
+    /** All connections between nodes pass through proxies, which can inject network faults. */
+    NETWORK_FAULTS,
+    /**
+     * The nodes load a library that can inject faults into writes and syncs; needs a C compiler.
+     */
+    DISK_FAULTS,
+    /** Each node that stores data has its own small file system, if the machine allows mounting. */
+    LOOP_DISKS
+  }
 
   /**
    * The names of the shipped products. They are more than the cache of a front end can contain, so
@@ -54,6 +61,7 @@ public record ThrowawayStorePlan(
 
   public ThrowawayStorePlan {
     settings = Map.copyOf(settings);
+    support = Set.copyOf(support);
     overridingClasses = Map.copyOf(overridingClasses);
     if (frontEnds < 1 || frontEnds > 9) {
       throw new IllegalArgumentException("the number of front ends must be from 1 to 9");
@@ -66,100 +74,47 @@ public record ThrowawayStorePlan(
    */
   public static ThrowawayStorePlan minimal(long seed) {
     return new ThrowawayStorePlan(
-        null,
-        Map.of(),
-        1,
-        unlimitedStock(List.of("Tux", "Fox", "Lego")),
-        seed,
-        false,
-        false,
-        false,
-        Map.of());
+        null, Map.of(), 1, unlimitedStock(List.of("Tux", "Fox", "Lego")), seed, Set.of(), Map.of());
   }
 
   public ThrowawayStorePlan withConfigFile(@Nullable Path file) {
     return new ThrowawayStorePlan(
-        file,
-        settings,
-        frontEnds,
-        catalog,
-        seed,
-        networkFaults,
-        diskFaults,
-        loopDisks,
-        overridingClasses);
+        file, settings, frontEnds, catalog, seed, support, overridingClasses);
   }
 
   public ThrowawayStorePlan withSettings(Map<String, String> others) {
     return new ThrowawayStorePlan(
-        configFile,
-        others,
-        frontEnds,
-        catalog,
-        seed,
-        networkFaults,
-        diskFaults,
-        loopDisks,
-        overridingClasses);
+        configFile, others, frontEnds, catalog, seed, support, overridingClasses);
   }
 
   public ThrowawayStorePlan withFrontEnds(int count) {
     return new ThrowawayStorePlan(
-        configFile,
-        settings,
-        count,
-        catalog,
-        seed,
-        networkFaults,
-        diskFaults,
-        loopDisks,
-        overridingClasses);
+        configFile, settings, count, catalog, seed, support, overridingClasses);
   }
 
   public ThrowawayStorePlan withCatalog(String csv) {
     return new ThrowawayStorePlan(
-        configFile,
-        settings,
-        frontEnds,
-        csv,
-        seed,
-        networkFaults,
-        diskFaults,
-        loopDisks,
-        overridingClasses);
+        configFile, settings, frontEnds, csv, seed, support, overridingClasses);
   }
 
   /** Returns the plan with support for all network and disk faults that this machine allows. */
   public ThrowawayStorePlan withAllFaults() {
-    return new ThrowawayStorePlan(
-        configFile, settings, frontEnds, catalog, seed, true, true, true, overridingClasses);
+    return with(Support.values());
   }
 
   public ThrowawayStorePlan withNetworkFaults() {
-    return new ThrowawayStorePlan(
-        configFile,
-        settings,
-        frontEnds,
-        catalog,
-        seed,
-        true,
-        diskFaults,
-        loopDisks,
-        overridingClasses);
+    return with(Support.NETWORK_FAULTS);
   }
 
-  /** Returns the plan with a small file system for each node that stores data. */
   public ThrowawayStorePlan withLoopDisks() {
+    return with(Support.LOOP_DISKS);
+  }
+
+  private ThrowawayStorePlan with(Support... more) {
+    Set<Support> all = new HashSet<>(support);
+    all.addAll(List.of(more));
     return new ThrowawayStorePlan(
-        configFile,
-        settings,
-        frontEnds,
-        catalog,
-        seed,
-        networkFaults,
-        diskFaults,
-        true,
-        overridingClasses);
+        configFile, settings, frontEnds, catalog, seed, all, overridingClasses);
   }
 
   /** Returns the plan with classes that take precedence in all nodes of this role. */
@@ -180,16 +135,7 @@ public record ThrowawayStorePlan(
   }
 
   private ThrowawayStorePlan withOverridingClasses(Map<Role, List<Path>> classes) {
-    return new ThrowawayStorePlan(
-        configFile,
-        settings,
-        frontEnds,
-        catalog,
-        seed,
-        networkFaults,
-        diskFaults,
-        loopDisks,
-        classes);
+    return new ThrowawayStorePlan(configFile, settings, frontEnds, catalog, seed, support, classes);
   }
 
   /**

@@ -48,7 +48,7 @@ public final class DoctorCommand implements Callable<Integer> {
     StoreConfig config = context.settings(CERTIFICATE);
     List<Finding> findings = new ArrayList<>(new HostChecks(config, context.dataDirectory()).run());
     StatusReader.Inspection inspection =
-        new StatusReader(config, context.dataDirectory()).inspect();
+        new StatusReader(config, context.dataDirectory()).inspect(List.of(), List.of());
     findings.add(
         finding(
             "clocks",

@@ -43,7 +43,7 @@ public final class StatusCommand implements Callable<Integer> {
             .toList();
     List<String> builds = EarlierBuild.warnings(context.distribution(), context.dataDirectory());
     StatusReport report =
-        new StatusReader(config, context.dataDirectory()).inspect(builds).report().with(monitoring);
+        new StatusReader(config, context.dataDirectory()).inspect(builds, monitoring).report();
     context
         .output()
         .diagnosis(

@@ -61,6 +61,24 @@ public final class RunFiles {
     return Files.getLastModifiedTime(path(node)).toMillis();
   }
 
+  /**
+   * Throws an exception if the process of a node of this host has ended, so that no command waits
+   * for it until its deadline. Does nothing if the node has no run file, because such a node may be
+   * running on another host.
+   */
+  public void requireRunning(String node) {
+    if (read(node).isPresent() && process(node).isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          node,
+          "the process of this node has ended (log: "
+              + NodeLog.path(data, node).toAbsolutePath()
+              + ")",
+          // A failed start also stops what it has started, so this node alone may lack a majority.
+          "toyctl up");
+    }
+  }
+
   /** Says that the process of a node is suspended and what helps, if it is. */
   public Optional<String> suspension(String node) {
     return process(node)

@@ -76,16 +76,6 @@ public record OrderOrigin(
     replicas = List.copyOf(replicas);
   }
 
-  /** An origin as the replicas tell it. */
-  public OrderOrigin(
-      LoggedOrder order,
-      @Nullable String placedBy,
-      @Nullable Long term,
-      @Nullable HoldStatus hold,
-      List<Replica> replicas) {
-    this(order, placedBy, term, hold, replicas, null, List.of(), null);
-  }
-
   /** Adds the checkout, the customer and the cancellations. */
   public OrderOrigin withSale(Sales sales) throws InterruptedException {
     return new OrderOrigin(

@@ -63,7 +63,10 @@ public final class OrderOriginReader {
             hold(CheckoutIds.inCatalog(order.holdId()), deadline),
             answers.entrySet().stream()
                 .map(entry -> OrderOrigin.Replica.of(entry.getKey().name(), entry.getValue()))
-                .toList()));
+                .toList(),
+            null,
+            List.of(),
+            null));
   }
 
   /** The state of a hold, or null if no catalog leader answers. */

@@ -11,6 +11,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** Waits until replicas have caught up with the leader of their group. */
@@ -19,12 +20,12 @@ final class CatchUpWait {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
   private final StoreConfig config;
-  private final EndedProcesses endedProcesses;
+  private final RunFiles runs;
   private final NodeClient client;
 
-  CatchUpWait(StoreConfig config, EndedProcesses endedProcesses, NodeClient client) {
+  CatchUpWait(StoreConfig config, RunFiles runs, NodeClient client) {
     this.config = config;
-    this.endedProcesses = endedProcesses;
+    this.runs = runs;
     this.client = client;
   }
 
@@ -64,7 +65,7 @@ final class CatchUpWait {
       if (probe instanceof ProbeResult.Answered answer) {
         latest = answer.status();
       } else {
-        endedProcesses.requireRunning(node);
+        runs.requireRunning(node.name());
       }
     }
   }

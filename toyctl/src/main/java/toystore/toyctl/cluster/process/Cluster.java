@@ -42,7 +42,6 @@ public final class Cluster {
   private final StoreConfig config;
   private final Path data;
   private final RunFiles runs;
-  private final EndedProcesses endedProcesses;
   private final NodeClient client;
   private final Consumer<String> notices;
   private final NodeStopper stopper;
@@ -68,7 +67,6 @@ public final class Cluster {
     this.config = config;
     this.data = data;
     this.runs = new RunFiles(data);
-    this.endedProcesses = new EndedProcesses(data, runs);
     this.client = client;
     this.notices = notices;
     this.stopper = new NodeStopper(runs);
@@ -319,7 +317,7 @@ public final class Cluster {
       NodeClient polls = client.polling(caller);
       return new ReadinessWait(
               config,
-              endedProcesses,
+              runs,
               polls,
               stopper,
               new WaitMonitor(config, runs, polls, notices, partOfStore))
@@ -329,7 +327,7 @@ public final class Cluster {
 
   /** Throws an exception with the reason if the process of a node of this host has ended. */
   public void requireRunning(Node node) {
-    endedProcesses.requireRunning(node);
+    runs.requireRunning(node.name());
   }
 
   /** Waits until the nodes are ready, and each replica has caught up with its leader. */
@@ -346,8 +344,7 @@ public final class Cluster {
       if (node.role() != Role.FRONTEND && waitsFor == null) {
         try (SocketNodeCaller caller = new SocketNodeCaller(PROBE_TIMEOUT)) {
           status =
-              new CatchUpWait(config, endedProcesses, client.polling(caller))
-                  .await(node, status, deadline);
+              new CatchUpWait(config, runs, client.polling(caller)).await(node, status, deadline);
         }
       }
       readyNodes.add(

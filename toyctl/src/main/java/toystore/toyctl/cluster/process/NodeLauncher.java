@@ -58,21 +58,7 @@ public final class NodeLauncher {
    */
   public NodeLauncher(
       Distribution distribution, StoreConfig config, @Nullable Path configFile, Path data) {
-    this(distribution, config, configFile, data, distribution.aotCaches());
-  }
-
-  /**
-   * @param configFile the settings file of the user, from which {@code config} was read, or null if
-   *     the user has no settings file
-   * @param caches the AOT caches that the processes use, or write when they end
-   */
-  public NodeLauncher(
-      Distribution distribution,
-      StoreConfig config,
-      @Nullable Path configFile,
-      Path data,
-      AotCaches caches) {
-    this(distribution, config, NodeOverrides.sameFor(configFile), data, caches);
+    this(distribution, config, NodeOverrides.sameFor(configFile), data, distribution.aotCaches());
   }
 
   /**

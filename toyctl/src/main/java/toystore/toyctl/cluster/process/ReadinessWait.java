@@ -20,6 +20,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
@@ -31,19 +32,19 @@ final class ReadinessWait {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
   private final StoreConfig config;
-  private final EndedProcesses endedProcesses;
+  private final RunFiles runs;
   private final NodeClient client;
   private final NodeStopper stopper;
   private final WaitMonitor monitor;
 
   ReadinessWait(
       StoreConfig config,
-      EndedProcesses endedProcesses,
+      RunFiles runs,
       NodeClient client,
       NodeStopper stopper,
       WaitMonitor monitor) {
     this.config = config;
-    this.endedProcesses = endedProcesses;
+    this.runs = runs;
     this.client = client;
     this.stopper = stopper;
     this.monitor = monitor;
@@ -92,8 +93,7 @@ final class ReadinessWait {
       Node node = entry.getKey();
       ProbeResult probe = entry.getValue();
       if (!(probe instanceof ProbeResult.Answered answer)) {
-        late.add(
-            node.name() + " (" + endedProcesses.suspension(node).orElse(describe(probe)) + ")");
+        late.add(node.name() + " (" + runs.suspension(node.name()).orElse(describe(probe)) + ")");
       } else if (isReady(probe, processes.get(node)) || monitor.givenUp().containsKey(node)) {
         ready.put(node, answer.status());
       } else {
@@ -168,7 +168,7 @@ final class ReadinessWait {
                 : "tail " + ShellWord.quoted(process.log()));
       }
     } else {
-      endedProcesses.requireRunning(node);
+      runs.requireRunning(node.name());
     }
   }
 

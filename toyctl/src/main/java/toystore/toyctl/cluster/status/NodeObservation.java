@@ -24,17 +24,6 @@ public record NodeObservation(
     NodeAnswer answer,
     @Nullable String exitReason) {
 
-  /** An observation that says nothing about the time that the request took. */
-  public NodeObservation(
-      Node node,
-      boolean local,
-      @Nullable RunFile run,
-      boolean alive,
-      ProbeResult probe,
-      @Nullable String exitReason) {
-    this(node, local, run, alive, new NodeAnswer(node, probe, 0, null), exitReason);
-  }
-
   /** The answer, unless the process of the node has ended and another process answered. */
   NodeAnswer ownAnswer() {
     return status() == null && answer.status() != null

@@ -82,13 +82,13 @@ public final class StatusReader {
       List<Finding> certificates,
       List<String> histories) {}
 
-  /** Does the same as {@link #read}, and also checks the settings and certificates of the nodes. */
-  public Inspection inspect() throws InterruptedException {
-    return inspect(List.of());
-  }
-
-  /** Like {@link #inspect()}, with further warnings that advise a restart. */
-  public Inspection inspect(List<String> further) throws InterruptedException {
+  /**
+   * Does the same as {@link #read}, and also checks the settings and certificates of the nodes.
+   *
+   * @param further more warnings that advise a restart
+   */
+  public Inspection inspect(List<String> further, List<MonitoringService> monitoring)
+      throws InterruptedException {
     Map<Node, NodeObservation> observed = ParallelTasks.forEach(config.nodes(), this::observe);
     Deadline election = Deadline.in(ELECTION);
     while (isElecting(report(observed.values()).cluster()) && !election.passed()) {
@@ -122,9 +122,12 @@ public final class StatusReader {
     // The other warnings would advise a restart, which loses what only the processes have.
     Optional<String> lostFiles = LostFilesAdvice.of(config, data, observed.values());
     return new Inspection(
-        (histories.isEmpty() ? report : report.degraded())
-            .withWarnings(lostFiles.map(List::of).orElse(warnings))
-            .withActivities(rehearsals(answering), backups(answering, report)),
+        report.inspected(
+            !histories.isEmpty(),
+            monitoring,
+            lostFiles.map(List::of).orElse(warnings),
+            rehearsals(answering),
+            backups(answering, report)),
         running,
         certificates,
         histories);

@@ -159,10 +159,20 @@ public record StatusReport(
     return new StatusReportBuilder(config, observations).build(supervisor);
   }
 
-  /** Returns the same report with the programs that observe the store. */
-  public StatusReport with(List<MonitoringService> observers) {
+  /**
+   * Returns the same report with what an inspection has found.
+   *
+   * @param diverged whether replicas have different histories, so that the store is at best
+   *     degraded
+   */
+  StatusReport inspected(
+      boolean diverged,
+      List<MonitoringService> observers,
+      List<String> sentences,
+      List<RehearsalState> states,
+      @Nullable BackupStatus backups) {
     return new StatusReport(
-        health,
+        diverged && health == Health.HEALTHY ? Health.DEGRADED : health,
         leader,
         term,
         catalogLeader,
@@ -171,57 +181,7 @@ public record StatusReport(
         jvmProfile,
         cluster,
         observers,
-        warnings,
-        rehearsals,
-        backup);
-  }
-
-  /** Returns the same report with these warnings. */
-  public StatusReport withWarnings(List<String> sentences) {
-    return new StatusReport(
-        health,
-        leader,
-        term,
-        catalogLeader,
-        nodes,
-        supervisor,
-        jvmProfile,
-        cluster,
-        monitoring,
         sentences,
-        rehearsals,
-        backup);
-  }
-
-  /** Returns the same report of a store that is at best degraded. */
-  StatusReport degraded() {
-    return new StatusReport(
-        health == Health.HEALTHY ? Health.DEGRADED : health,
-        leader,
-        term,
-        catalogLeader,
-        nodes,
-        supervisor,
-        jvmProfile,
-        cluster,
-        monitoring,
-        warnings,
-        rehearsals,
-        backup);
-  }
-
-  StatusReport withActivities(List<RehearsalState> states, @Nullable BackupStatus backups) {
-    return new StatusReport(
-        health,
-        leader,
-        term,
-        catalogLeader,
-        nodes,
-        supervisor,
-        jvmProfile,
-        cluster,
-        monitoring,
-        warnings,
         states,
         backups);
   }

@@ -41,7 +41,8 @@ class ProductRoundTripTest {
                 "Bär")
             .map(
                 name ->
-                    new ProductCsv.Item(name, new Price(123_405), 1000, RestockPolicy.NEVER, 4L))
+                    new ProductCsv.Item(
+                        name, new Price(123_405), 1000, RestockPolicy.NEVER, 4L, false, null))
             .toList();
 
     for (String csv :

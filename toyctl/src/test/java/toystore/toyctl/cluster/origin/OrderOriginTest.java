@@ -46,7 +46,10 @@ class OrderOriginTest {
                     OrderOrigin.Replica.of(
                         "order-2",
                         Optional.of(new OrderHistory("order-2", 5, null, null, null, null))),
-                    OrderOrigin.Replica.of("order-1", Optional.empty())))
+                    OrderOrigin.Replica.of("order-1", Optional.empty())),
+                null,
+                List.of(),
+                null)
             .text(ZoneOffset.UTC);
 
     assertThat(text)
@@ -64,7 +67,9 @@ class OrderOriginTest {
   @Test
   @DisplayName("Without an answer, the leader and the settlement are unknown")
   void unknownFactsAreNamed() {
-    assertThat(new OrderOrigin(ORDER, null, null, null, List.of()).text(ZoneOffset.UTC))
+    assertThat(
+            new OrderOrigin(ORDER, null, null, null, List.of(), null, List.of(), null)
+                .text(ZoneOffset.UTC))
         .contains("no replica remembers the leader")
         .contains("no catalog leader answers")
         .doesNotContain("null");

@@ -12,9 +12,9 @@ import toystore.protocol.pool.SaleSetup;
 
 class PoolComparisonTest {
   private static final SaleSetup POOL =
-      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null);
+      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null, null, null);
   private static final Stock FAMILY =
-      new Stock("Family", 900, 50, 47, 0, 2, 1, false, 1L, null, null, null);
+      new Stock("Family", 900, 50, 47, 0, 2, 1, false, 1L, null, null, null, null);
 
   /**
    * A family takes four places. Three were ordered, one of them was returned, and one is reserved.
@@ -33,7 +33,7 @@ class PoolComparisonTest {
   }
 
   private VerifyReport verify(Stock... rows) {
-    var report = new Stock.Report(1, List.of(rows));
+    var report = new Stock.Report(1, List.of(rows), null);
     return VerifyReport.of(
         1L,
         List.of(),
@@ -77,7 +77,7 @@ class PoolComparisonTest {
   @Test
   @DisplayName("Without the journal, a pool is neither exact nor wrong")
   void needsTheJournal() {
-    var report = new Stock.Report(1, List.of(hall(89, 4, 7)));
+    var report = new Stock.Report(1, List.of(hall(89, 4, 7)), null);
 
     assertThat(comparison.comparePools(report, report, false))
         .map(VerifyReport.Product::exact)

@@ -90,7 +90,8 @@ public final class StreamTestData implements StreamSources {
         null,
         1,
         1,
-        0);
+        0,
+        NodeDetails.NONE);
   }
 
   /** How many times the streams have read something. */

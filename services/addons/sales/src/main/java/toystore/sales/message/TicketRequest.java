@@ -55,9 +55,5 @@ public sealed interface TicketRequest extends CborRecord {
    */
   record Batch(
       long budgetMs, List<TicketRequest> requests, @Added @Nullable List<OrderProof> proofs)
-      implements CborRecord {
-    public Batch(long budgetMs, List<TicketRequest> requests) {
-      this(budgetMs, requests, null);
-    }
-  }
+      implements CborRecord {}
 }

@@ -174,17 +174,8 @@ public final class NodeRoutes {
   }
 
   /**
-   * Adds a handler for the messages that other nodes send to a path. Messages and HTTP requests use
-   * separate connections.
-   */
-  public <T> NodeRoutes message(String path, Class<T> type, MessageHandler<T> handler) {
-    messages.add(path, type, handler);
-    return this;
-  }
-
-  /**
-   * Does the same as the other method, for messages that only nodes with one of these roles may
-   * send.
+   * Adds a handler for the messages that nodes with these roles may send to a path. Messages and
+   * HTTP requests use separate connections.
    */
   public <T> NodeRoutes message(
       String path, Class<T> type, Set<PeerRole> senders, MessageHandler<T> handler) {

@@ -135,18 +135,7 @@ public final class Batcher<I, O> implements AutoCloseable {
    */
   public Batcher(
       String name, int maxBatch, int maxQueued, int lanes, Predicate<I> wanted, Send<I, O> send) {
-    this(name, maxBatch, maxQueued, lanes, MAX_DELAY, wanted, send);
-  }
-
-  Batcher(
-      String name,
-      int maxBatch,
-      int maxQueued,
-      int lanes,
-      Duration maxDelay,
-      Predicate<I> wanted,
-      Send<I, O> send) {
-    this(name, new BatchLimit<>(maxBatch, null), maxQueued, lanes, maxDelay, wanted, send);
+    this(name, new BatchLimit<>(maxBatch, null), maxQueued, lanes, MAX_DELAY, wanted, send);
   }
 
   /** Creates a batcher for the requests of clients, whose batches shrink if they take too long. */
@@ -156,7 +145,7 @@ public final class Batcher<I, O> implements AutoCloseable {
     return new Batcher<>(name, limit, maxQueued, lanes, MAX_DELAY, DeadlineItem::isWanted, send);
   }
 
-  private Batcher(
+  Batcher(
       String name,
       BatchLimit<I> limit,
       int maxQueued,

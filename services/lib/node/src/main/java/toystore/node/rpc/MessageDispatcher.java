@@ -1,7 +1,6 @@
 package toystore.node.rpc;
 
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,11 +57,6 @@ public final class MessageDispatcher {
 
   boolean refuses(String node) {
     return lost.contains(node);
-  }
-
-  /** Adds a handler for the messages that every node may send to a path. */
-  public <T> void add(String path, Class<T> type, MessageHandler<T> handler) {
-    add(path, type, EnumSet.allOf(PeerRole.class), handler);
   }
 
   /** Adds a handler for the messages that nodes with these roles may send to a path. */

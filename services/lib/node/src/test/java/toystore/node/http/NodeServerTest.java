@@ -619,7 +619,10 @@ public class NodeServerTest {
     StoreConfig config = FreePorts.config();
     Topology.Node node = config.node("frontend");
     NodeStatus busy =
-        status("ready").withDetails(NodeDetails.NONE.withBusy(new NodeDetails.Busy(7)));
+        status("ready")
+            .withDetails(
+                new NodeDetails(
+                    null, null, null, null, null, null, null, null, new NodeDetails.Busy(7), null));
     try (NodeServer _ =
         NodeServer.start(
             config,

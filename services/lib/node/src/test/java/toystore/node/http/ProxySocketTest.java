@@ -118,7 +118,8 @@ class ProxySocketTest {
                   sold.await();
                   describe(request, response);
                 })
-            .message("/call", String.class, _ -> served.incrementAndGet());
+            .message(
+                "/call", String.class, Set.of(PeerRole.values()), _ -> served.incrementAndGet());
     opened.add(TestServers.start(config, NODE, routes));
   }
 

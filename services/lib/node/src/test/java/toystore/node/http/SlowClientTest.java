@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.FreePorts;
 import toystore.node.overload.ConnectionLimit;
 import toystore.node.overload.MemoryBudget;
@@ -73,7 +75,10 @@ class SlowClientTest {
                 .get("/unread", (request, response) -> send(request, response, 1))
                 .get("/large", (request, response) -> send(request, response, LONG_RESPONSE))
                 .message(
-                    "/large", String.class, message -> "x".repeat(MessageFrames.MAX_BYTES / 2)),
+                    "/large",
+                    String.class,
+                    Set.of(PeerRole.values()),
+                    message -> "x".repeat(MessageFrames.MAX_BYTES / 2)),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
             () -> NodeServerTest.status("ready"),
             maxIdle);

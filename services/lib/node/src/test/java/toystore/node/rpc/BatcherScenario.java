@@ -30,7 +30,14 @@ public final class BatcherScenario extends RaceScenario {
     // No item may need the maximum delay, because each batch in flight ends at once.
     Duration maxDelay = Duration.ofMinutes(1);
     Batcher<Integer, Integer> batcher =
-        new Batcher<>("lane", MAX_BATCH, 100, lanes, maxDelay, item -> true, this::send);
+        new Batcher<>(
+            "lane",
+            new BatchLimit<>(MAX_BATCH, null),
+            100,
+            lanes,
+            maxDelay,
+            item -> true,
+            this::send);
     race(
         () -> await(List.of(1, 2, 3), batcher.submitAll(List.of(1, 2, 3))),
         () -> await(List.of(4, 5), batcher.sendAll(List.of(4, 5))),

@@ -46,7 +46,7 @@ class BatcherTest {
     Batcher<String, String> batcher =
         new Batcher<>(
             "test",
-            maxBatch,
+            new BatchLimit<>(maxBatch, null),
             maxQueued,
             lanes,
             maxDelay,
@@ -95,7 +95,8 @@ class BatcherTest {
           }
         };
     try (Batcher<String, String> batcher =
-        new Batcher<>("test", 10, 100, 2, Duration.ofHours(1), item -> true, large)) {
+        new Batcher<>(
+            "test", new BatchLimit<>(10, null), 100, 2, Duration.ofHours(1), item -> true, large)) {
       assertThat(get(batcher.submitAll(List.of("a", "b", "c", "d")).getLast())).isEqualTo("d");
       assertThat(next().items()).hasSize(4);
 
@@ -130,7 +131,14 @@ class BatcherTest {
           }
         };
     try (Batcher<String, String> batcher =
-        new Batcher<>("short-wait", 10, 100, 2, Duration.ofHours(1), item -> true, shortWait)) {
+        new Batcher<>(
+            "short-wait",
+            new BatchLimit<>(10, null),
+            100,
+            2,
+            Duration.ofHours(1),
+            item -> true,
+            shortWait)) {
       var _ = batcher.submitAll(List.of("a", "b", "c", "d"));
       Sent first = next();
       var _ = batcher.submit("e");

@@ -51,7 +51,7 @@ public final class BatcherWorld implements LongFunction<Simulation> {
     Batcher<Integer, Integer> batcher =
         new Batcher<>(
             "test",
-            maxBatch,
+            new BatchLimit<>(maxBatch, null),
             1000,
             lanes,
             Duration.ofMillis(MAX_DELAY_MS),

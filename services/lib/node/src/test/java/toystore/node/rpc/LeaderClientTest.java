@@ -17,6 +17,7 @@ import toystore.client.Deadline;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
 import toystore.runtime.call.NodeCaller;
@@ -92,7 +93,8 @@ class LeaderClientTest {
               null,
               1,
               1,
-              1));
+              1,
+              NodeDetails.NONE));
     }
 
     private static CompletableFuture<NodeReply> reply(

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.log.tls.PeerRole;
 import toystore.node.FreePorts;
 import toystore.node.failure.MisdirectedException;
 import toystore.node.failure.OverloadedException;
@@ -45,10 +47,15 @@ class MessageConnectionSelectorTest {
             .get(
                 "/orders",
                 (request, response) -> response.send("" + Thread.currentThread().isVirtual()))
-            .message("/virtual", String.class, m -> m + Thread.currentThread().isVirtual())
+            .message(
+                "/virtual",
+                String.class,
+                Set.of(PeerRole.values()),
+                m -> m + Thread.currentThread().isVirtual())
             .message(
                 "/fail",
                 String.class,
+                Set.of(PeerRole.values()),
                 message -> {
                   throw switch (message) {
                     case "leader" -> new MisdirectedException("order-1", "order-2");

@@ -34,25 +34,6 @@ public record BackupManifest(
    */
   public static final int FORMAT = 6;
 
-  /** The manifest of a backup that no piece can continue. */
-  public BackupManifest(
-      int format,
-      String created,
-      String store,
-      Orders orders,
-      Products products,
-      Changes changes,
-      @Nullable Journal journal,
-      @Nullable Settings settings) {
-    this(format, created, store, orders, products, changes, journal, settings, null);
-  }
-
-  /** The manifest of a backup without a journal and settings. */
-  public BackupManifest(
-      int format, String created, String store, Orders orders, Products products, Changes changes) {
-    this(format, created, store, orders, products, changes, null, null);
-  }
-
   /** The number of records in the journal. */
   public long records() {
     return journal == null ? 0 : journal.count();

@@ -12,12 +12,6 @@ import toystore.protocol.journal.JournalRecord;
 
 /** Reads and checks the whole journal of a backup. */
 public final class JournalFile implements Closeable {
-  /** Returns the records from a number on, at least one. */
-  @FunctionalInterface
-  public interface Pages {
-    List<JournalRecord> from(long number) throws IOException, InterruptedException;
-  }
-
   private final Path file;
   private final BackupManifest.Journal stated;
   private final JournalFileReader lines;
@@ -33,23 +27,6 @@ public final class JournalFile implements Closeable {
       }
     }
     this.lines = new JournalFileReader(directory, stated.files());
-  }
-
-  /** Writes one file with the records that continue a chain, until the chain has this count. */
-  public static BackupManifest.Journal write(
-      Path directory, long count, Pages pages, JournalChain chain)
-      throws IOException, InterruptedException {
-    try (JournalFileWriter out = new JournalFileWriter(directory, chain.next())) {
-      while (chain.next() < count) {
-        for (JournalRecord record : pages.from(chain.next())) {
-          if (chain.next() < count) {
-            chain.add(record);
-            out.write(record);
-          }
-        }
-      }
-      return BackupManifest.Journal.of(List.of(out.finish()), chain.hash());
-    }
   }
 
   /**

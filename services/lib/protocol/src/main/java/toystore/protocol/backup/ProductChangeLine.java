@@ -32,38 +32,6 @@ public record ProductChangeLine(
     @Added @Nullable UUID changeId,
     @Added @Nullable SetupChange terms,
     @Added @Nullable Boolean pool) {
-  /** A change of a product that sets no setup. */
-  public ProductChangeLine(
-      long number,
-      long timeMs,
-      String user,
-      String action,
-      String name,
-      long priceCents,
-      long quantity,
-      long version,
-      @Nullable RestockPolicy restock,
-      @Nullable Long limit,
-      @Nullable Long ifVersion,
-      @Nullable String reason,
-      @Nullable UUID changeId) {
-    this(
-        number,
-        timeMs,
-        user,
-        action,
-        name,
-        priceCents,
-        quantity,
-        version,
-        restock,
-        limit,
-        ifVersion,
-        reason,
-        changeId,
-        null,
-        null);
-  }
 
   /** Tells this change from one with the same number in another history. A restore keeps it. */
   public String identity() {

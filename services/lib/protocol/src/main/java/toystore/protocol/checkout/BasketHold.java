@@ -41,18 +41,8 @@ public record BasketHold(
       UUID keyId,
       List<Basket.Line> lines,
       boolean hasCustomer,
-      @Nullable Long expectedCents,
-      @Nullable List<Claim> claims) {
-    this(holdId, keyId, lines, hasCustomer, expectedCents, claims, null, null, null, null);
-  }
-
-  public BasketHold(
-      UUID holdId,
-      UUID keyId,
-      List<Basket.Line> lines,
-      boolean hasCustomer,
       @Nullable Long expectedCents) {
-    this(holdId, keyId, lines, hasCustomer, expectedCents, null);
+    this(holdId, keyId, lines, hasCustomer, expectedCents, null, null, null, null, null);
   }
 
   /**
@@ -78,59 +68,29 @@ public record BasketHold(
   }
 
   public BasketHold withClaims(List<Claim> ofLines, @Nullable List<PoolClaim> ofPools) {
-    return new BasketHold(
-        holdId,
-        keyId,
-        lines,
-        hasCustomer,
-        expectedCents,
-        ofLines,
-        ofPools,
-        orLess,
-        inTurn,
-        brought);
+    return with(ofLines, ofPools, orLess, inTurn, brought);
   }
 
   public BasketHold orCheaper() {
-    return new BasketHold(
-        holdId,
-        keyId,
-        lines,
-        hasCustomer,
-        expectedCents,
-        claims,
-        poolClaims,
-        true,
-        inTurn,
-        brought);
+    return with(claims, poolClaims, true, inTurn, brought);
   }
 
   public BasketHold withTurn() {
-    return new BasketHold(
-        holdId,
-        keyId,
-        lines,
-        hasCustomer,
-        expectedCents,
-        claims,
-        poolClaims,
-        orLess,
-        true,
-        brought);
+    return with(claims, poolClaims, orLess, true, brought);
   }
 
   public BasketHold bringing(List<Basket.Line> units) {
+    return with(claims, poolClaims, orLess, inTurn, units);
+  }
+
+  private BasketHold with(
+      @Nullable List<Claim> ofLines,
+      @Nullable List<PoolClaim> ofPools,
+      @Nullable Boolean less,
+      @Nullable Boolean turn,
+      @Nullable List<Basket.Line> units) {
     return new BasketHold(
-        holdId,
-        keyId,
-        lines,
-        hasCustomer,
-        expectedCents,
-        claims,
-        poolClaims,
-        orLess,
-        inTurn,
-        units);
+        holdId, keyId, lines, hasCustomer, expectedCents, ofLines, ofPools, less, turn, units);
   }
 
   /** What this basket needs of a stock. */
@@ -173,11 +133,7 @@ public record BasketHold(
   /** All lines are held, at these prices. */
   @CborTag(0)
   public record Granted(List<Quote> lines, @Added @Nullable List<HeldPool> pools)
-      implements Answer {
-    public Granted(List<Quote> lines) {
-      this(lines, null);
-    }
-  }
+      implements Answer {}
 
   /** Nothing is held. */
   @CborTag(1)

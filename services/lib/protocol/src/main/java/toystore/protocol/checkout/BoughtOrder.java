@@ -22,13 +22,8 @@ public record BoughtOrder(
     @Added @Nullable String paidBy,
     @Added @Nullable Paid paid) {
 
-  public BoughtOrder(
-      OrdersSince.Sale order, @Nullable String customer, @Nullable List<PoolUse> uses) {
-    this(order, customer, uses, null, null);
-  }
-
   public BoughtOrder(OrdersSince.Sale order, @Nullable String customer) {
-    this(order, customer, null);
+    this(order, customer, null, null, null);
   }
 
   public BoughtOrder withLabel(@Nullable String label) {

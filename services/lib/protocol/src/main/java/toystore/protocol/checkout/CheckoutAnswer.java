@@ -33,11 +33,7 @@ public sealed interface CheckoutAnswer extends CborRecord {
       @Added @Nullable Refunded exchanged)
       implements CheckoutAnswer {
     public Done(CheckoutRow checkout, long nowMs, boolean replayed) {
-      this(checkout, nowMs, replayed, null);
-    }
-
-    public Done(CheckoutRow checkout, long nowMs, boolean replayed, @Nullable Long ahead) {
-      this(checkout, nowMs, replayed, ahead, null);
+      this(checkout, nowMs, replayed, null, null);
     }
 
     /** What the client sees. */
@@ -106,12 +102,7 @@ public sealed interface CheckoutAnswer extends CborRecord {
 
   @CborTag(6)
   record PriceChanged(long totalCents, @Added @Nullable Long differenceCents)
-      implements CheckoutAnswer {
-
-    public PriceChanged(long totalCents) {
-      this(totalCents, null);
-    }
-  }
+      implements CheckoutAnswer {}
 
   /** The checkout has ended in another way than the request wants. */
   @CborTag(7)

@@ -89,20 +89,8 @@ public sealed interface CheckoutRequest extends CborRecord {
         @Nullable String reference,
         int seconds,
         @Nullable Long expectedCents,
-        boolean confirm,
-        @Nullable Boolean waits) {
-      this(keyId, lines, customer, reference, seconds, expectedCents, confirm, waits, null);
-    }
-
-    public Create(
-        UUID keyId,
-        List<Basket.Line> lines,
-        @Nullable String customer,
-        @Nullable String reference,
-        int seconds,
-        @Nullable Long expectedCents,
         boolean confirm) {
-      this(keyId, lines, customer, reference, seconds, expectedCents, confirm, null);
+      this(keyId, lines, customer, reference, seconds, expectedCents, confirm, null, null);
     }
 
     @Override
@@ -125,9 +113,6 @@ public sealed interface CheckoutRequest extends CborRecord {
   record Purchase(
       UUID keyId, Basket.Line line, @Nullable String customer, @Added @Nullable String client)
       implements CheckoutRequest, Keyed {
-    public Purchase(UUID keyId, Basket.Line line, @Nullable String customer) {
-      this(keyId, line, customer, null);
-    }
 
     @Override
     public int bytes() {
@@ -247,9 +232,5 @@ public sealed interface CheckoutRequest extends CborRecord {
    */
   record Batch(
       long budgetMs, List<CheckoutRequest> requests, @Added @Nullable List<OrderProof> proofs)
-      implements CborRecord {
-    public Batch(long budgetMs, List<CheckoutRequest> requests) {
-      this(budgetMs, requests, null);
-    }
-  }
+      implements CborRecord {}
 }

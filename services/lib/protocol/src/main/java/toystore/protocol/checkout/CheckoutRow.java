@@ -113,54 +113,29 @@ public record CheckoutRow(
   }
 
   public CheckoutRow until(long newDeadlineMs) {
-    return new CheckoutRow(
-        id,
-        holdId,
-        state,
-        closed,
-        customer,
-        reference,
-        createdMs,
-        newDeadlineMs,
-        firstOrder,
-        lines,
-        pools,
-        entry,
-        cause,
-        paidBy,
-        exchange);
+    return with(state, closed, newDeadlineMs, cause);
   }
 
   public CheckoutRow ended(Checkout.State end, boolean forGood) {
-    return new CheckoutRow(
-        id,
-        holdId,
-        end,
-        forGood,
-        customer,
-        reference,
-        createdMs,
-        deadlineMs,
-        firstOrder,
-        lines,
-        pools,
-        entry,
-        cause,
-        paidBy,
-        exchange);
+    return with(end, forGood, deadlineMs, cause);
   }
 
   /** The expired checkout after a late payment was refused. */
   public CheckoutRow refused(@Nullable Reason why) {
+    return with(Checkout.State.EXPIRED, true, deadlineMs, why);
+  }
+
+  private CheckoutRow with(
+      Checkout.State next, boolean forGood, long newDeadlineMs, @Nullable Reason why) {
     return new CheckoutRow(
         id,
         holdId,
-        Checkout.State.EXPIRED,
-        true,
+        next,
+        forGood,
         customer,
         reference,
         createdMs,
-        deadlineMs,
+        newDeadlineMs,
         firstOrder,
         lines,
         pools,

@@ -40,15 +40,6 @@ public record StockMove(
       @Nullable UUID holdId,
       long firstOrder,
       List<CheckoutRow.Line> lines,
-      OrdersSince.@Nullable Sale cancelled) {
-    this(way, holdId, firstOrder, lines, cancelled, null);
-  }
-
-  public StockMove(
-      Way way,
-      @Nullable UUID holdId,
-      long firstOrder,
-      List<CheckoutRow.Line> lines,
       OrdersSince.@Nullable Sale cancelled,
       @Nullable List<PoolShare> pools) {
     this(way, holdId, firstOrder, lines, cancelled, pools, null, null);

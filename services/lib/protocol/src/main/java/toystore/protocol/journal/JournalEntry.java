@@ -50,7 +50,7 @@ public sealed interface JournalEntry
 
   /** What this entry does to the stock, if this many orders come before it. */
   default StockMove move(long orders) {
-    return new StockMove(StockMove.Way.NONE, null, orders, List.of(), null);
+    return new StockMove(StockMove.Way.NONE, null, orders, List.of(), null, null);
   }
 
   /** The id of the order that this entry places for the line with this hold. */

@@ -31,9 +31,6 @@ import toystore.protocol.message.OrdersSince;
 public record OrderCancelled(
     RequestKey key, BoughtOrder from, Cancellation cancellation, @Nullable RefundRow refund)
     implements JournalEntry {
-  public OrderCancelled(RequestKey key, BoughtOrder from, Cancellation cancellation) {
-    this(key, from, cancellation, null);
-  }
 
   /** Names the cancelled units of an order, and the list of its cancellations. */
   public static UUID of(long order) {

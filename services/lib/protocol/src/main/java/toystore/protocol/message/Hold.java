@@ -97,11 +97,7 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
    */
   @CborTag(1)
   public record InsufficientStock(long left, @Added @Nullable Boolean contended)
-      implements Answer, CborRecord.Lenient {
-    public InsufficientStock(long left) {
-      this(left, null);
-    }
-  }
+      implements Answer, CborRecord.Lenient {}
 
   @CborTag(2)
   public record NoSuchProduct() implements Answer, CborRecord.Lenient {}

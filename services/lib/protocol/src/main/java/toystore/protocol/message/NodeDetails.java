@@ -34,30 +34,7 @@ public record NodeDetails(
 
   /** A node about which nothing is known. */
   public static final NodeDetails NONE =
-      new NodeDetails(null, null, null, null, null, null, null, null);
-
-  /** The details of a node that is not busy. */
-  public NodeDetails(
-      @Nullable String engine,
-      @Nullable Long leaderSinceMs,
-      @Nullable Long heartbeatAgeMs,
-      @Nullable String transferObstacle,
-      @Nullable Storage storage,
-      @Nullable Cache cache,
-      @Nullable Restock restock,
-      @Nullable Purchases purchases) {
-    this(
-        engine,
-        leaderSinceMs,
-        heartbeatAgeMs,
-        transferObstacle,
-        storage,
-        cache,
-        restock,
-        purchases,
-        null,
-        null);
-  }
+      new NodeDetails(null, null, null, null, null, null, null, null, null, null);
 
   /**
    * A front end is busy if it is ready and has many sales at once. This is no failure.
@@ -122,8 +99,8 @@ public record NodeDetails(
         lostFiles);
   }
 
-  /** Returns the same details of a node that is busy or, for null, is not. */
-  public NodeDetails withBusy(@Nullable Busy now) {
+  /** Returns the same details without the fields that only the full view has. */
+  NodeDetails plain() {
     return new NodeDetails(
         engine,
         leaderSinceMs,
@@ -133,22 +110,7 @@ public record NodeDetails(
         cache,
         restock,
         purchases,
-        now,
-        lostFiles);
-  }
-
-  /** Returns the same details of a replica that refuses changes or, for null, does not. */
-  public NodeDetails withLostFiles(@Nullable String loss) {
-    return new NodeDetails(
-        engine,
-        leaderSinceMs,
-        heartbeatAgeMs,
-        transferObstacle,
-        storage,
-        cache,
-        restock,
-        purchases,
-        busy,
-        loss);
+        null,
+        null);
   }
 }

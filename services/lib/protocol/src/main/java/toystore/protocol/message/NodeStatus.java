@@ -41,42 +41,6 @@ public record NodeStatus(
   /** The state of a node that has been ready, and now waits for a leader. */
   public static final String WAITING = "waiting";
 
-  /** A status without details. */
-  public NodeStatus(
-      String node,
-      String role,
-      String state,
-      String cluster,
-      @Nullable String leader,
-      @Nullable Long term,
-      @Nullable Long commitIndex,
-      @Nullable Long appliedIndex,
-      @Nullable Long orders,
-      @Nullable String hash,
-      @Nullable String missed,
-      @Nullable List<PeerLag> peers,
-      long pid,
-      double uptimeS,
-      long clockMs) {
-    this(
-        node,
-        role,
-        state,
-        cluster,
-        leader,
-        term,
-        commitIndex,
-        appliedIndex,
-        orders,
-        hash,
-        missed,
-        peers,
-        pid,
-        uptimeS,
-        clockMs,
-        NodeDetails.NONE);
-  }
-
   /** The status of a node that has no replicated log, or has not opened it yet. */
   public static NodeStatus withoutLog(
       String node,
@@ -88,8 +52,22 @@ public record NodeStatus(
       double uptimeS,
       long clockMs) {
     return new NodeStatus(
-        node, role, state, cluster, leader, null, null, null, null, null, null, null, pid, uptimeS,
-        clockMs);
+        node,
+        role,
+        state,
+        cluster,
+        leader,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        pid,
+        uptimeS,
+        clockMs,
+        NodeDetails.NONE);
   }
 
   /**
@@ -132,7 +110,7 @@ public record NodeStatus(
 
   /** Returns the same status without the fields that an earlier release would refuse. */
   public NodeStatus plain() {
-    return withDetails(details.withBusy(null).withLostFiles(null));
+    return withDetails(details.plain());
   }
 
   /** Whether the node serves requests. */

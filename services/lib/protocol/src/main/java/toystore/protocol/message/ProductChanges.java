@@ -123,20 +123,8 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       @Added @Nullable SetupChange terms)
       implements CborRecord {
 
-    public Change(
-        Action action,
-        String name,
-        long priceCents,
-        long quantity,
-        @Nullable RestockPolicy restock,
-        @Nullable Long limit,
-        @Nullable Long ifVersion,
-        @Nullable String reason) {
-      this(action, name, priceCents, quantity, restock, limit, ifVersion, reason, null);
-    }
-
     public Change(Action action, String name, long priceCents, long quantity) {
-      this(action, name, priceCents, quantity, null, null, null, null);
+      this(action, name, priceCents, quantity, null, null, null, null, null);
     }
   }
 
@@ -184,11 +172,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       String user,
       Change change,
       long version,
-      @Added @Nullable Boolean pool) {
-    public Recorded(long number, long timeMs, String user, Change change, long version) {
-      this(number, timeMs, user, change, version, null);
-    }
-  }
+      @Added @Nullable Boolean pool) {}
 
   /** The form in which the API lists a recorded change, without what the action does not set. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -86,11 +86,7 @@ public record PurchaseRequest(
   @CborTag(0)
   public record Placed(
       long number, long productVersion, boolean replayed, @Added @Nullable String proof)
-      implements Answer {
-    public Placed(long number, long productVersion, boolean replayed) {
-      this(number, productVersion, replayed, null);
-    }
-  }
+      implements Answer {}
 
   /**
    * There was not enough stock, so nothing was bought.
@@ -100,11 +96,7 @@ public record PurchaseRequest(
    *     skip
    */
   @CborTag(1)
-  public record OutOfStock(long left, @Added @Nullable Why why) implements Answer {
-    public OutOfStock(long left) {
-      this(left, null);
-    }
-  }
+  public record OutOfStock(long left, @Added @Nullable Why why) implements Answer {}
 
   /**
    * Why a basket of one line was refused: for the lines that lack stock if there are any, or else

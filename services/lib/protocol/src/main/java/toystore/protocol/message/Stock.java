@@ -39,55 +39,6 @@ public record Stock(
     @Added @Nullable SaleSetup terms)
     implements Article {
 
-  /** The stock of a product without pools and sale times. */
-  public Stock(
-      String name,
-      long priceCents,
-      long stocked,
-      long onHand,
-      long held,
-      long sold,
-      long version,
-      boolean retired,
-      @Nullable Long reserved,
-      @Nullable Long shortfall,
-      @Nullable RestockPolicy restock,
-      @Nullable Long limit) {
-    this(
-        name,
-        priceCents,
-        stocked,
-        onHand,
-        held,
-        sold,
-        version,
-        retired,
-        reserved,
-        shortfall,
-        restock,
-        limit,
-        null);
-  }
-
-  /** The stock of a product that refills itself, and has neither a limit nor reservations. */
-  public Stock(
-      String name,
-      long priceCents,
-      long stocked,
-      long onHand,
-      long held,
-      long sold,
-      long version,
-      boolean retired) {
-    this(name, priceCents, stocked, onHand, held, sold, version, retired, null, null, null, null);
-  }
-
-  /** The stock of a product that is sold. */
-  public Stock(
-      String name, long priceCents, long stocked, long onHand, long held, long sold, long version) {
-    this(name, priceCents, stocked, onHand, held, sold, version, false);
-  }
-
   @Override
   public long unitsPerCustomer() {
     return requireNonNullElse(limit, 0L);
@@ -112,9 +63,6 @@ public record Stock(
 
   /** The stock of all products after the catalog applied the log entry at one index. */
   public record Report(long appliedIndex, List<Stock> stock, @Added @Nullable Long followed) {
-    public Report(long appliedIndex, List<Stock> stock) {
-      this(appliedIndex, stock, null);
-    }
 
     /** The number of records of the journal that this stock reflects. */
     public long records() {

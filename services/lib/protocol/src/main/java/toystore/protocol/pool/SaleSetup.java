@@ -41,39 +41,12 @@ public record SaleSetup(
 
   /** The setup of a plain product. */
   public static final SaleSetup NONE =
-      new SaleSetup(false, List.of(), null, null, true, false, false, 0, 0, null);
+      new SaleSetup(false, List.of(), null, null, true, false, false, 0, 0, null, null, null);
 
   public SaleSetup {
     // Each of 100,000 products can name several pools, and a node has all of them in memory.
     uses = uses.stream().map(SaleSetup::withSharedName).toList();
     description = Description.NONE.equals(description) ? null : description;
-  }
-
-  /** A setup without a description. */
-  public SaleSetup(
-      boolean pool,
-      List<PoolUse> uses,
-      @Nullable Long opensAtMs,
-      @Nullable Long closesAtMs,
-      boolean opened,
-      boolean closed,
-      boolean queue,
-      int pace,
-      long openings,
-      @Nullable Long versionOffset) {
-    this(
-        pool,
-        uses,
-        opensAtMs,
-        closesAtMs,
-        opened,
-        closed,
-        queue,
-        pace,
-        openings,
-        versionOffset,
-        null,
-        null);
   }
 
   /** The description, also if it is empty. */

@@ -39,7 +39,21 @@ class BackupFilesTest {
         for (int number = first; number < Math.min(NAMES.size(), first + 5); number++) {
           LoggedOrder order = order(number);
           orders.add(order);
-          products.add(new Stock(order.name(), 1599, 100, 90, 0, 10, 7, number % 2 == 1));
+          products.add(
+              new Stock(
+                  order.name(),
+                  1599,
+                  100,
+                  90,
+                  0,
+                  10,
+                  7,
+                  number % 2 == 1,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null));
           changes.add(
               new ProductChangeLine(
                   number,
@@ -54,7 +68,9 @@ class BackupFilesTest {
                   4L,
                   null,
                   order.name() + "\n ",
-                  order.orderId()));
+                  order.orderId(),
+                  null,
+                  null));
           file.write(order);
         }
         files.add(file.finish());
@@ -68,8 +84,10 @@ class BackupFilesTest {
             "toystore",
             new BackupManifest.Orders(orders.size(), orders.getLast().hash(), 30, files),
             BackupFiles.writeProducts(directory, products, 20),
-            ChangesFile.write(
-                directory, last -> changes.stream().skip(last + 1).limit(3).toList())));
+            ChangesFile.write(directory, last -> changes.stream().skip(last + 1).limit(3).toList()),
+            null,
+            null,
+            null));
   }
 
   private static LoggedOrder order(int number) {
@@ -113,8 +131,8 @@ class BackupFilesTest {
   void returnsTerms() throws IOException {
     String hall = "a, \"b\" 🦒";
     List<PoolUse> uses = List.of(new PoolUse(hall, 4));
-    var pool = new SaleSetup(true, List.of(), 5L, 9L, true, true, true, 60, 2, null);
-    var family = new SaleSetup(false, uses, null, null, true, false, false, 0, 0, -3L);
+    var pool = new SaleSetup(true, List.of(), 5L, 9L, true, true, true, 60, 2, null, null, null);
+    var family = new SaleSetup(false, uses, null, null, true, false, false, 0, 0, -3L, null, null);
     List<Stock> rows =
         List.of(
             new Stock(hall, 0, 9, 1, 0, 4, 7, false, 4L, null, RestockPolicy.NEVER, 6L, pool),
@@ -149,7 +167,10 @@ class BackupFilesTest {
             "toystore",
             BackupFiles.open(directory).manifest().orders(),
             BackupFiles.writeProducts(directory, rows, 20),
-            ChangesFile.write(directory, last -> history.stream().skip(last + 1).toList())));
+            ChangesFile.write(directory, last -> history.stream().skip(last + 1).toList()),
+            null,
+            null,
+            null));
 
     BackupFiles backup = BackupFiles.open(directory);
 

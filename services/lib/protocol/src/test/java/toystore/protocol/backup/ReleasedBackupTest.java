@@ -40,11 +40,11 @@ class ReleasedBackupTest {
     assertThat(csv.toByteArray()).isEqualTo(released.get(1));
     assertThat(read(BackupCsv.ORDERS, released.get(1))).containsExactly(order);
     assertThat(read(BackupCsv.PRODUCTS, released.get(2)))
-        .containsExactly(new Stock(NAME, 1, 9, 2, 3, 4, 5, true));
+        .containsExactly(new Stock(NAME, 1, 9, 2, 3, 4, 5, true, null, null, null, null, null));
     assertThat(read(BackupCsv.CHANGES, released.get(3)))
         .containsExactly(
             new ProductChangeLine(
-                1, NOW, "ada", "add", NAME, 2, 3, 4, null, null, null, null, null));
+                1, NOW, "ada", "add", NAME, 2, 3, 4, null, null, null, null, null, null, null));
     assertThat(read(BackupCsv.CHANGES, released.get(4))).isEmpty();
   }
 

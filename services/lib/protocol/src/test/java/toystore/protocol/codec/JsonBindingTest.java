@@ -45,7 +45,9 @@ class JsonBindingTest {
               new NodeDetails.Storage(1, 2, 3),
               new NodeDetails.Cache(1, 8, true, 4, 5, 6),
               new NodeDetails.Restock(7, 8, 100, List.of("Tux", "Fox")),
-              new NodeDetails.Purchases(9, 10.5)));
+              new NodeDetails.Purchases(9, 10.5),
+              null,
+              null));
 
   private static NodeStatus read(String json) throws IOException {
     return Json.fromJson(json.getBytes(UTF_8), NodeStatus.class);

@@ -95,8 +95,8 @@ class MessageCodecTest {
       case 1 ->
           new PurchaseRequest.Answers(
               List.of(
-                  new PurchaseRequest.Placed(number(), number(), random.nextBoolean()),
-                  new PurchaseRequest.OutOfStock(number()),
+                  new PurchaseRequest.Placed(number(), number(), random.nextBoolean(), null),
+                  new PurchaseRequest.OutOfStock(number(), null),
                   new PurchaseRequest.UnknownProduct(),
                   new PurchaseRequest.OrderIdReused(number()),
                   new PurchaseRequest.Undecided(text())));
@@ -106,7 +106,7 @@ class MessageCodecTest {
               number(),
               List.of(
                   new Hold.Granted(number(), number()),
-                  new Hold.InsufficientStock(number()),
+                  new Hold.InsufficientStock(number(), null),
                   new Hold.NoSuchProduct(),
                   new Hold.AlreadyEnded()));
       case 4 -> new CacheLeaseMessages.Invalidation(id(), List.of(text(), text()));

@@ -68,7 +68,16 @@ class ClusterStateTest {
         System.currentTimeMillis(),
         order && leads
             ? new NodeDetails(
-                "builtin", null, null, "order-3 does not answer", null, null, null, null)
+                "builtin",
+                null,
+                null,
+                "order-3 does not answer",
+                null,
+                null,
+                null,
+                null,
+                null,
+                null)
             : NodeDetails.NONE);
   }
 

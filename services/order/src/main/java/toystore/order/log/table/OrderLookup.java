@@ -94,13 +94,6 @@ public final class OrderLookup {
             .orElse(null);
   }
 
-  public @Nullable PlacedOrder byOrderId(UUID orderId) {
-    LoggedOrder row = unwritten.byOrderId(orderId);
-    return row != null || !orderIds.mayContain(orderId)
-        ? row
-        : database.read(c -> inFile(c, orderId)).orElse(null);
-  }
-
   private Optional<PlacedOrder> inFile(Connection connection, UUID orderId) throws SQLException {
     return orderIds.find(connection, orderId, 0, 1).stream().findFirst();
   }

@@ -213,7 +213,9 @@ final class CheckoutModel extends SaleModel<CheckoutModel> {
           new BoughtOrder(
               new OrdersSince.Sale(0, ORDER_HOLD, first.lines().getFirst().name(), 1, 100, 1),
               "ann",
-              first.shares().isEmpty() ? null : PoolShare.usesOf(first.shares(), 0));
+              first.shares().isEmpty() ? null : PoolShare.usesOf(first.shares(), 0),
+              null,
+              null);
       CheckoutStep cancel =
           new CheckoutStep(
               new CheckoutRequest.Cancel(new UUID(9, key), 0, 1, true, null), null, bought);

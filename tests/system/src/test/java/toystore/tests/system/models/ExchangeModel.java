@@ -67,7 +67,9 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
       new BoughtOrder(
           new OrdersSince.Sale(0, Uuids.fromIdempotencyKey("from the journal"), "Tux", 2, 100, 1),
           "ann",
-          List.of(new PoolUse(ModelStock.POOL, 1)));
+          List.of(new PoolUse(ModelStock.POOL, 1)),
+          null,
+          null);
 
   private final Setup setup;
   private final ModelStock stock;

@@ -17,7 +17,9 @@ import toystore.catalog.product.ProductRow;
 import toystore.catalog.times.Setups;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.StockMove;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.pool.Article;
 import toystore.protocol.pool.SetupChange;
@@ -84,7 +86,7 @@ public final class ModelStock extends MapInventory {
   }
 
   private static ProductRow row(String name, int units) {
-    return new ProductRow(name, 0, 100, units, units, 0, 0, 1);
+    return ProductRow.added(name, 0, 100, units);
   }
 
   public Set<String> names() {
@@ -133,7 +135,7 @@ public final class ModelStock extends MapInventory {
   }
 
   public BasketHold.Answer hold(BasketHold basket) {
-    return BasketRules.hold(this, basket, 0);
+    return BasketRules.hold(this, basket, 0, FeatureLevel.NEWEST, new ByteBudget());
   }
 
   public void release(UUID holdId) {

@@ -175,7 +175,9 @@ final class QueueModel extends SaleModel<QueueModel> {
       new BoughtOrder(
           new OrdersSince.Sale(0, Uuids.fromIdempotencyKey("from the journal"), "Tux", 1, 100, 1),
           "t",
-          List.of(new PoolUse(ModelStock.POOL, 1)));
+          List.of(new PoolUse(ModelStock.POOL, 1)),
+          null,
+          null);
 
   private final Setup setup;
   private final Fault fault;
@@ -342,7 +344,8 @@ final class QueueModel extends SaleModel<QueueModel> {
             1,
             null,
             customer.equals("t"),
-            "pt".contains(customer) ? null : true);
+            "pt".contains(customer) ? null : true,
+            null);
     CheckoutAttempt attempt = new CheckoutAttempt(create);
     attempt.want(wanted(steps.size(), create.keyId(), create.lines()), customer);
     switch (new NewRequests(plan).decide(attempt)) {

@@ -4,6 +4,7 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,7 +79,7 @@ public final class ReplaceAuthorityCommand implements Callable<Integer> {
     }
     StoreConfig config = context.settings(OWN_PORTS);
     Map<Node, NodeSettings> running =
-        new StatusReader(config, context.dataDirectory()).inspect().running();
+        new StatusReader(config, context.dataDirectory()).inspect(List.of(), List.of()).running();
     for (Node node : config.nodes()) {
       NodeSettings settings = running.get(node);
       CertificateSummary presented = settings == null ? null : settings.certificate();

@@ -18,8 +18,6 @@ public abstract sealed class DescriptionOptions {
       description = "The show or the line of goods. An empty text removes it.")
   @Nullable String group;
 
-  public abstract Description change();
-
   /** The options of a product. */
   public static final class OfProduct extends DescriptionOptions {
     @Option(
@@ -28,7 +26,6 @@ public abstract sealed class DescriptionOptions {
         description = "Whether shops should offer it. The store sells it in both cases.")
     private @Nullable Boolean listed;
 
-    @Override
     public Description change() {
       return new Description(title, group, listed, null, null, null);
     }
@@ -55,7 +52,6 @@ public abstract sealed class DescriptionOptions {
         description = "Whether people are admitted here. By default, only a share has no door.")
     private @Nullable Boolean door;
 
-    @Override
     public Description change() {
       return new Description(title, group, null, startsAtMs, partOf, door);
     }

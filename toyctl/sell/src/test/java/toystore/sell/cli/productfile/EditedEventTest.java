@@ -58,7 +58,7 @@ class EditedEventTest {
             _ ->
                 Reply.ok(
                     new Stock.Report(
-                        1, Stream.concat(stock().stream(), others.stream()).toList())));
+                        1, Stream.concat(stock().stream(), others.stream()).toList(), null)));
   }
 
   @AfterEach
@@ -111,6 +111,8 @@ class EditedEventTest {
         pool,
         0,
         0,
+        null,
+        null,
         null);
   }
 
@@ -290,7 +292,8 @@ class EditedEventTest {
   @Test
   @DisplayName("A pool that a restore has closed opens only with an option")
   void poolThatARestoreHasClosed() throws IOException {
-    var closed = new SaleSetup(true, List.of(), null, null, true, true, false, 0, 0, null);
+    var closed =
+        new SaleSetup(true, List.of(), null, null, true, true, false, 0, 0, null, null, null);
     has("Loft", RestockPolicy.NEVER, closed);
 
     assertRefused(imports("Loft,yes,,10,,,2099-06-01T10:00Z", ""), "'Loft' is closed", "--reopen");

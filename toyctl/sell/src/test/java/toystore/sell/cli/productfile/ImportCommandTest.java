@@ -110,7 +110,19 @@ class ImportCommandTest {
     long all = onHand + reserved;
     stock.add(
         new Stock(
-            name, 2000, all, onHand, 0, 0, 1, retired, reserved, null, RestockPolicy.NEVER, 4L));
+            name,
+            2000,
+            all,
+            onHand,
+            0,
+            0,
+            1,
+            retired,
+            reserved,
+            null,
+            RestockPolicy.NEVER,
+            4L,
+            null));
   }
 
   private String file(String text) throws IOException {
@@ -192,7 +204,7 @@ class ImportCommandTest {
   /** The stock of a product that had 50 units, of which 40 are on hand. */
   private static Stock taken(String name, long held, long reserved) {
     long sold = 10 - held - reserved;
-    return new Stock(name, 2000, 50, 40, held, sold, 1, false, reserved, null, null, null);
+    return new Stock(name, 2000, 50, 40, held, sold, 1, false, reserved, null, null, null, null);
   }
 
   @Test

@@ -173,7 +173,7 @@ public final class NewRequests {
   private @Nullable Verdict byConditions(
       Demand demand, @Nullable Long expectedCents, boolean orLess, @Nullable String customer) {
     if (demand.missesTotal(expectedCents, orLess)) {
-      return new Refuse(new CheckoutAnswer.PriceChanged(demand.totalCents()));
+      return new Refuse(new CheckoutAnswer.PriceChanged(demand.totalCents(), null));
     }
     List<Refusal.Line> over = stock.overLimit(demand, customer);
     return over.isEmpty() ? null : new Refuse(new CheckoutAnswer.OverLimit(over));

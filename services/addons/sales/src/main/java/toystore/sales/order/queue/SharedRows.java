@@ -126,6 +126,8 @@ public final class SharedRows {
                 all.queue(),
                 all.pace(),
                 all.openings(),
+                null,
+                null,
                 null));
     Article before =
         rows.put(

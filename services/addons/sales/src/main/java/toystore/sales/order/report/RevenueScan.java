@@ -50,10 +50,6 @@ final class RevenueScan implements UnitCounter {
 
   private LocalDate lastDay;
 
-  RevenueScan(OrderLog log, SalesQuery query) {
-    this(log, query, false);
-  }
-
   /**
    * @param takings whether the lines have labels in place of products
    */

@@ -38,7 +38,7 @@ public final class RefundRules {
             JournalWriter writer,
             CheckoutRequest.Cancel cancel,
             BoughtOrder bought) {
-          return RefundRules.decide(journal, writer, cancel, bought);
+          return RefundRules.decide(journal, writer, cancel, bought, null);
         }
 
         @Override
@@ -97,17 +97,8 @@ public final class RefundRules {
         : asked;
   }
 
-  /** Adds a cancellation with a new key to the journal, or refuses it. */
-  public static CheckoutAnswer decide(
-      JournalBook journal,
-      JournalWriter writer,
-      CheckoutRequest.Cancel cancel,
-      BoughtOrder bought) {
-    return decide(journal, writer, cancel, bought, null);
-  }
-
   /**
-   * Like the other {@code decide}.
+   * Adds a cancellation with a new key to the journal, or refuses it.
    *
    * @param parts who has taken the amount, if the caller has worked it out
    */

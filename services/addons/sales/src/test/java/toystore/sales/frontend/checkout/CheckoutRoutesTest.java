@@ -42,7 +42,7 @@ class CheckoutRoutesTest {
   private static final String BASKET = "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}";
 
   private final List<CheckoutRequest> received = new CopyOnWriteArrayList<>();
-  private volatile CheckoutAnswer answer = new CheckoutAnswer.PriceChanged(1_250);
+  private volatile CheckoutAnswer answer = new CheckoutAnswer.PriceChanged(1_250, null);
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final CheckoutSender sender =
       new CheckoutSender(
@@ -120,7 +120,7 @@ class CheckoutRoutesTest {
   @Test
   @DisplayName("A refusal has status 409 and its reason, and is counted")
   void refusalHasItsReason() throws Exception {
-    answer = new CheckoutAnswer.PriceChanged(1_250);
+    answer = new CheckoutAnswer.PriceChanged(1_250, null);
     Counter count = metrics.counter("toystore.checkout.refusals", "reason", "price_changed");
     double before = count.count();
 
@@ -138,7 +138,7 @@ class CheckoutRoutesTest {
     String path = "/checkouts/" + UUID.randomUUID() + "/extend";
     assertThat(server.post(path, "{\"expires_in\":9}").body())
         .contains("\"code\":409", "no more", "\"reason\":\"too_many\"", "\"remaining\":0");
-    answer = new CheckoutAnswer.PriceChanged(1_250);
+    answer = new CheckoutAnswer.PriceChanged(1_250, null);
   }
 
   @Test

@@ -40,7 +40,15 @@ class CheckoutSenderTest {
   private static final CheckoutRequest RELEASE = new CheckoutRequest.Release(CHECKOUT);
   private static final CheckoutRequest BASKET =
       new CheckoutRequest.Create(
-          Uuids.fresh(), List.of(new Basket.Line("Tux", 1)), null, null, 60, null, false, null);
+          Uuids.fresh(),
+          List.of(new Basket.Line("Tux", 1)),
+          null,
+          null,
+          60,
+          null,
+          false,
+          null,
+          null);
   private static final CheckoutAnswer FINAL = new CheckoutAnswer.Ended(Checkout.State.CONFIRMED);
 
   private final List<List<CheckoutRequest>> received = new CopyOnWriteArrayList<>();

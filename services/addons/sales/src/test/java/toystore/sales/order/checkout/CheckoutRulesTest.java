@@ -140,7 +140,7 @@ class CheckoutRulesTest {
     int number = step.length > 2 ? Integer.parseInt(step[2]) : 0;
     return switch (step[0]) {
       case "reserve", "direct" -> decide(create(step[1], step[0].equals("direct")), held());
-      case "buy" -> decide(new CheckoutRequest.Purchase(key, LINE, "ann"), held());
+      case "buy" -> decide(new CheckoutRequest.Purchase(key, LINE, "ann", null), held());
       case "confirm", "retry" ->
           decide(new CheckoutRequest.Confirm(FIRST, step[0].equals("retry")), null);
       case "retake" -> decide(new CheckoutRequest.Retake(FIRST), held());

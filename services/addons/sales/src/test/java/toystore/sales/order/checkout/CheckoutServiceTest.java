@@ -51,7 +51,7 @@ import toystore.settings.StoreConfig;
 /** The leader's steps between a catalog that the test plays and a real order log. */
 class CheckoutServiceTest {
   private static final BasketHold.Answer GRANTED =
-      new BasketHold.Granted(List.of(new BasketHold.Quote(100, 1, 2)));
+      new BasketHold.Granted(List.of(new BasketHold.Quote(100, 1, 2)), null);
   private static final CheckoutAnswer SOLD_OUT =
       new CheckoutAnswer.OutOfStock(List.of(new Refusal.Line("Tux", 1, 0)));
 
@@ -287,7 +287,7 @@ class CheckoutServiceTest {
   @Test
   @DisplayName("Confirms, releases and extensions are logged before a basket of their batch waits")
   void checkoutsGoBeforeBaskets() throws Exception {
-    answer = () -> new BasketHold.Granted(List.of(new BasketHold.Quote(100, 1, 0)));
+    answer = () -> new BasketHold.Granted(List.of(new BasketHold.Quote(100, 1, 0)), null);
     List<UUID> ids =
         List.of(
             done(create("a", 600)).id(), done(create("b", 600)).id(), done(create("c", 600)).id());
@@ -367,8 +367,8 @@ class CheckoutServiceTest {
     answer = () -> new BasketHold.Denied(SOLD_OUT);
     decide(
         new CheckoutRequest.Create(CheckoutIds.of("c"), two, "ann", null, 600, null, false),
-        new CheckoutRequest.Purchase(Uuids.fresh(), tux, "bob"),
-        new CheckoutRequest.Purchase(Uuids.fresh(), tux, "ann"),
+        new CheckoutRequest.Purchase(Uuids.fresh(), tux, "bob", null),
+        new CheckoutRequest.Purchase(Uuids.fresh(), tux, "ann", null),
         new CheckoutRequest.Retake(lapsed.id()),
         new CheckoutRequest.Create(CheckoutIds.of("d"), two, null, null, 600, null, false));
 
@@ -453,7 +453,7 @@ class CheckoutServiceTest {
             .mapToObj(i -> new Basket.Line(i + "x".repeat(60), 1))
             .toList();
     var quoted = Collections.nCopies(lines.size(), new BasketHold.Quote(100, 1, 0));
-    answer = () -> new BasketHold.Granted(quoted);
+    answer = () -> new BasketHold.Granted(quoted, null);
     CheckoutRow large =
         done(new CheckoutRequest.Create(CheckoutIds.of("b"), lines, null, null, 600, null, true));
     UUID wrongId =

@@ -122,7 +122,9 @@ class FeedViewTest {
     List<LoggedOrder> orders = log.state().lookup().after(-1, 3);
     for (LoggedOrder order : orders) {
       var from = new BoughtOrder(order.sale(), order.number() < 2 ? "ann" : null);
-      append(new OrderCancelled(key(), from, new Cancellation(order.number(), 1, true, "ill", 0)));
+      append(
+          new OrderCancelled(
+              key(), from, new Cancellation(order.number(), 1, true, "ill", 0), null));
     }
     log.commit(
         new OrderLogCommand.Place(

@@ -258,7 +258,15 @@ class JournalReplicaTest {
       UUID key = UUID.randomUUID();
       var create =
           new CheckoutRequest.Create(
-              key, List.of(new Basket.Line("Family", 1)), "c" + key, null, 600, null, false, true);
+              key,
+              List.of(new Basket.Line("Family", 1)),
+              "c" + key,
+              null,
+              600,
+              null,
+              false,
+              true,
+              null);
       steps.add(
           new QueueRound.Enter(
               create, UUID.randomUUID(), List.of(100L), new QueueEntry("Hall", 600, null, early)));

@@ -31,11 +31,9 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.backup.JournalFile;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutStep;
-import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.Hold;
 import toystore.replica.ReplicaRebuild;
 import toystore.runtime.notes.Rescues;
@@ -92,8 +90,7 @@ class OrderRebuildTest {
         state.head().orders(),
         state.head().hash(),
         state.applied().index(),
-        JournalFile.write(
-            files, records, from -> state.journal().page(from, records), new JournalChain()));
+        TestBackup.journal(files, state.journal().between(0, records).toList()));
     return files;
   }
 

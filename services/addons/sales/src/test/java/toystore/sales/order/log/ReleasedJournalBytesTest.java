@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
+import toystore.order.log.TestBackup;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.Json;
-import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.MessageCodec;
 import toystore.sales.order.feed.FeedGaps;
@@ -82,8 +82,7 @@ class ReleasedJournalBytesTest {
         .forEach(event -> lines.add("event " + new String(Json.toJson(event), UTF_8)));
     lines.addAll(replicated.database().read(ReleasedJournalBytesTest::rows));
 
-    BackupManifest.Journal stated =
-        JournalFile.write(directory, count, _ -> records, new JournalChain());
+    BackupManifest.Journal stated = TestBackup.journal(directory, records);
     try (InputStream in =
             new GZIPInputStream(Files.newInputStream(directory.resolve(stated.name())));
         JournalFile file = new JournalFile(directory, stated)) {

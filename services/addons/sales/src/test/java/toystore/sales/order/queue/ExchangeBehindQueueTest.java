@@ -72,7 +72,8 @@ class ExchangeBehindQueueTest {
 
   private static CheckoutRequest entry(String customer, String product, int quantity) {
     var lines = List.of(new Basket.Line(product, quantity));
-    return new CheckoutRequest.Create(Uuids.fresh(), lines, customer, null, 600, null, false, true);
+    return new CheckoutRequest.Create(
+        Uuids.fresh(), lines, customer, null, 600, null, false, true, null);
   }
 
   private static CheckoutRequest exchangeFor(String... products) {

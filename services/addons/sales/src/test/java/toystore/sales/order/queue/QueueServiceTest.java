@@ -115,7 +115,8 @@ class QueueServiceTest {
         600,
         cents,
         false,
-        true);
+        true,
+        null);
   }
 
   private static CheckoutRequest buys(String customer, String product, int units) {
@@ -388,7 +389,8 @@ class QueueServiceTest {
       catalog.row("Seat " + i).onHand = 1;
       lines.add(new Basket.Line("Seat " + i, i == seats - 1 ? units : 1));
     }
-    return new CheckoutRequest.Create(Uuids.fresh(), lines, customer, null, 600, null, false, true);
+    return new CheckoutRequest.Create(
+        Uuids.fresh(), lines, customer, null, 600, null, false, true, null);
   }
 
   @Test
@@ -456,7 +458,9 @@ class QueueServiceTest {
 
     done(new CheckoutRequest.Release(first.id()));
     assertThat(
-            barred(new CheckoutRequest.Purchase(Uuids.fresh(), new Basket.Line("Adult", 1), null)))
+            barred(
+                new CheckoutRequest.Purchase(
+                    Uuids.fresh(), new Basket.Line("Adult", 1), null, null)))
         .isEqualTo(Refusal.Reason.OTHERS_WAITING);
     assertThat(states(family, pair)).containsExactly(WAITING, RESERVED);
   }
@@ -496,7 +500,7 @@ class QueueServiceTest {
             new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, "Family", 6L),
             new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, "Hall", 5L),
             new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("Hall", 5, 4))),
-            new CheckoutAnswer.PriceChanged(100));
+            new CheckoutAnswer.PriceChanged(100, null));
     assertThat(decide(waits("ann", "Shirt", 1)))
         .singleElement()
         .isInstanceOfSatisfying(
@@ -859,7 +863,9 @@ class QueueServiceTest {
   @DisplayName(
       "No minute has more turns than the pace, and a leader that looks ten times a second nearly reaches it")
   void paceSpreadsTurns(int perMinute) {
-    var setup = new SaleSetup(true, List.of(), null, null, true, false, true, perMinute, 0, null);
+    var setup =
+        new SaleSetup(
+            true, List.of(), null, null, true, false, true, perMinute, 0, null, null, null);
     Article pool = new Stock("Hall", 0, 0, 0, 0, 0, 1, false, null, null, null, null, setup);
     Pace pace = new Pace(log.state().journal());
     List<Long> turns = new ArrayList<>();

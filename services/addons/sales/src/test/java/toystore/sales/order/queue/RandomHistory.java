@@ -25,7 +25,6 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.backup.JournalFile;
 import toystore.protocol.calloff.CallOffChoices;
 import toystore.protocol.calloff.PayoutMessage;
 import toystore.protocol.calloff.PoolOrder;
@@ -36,7 +35,6 @@ import toystore.protocol.checkout.QueueEntry;
 import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.codec.RunningHash;
-import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.PoolCalledOff;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
@@ -312,7 +310,7 @@ final class RandomHistory implements AutoCloseable {
     List<Basket.Line> lines = List.of(new Basket.Line("Adult", units));
     String customer = "c" + random.nextInt(CUSTOMERS);
     return new CheckoutRequest.Create(
-        Uuids.fresh(), lines, customer, null, 600, null, false, waits);
+        Uuids.fresh(), lines, customer, null, 600, null, false, waits, null);
   }
 
   CheckoutAnswer decide(CheckoutRequest request) throws Exception {
@@ -345,7 +343,7 @@ final class RandomHistory implements AutoCloseable {
     List<Basket.Line> lines = List.of(new Basket.Line("Adult", 1));
     var create =
         new CheckoutRequest.Create(
-            Uuids.fresh(), lines, "old " + taken.size(), null, 600, null, false, true);
+            Uuids.fresh(), lines, "old " + taken.size(), null, 600, null, false, true, null);
     var entry = new QueueEntry("Hall", 600, null, false);
     var round =
         new QueueRound(
@@ -366,8 +364,7 @@ final class RandomHistory implements AutoCloseable {
         orders.size(),
         orders.isEmpty() ? RunningHash.START : orders.getLast().hash(),
         state().applied().index(),
-        JournalFile.write(
-            files, records, from -> state().journal().page(from, records), new JournalChain()));
+        TestBackup.journal(files, state().journal().between(0, records).toList()));
     log.close();
     log = new InstantLog(newDirectory());
     log.restore(files);

@@ -67,7 +67,7 @@ class ReleasedSumsTest {
           log,
           MIDNIGHT_MS,
           new OrderCancelled(
-              new RequestKey(key, key), first, new Cancellation(0, 2, true, null, 1)));
+              new RequestKey(key, key), first, new Cancellation(0, 2, true, null, 1), null));
       // These are the smallest records that fill the block.
       feature.append(
           log,
@@ -109,7 +109,8 @@ class ReleasedSumsTest {
       SalesQuery query = SalesQuery.parse(name -> name.equals("zone") ? ZONE : null);
 
       // The page has one step, which takes a whole block only from its sums.
-      RevenuePage page = new RevenueScan(log.state(), query).page(null, Deadline.in(Duration.ZERO));
+      RevenuePage page =
+          new RevenueScan(log.state(), query, false).page(null, Deadline.in(Duration.ZERO));
 
       long day = LocalDate.of(2027, 1, 8).toEpochDay();
       assertThat(page.place()).startsWith("4096-4096-");

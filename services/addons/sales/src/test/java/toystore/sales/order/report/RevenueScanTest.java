@@ -113,7 +113,7 @@ class RevenueScanTest {
 
   private void cancel(long timeMs, LoggedOrder order, int quantity, boolean restock) {
     var made = new Cancellation(order.number(), quantity, restock, null, 0);
-    append(timeMs, new OrderCancelled(key(), new BoughtOrder(order.sale(), null), made));
+    append(timeMs, new OrderCancelled(key(), new BoughtOrder(order.sale(), null), made, null));
   }
 
   private void archive(long end) {
@@ -123,7 +123,7 @@ class RevenueScanTest {
   }
 
   private RevenuePage page(SalesQuery query, @Nullable String after) {
-    return new RevenueScan(log.state(), query).page(after, PASSED);
+    return new RevenueScan(log.state(), query, false).page(after, PASSED);
   }
 
   private static List<String> lines(RevenuePage page) {
@@ -300,8 +300,9 @@ class RevenueScanTest {
         1,
         new OrderCancelled(
             key(),
-            new BoughtOrder(order.sale(), text.apply(InputLimits.MAX_LABEL), pools),
-            new Cancellation(0, 1, true, text.apply(InputLimits.MAX_REASON), 0)));
+            new BoughtOrder(order.sale(), text.apply(InputLimits.MAX_LABEL), pools, null, null),
+            new Cancellation(0, 1, true, text.apply(InputLimits.MAX_REASON), 0),
+            null));
     log.state().persist().join();
 
     assertThat(lines(page(ALL, null))).singleElement().asString().endsWith("+1 -1");
@@ -394,7 +395,10 @@ class RevenueScanTest {
             1, named, true, false, cents, 0, true, "€".repeat(64), "ann", 1, 1, null, null);
     var made = new Cancellation(0, units, false, "🎫".repeat(InputLimits.MAX_REASON), 0);
     var uses = Collections.nCopies(PoolUse.MAX_POOLS, new PoolUse("🎫".repeat(64), 1));
-    append(1, new OrderCancelled(key(), new BoughtOrder(order.sale(), "ann", uses), made, row));
+    append(
+        1,
+        new OrderCancelled(
+            key(), new BoughtOrder(order.sale(), "ann", uses, null, null), made, row));
     List<Long> expected = List.of((long) units, cents);
 
     assertThat(refunded()).isEqualTo(expected);

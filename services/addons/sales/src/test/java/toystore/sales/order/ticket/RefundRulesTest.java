@@ -54,7 +54,7 @@ class RefundRulesTest {
   private CheckoutAnswer cancel(int units, @Nullable RefundDetails details) {
     var cancel = new CheckoutRequest.Cancel(Uuids.fresh(), 0, units, false, null, details, "ann");
     var order = new OrdersSince.Sale(0, Uuids.fresh(), "Pass", quantity, PRICE, 1);
-    return RefundRules.decide(journal, writer(), cancel, new BoughtOrder(order, null));
+    return RefundRules.decide(journal, writer(), cancel, new BoughtOrder(order, null), null);
   }
 
   private TicketRules.Outcome scan(int unit, boolean undo) {

@@ -36,7 +36,6 @@ import toystore.protocol.api.Refund;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.backup.JournalFile;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
@@ -45,7 +44,6 @@ import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.codec.Json;
 import toystore.protocol.codec.RunningHash;
-import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.TicketSecret;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
@@ -322,8 +320,7 @@ class TicketServiceTest {
         2,
         state.head().hash(),
         state.applied().index(),
-        JournalFile.write(
-            backup, records, from -> state.journal().page(from, records), new JournalChain()));
+        TestBackup.journal(backup, state.journal().between(0, records).toList()));
     TicketCode kept = code(0, 1);
     TicketRequest replace = replace(0, 1);
     var _ = answers(replace);

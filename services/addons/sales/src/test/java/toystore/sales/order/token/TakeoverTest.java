@@ -192,7 +192,8 @@ class TakeoverTest {
   private PurchaseRequest.Answer place(PurchaseRequest purchase) {
     var entry = OrderLogCommand.Entry.of(purchase, Uuids.fresh(), new Hold.Granted(100, 1), NOW);
     return switch (commit(new OrderLogCommand.Place(NOW, NOW, List.of(entry))).getFirst()) {
-      case OrderLogCommand.Numbered order -> new PurchaseRequest.Placed(order.number(), 1, false);
+      case OrderLogCommand.Numbered order ->
+          new PurchaseRequest.Placed(order.number(), 1, false, null);
       case OrderLogCommand.Duplicate earlier -> OrderNumbering.replay(earlier.row(), purchase);
       default -> new PurchaseRequest.Undecided("voided");
     };
@@ -235,7 +236,7 @@ class TakeoverTest {
                 (_, _) -> {
                   takeOver();
                   assertThat(buy("late", "a")).isEqualTo("1");
-                  return List.of(new PurchaseRequest.OutOfStock(0));
+                  return List.of(new PurchaseRequest.OutOfStock(0, null));
                 },
                 Deadline.in(Duration.ofMinutes(1)));
     assertThat(refusal).singleElement().isInstanceOf(PurchaseRequest.Undecided.class);
@@ -244,7 +245,7 @@ class TakeoverTest {
     var step =
         new CheckoutStep(
             new CheckoutRequest.Purchase(
-                Uuids.fromIdempotencyKey("late"), new Basket.Line("Tux", 1), "ann"),
+                Uuids.fromIdempotencyKey("late"), new Basket.Line("Tux", 1), "ann", null),
             new CheckoutStep.Held(
                 Uuids.fresh(), NOW, UUID.randomUUID(), List.of(new BasketHold.Quote(100, 1, 0))),
             null);
