@@ -11,6 +11,7 @@ import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.OtherCatalogs;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
+import toystore.node.NodeStart;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.replica.PeerReader;
@@ -28,7 +29,7 @@ public final class CatalogMain {
   private CatalogMain() {}
 
   public static void main(String[] args) {
-    Node.run(args, Role.CATALOG, CatalogMain::assemble);
+    NodeStart.run(args, Role.CATALOG, CatalogMain::assemble);
   }
 
   private static void assemble(Node node) throws IOException {
@@ -42,8 +43,10 @@ public final class CatalogMain {
         ReachabilityMonitor.start(node, replica, caller, "the order replicas", orders));
     leader.showMetrics(node.metrics());
     replica.onceCaughtUp(() -> {});
-    node.serve(
-        replica.withMemberRoutes(leader.routes(node.config(), node.requestLog())), leader::status);
+    node.serving()
+        .serve(
+            replica.withMemberRoutes(leader.routes(node.config(), node.requestLog())),
+            leader::status);
   }
 
   /**

@@ -11,6 +11,7 @@ import toystore.frontend.purchase.PurchaseSender;
 import toystore.frontend.token.ClientTokens;
 import toystore.node.AddOns;
 import toystore.node.Node;
+import toystore.node.NodeStart;
 import toystore.node.heap.RushHeap;
 import toystore.node.http.NodeRoutes;
 import toystore.node.overload.Entrance;
@@ -28,7 +29,7 @@ public final class FrontendMain {
   private FrontendMain() {}
 
   public static void main(String[] args) {
-    Node.run(args, Role.FRONTEND, FrontendMain::assemble);
+    NodeStart.run(args, Role.FRONTEND, FrontendMain::assemble);
   }
 
   private static void assemble(Node node) throws GeneralSecurityException {
@@ -52,7 +53,7 @@ public final class FrontendMain {
     routes.enterBy(entrance);
     tokens.guard(routes, node, leaders.caller());
     AddOns.find(RehearsalAddOn.class).start(node, leaders.caller(), status::isReady, routes);
-    node.serve(routes, status);
+    node.serving().serve(routes, status);
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", pages);
     // The lease must exist only while the server accepts invalidations.

@@ -4,6 +4,7 @@ import java.time.Duration;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.AddOns;
 import toystore.node.Node;
+import toystore.node.NodeStart;
 import toystore.node.http.NodeRoutes;
 import toystore.order.archive.ArchiveRoutes;
 import toystore.order.compare.HashComparison;
@@ -31,7 +32,7 @@ public final class OrderMain {
   private OrderMain() {}
 
   public static void main(String[] args) {
-    Node.run(args, Role.ORDER, OrderMain::assemble);
+    NodeStart.run(args, Role.ORDER, OrderMain::assemble);
   }
 
   private static void assemble(Node node) {
@@ -64,6 +65,6 @@ public final class OrderMain {
     journal.addTo(routes);
     PeerReader peers = new PeerReader(caller, node::config);
     node.onStop("hash comparison", HashComparison.start(node, replica, peers)).addTo(routes);
-    node.serve(replica.withMemberRoutes(UpgradeGate.tellLevel(routes)), own::status);
+    node.serving().serve(replica.withMemberRoutes(UpgradeGate.tellLevel(routes)), own::status);
   }
 }

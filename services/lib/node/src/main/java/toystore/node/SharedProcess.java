@@ -22,7 +22,7 @@ public final class SharedProcess {
   /** Empty in a process that has only one node. */
   private static volatile List<String> names = List.of();
 
-  private static final List<Node> NODES = new CopyOnWriteArrayList<>();
+  private static final List<NodeEnding> NODES = new CopyOnWriteArrayList<>();
   private static final AtomicInteger REMOVED = new AtomicInteger();
 
   private SharedProcess() {}
@@ -57,7 +57,7 @@ public final class SharedProcess {
     try {
       var _ = main.invoke(null, args);
     } catch (ReflectiveOperationException | LinkageError e) {
-      Node.abortStart(null, ProcessExit.FAILED, e);
+      NodeEnding.abortStart(null, ProcessExit.FAILED, e);
     }
   }
 
@@ -72,7 +72,7 @@ public final class SharedProcess {
   }
 
   /** Stops the node when the process receives a signal to stop. */
-  static void stopAtExit(Node node) {
+  static void stopAtExit(NodeEnding node) {
     if (isActive()) {
       NODES.add(node);
     } else {
@@ -85,14 +85,14 @@ public final class SharedProcess {
     for (boolean frontEnds : List.of(true, false)) {
       try (ExecutorService threads = Executors.newCachedThreadPool()) {
         NODES.stream()
-            .filter(node -> (node.self().role() == Role.FRONTEND) == frontEnds)
+            .filter(node -> (node.role() == Role.FRONTEND) == frontEnds)
             .forEach(node -> threads.execute(node::stopAtExit));
       }
     }
   }
 
   /** Stops a node that the store no longer has. The process ends with its last node. */
-  static void remove(Node node) {
+  static void remove(NodeEnding node) {
     if (NODES.remove(node)) {
       node.stop();
       if (REMOVED.incrementAndGet() == names.size()) {

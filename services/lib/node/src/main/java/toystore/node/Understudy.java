@@ -150,7 +150,7 @@ public final class Understudy implements AutoCloseable {
       end();
       var _ = Thread.interrupted();
       if (copy != null) {
-        copy.stop();
+        copy.ending().stop();
       }
       PLAYING.remove();
       deleteFiles();

@@ -47,7 +47,7 @@ class SharedProcessTest {
     private Nodes() {}
 
     public static void main(String[] args) {
-      Node.run(args, StoreConfig.load(null).node(args[1]).role(), Nodes::assemble);
+      NodeStart.run(args, StoreConfig.load(null).node(args[1]).role(), Nodes::assemble);
     }
 
     private static void assemble(Node node) throws Exception {
@@ -63,11 +63,12 @@ class SharedProcessTest {
       ASSEMBLED.countDown();
       ASSEMBLED.await();
       switch (System.getProperty("scene") + " " + node.name()) {
-        case "halt order-1" -> node.halt("the database cannot be written", new SlowFailure());
+        case "halt order-1" ->
+            node.ending().halt("the database cannot be written", new SlowFailure());
         case "halt catalog" -> {
           REPORTING.await();
           SECOND.complete(Thread.currentThread());
-          node.halt("a consequence", null);
+          node.ending().halt("a consequence", null);
         }
         case "remove order-1" -> node.learn(NodeChanges.removing(node.self()));
         default -> {

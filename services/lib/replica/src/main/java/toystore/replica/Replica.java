@@ -88,7 +88,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     this.logEnd = ready.log().lastIndex();
     this.database = ready.opened().database();
     this.metrics = new ReplicaMetrics(node.metrics(), group.settings().patience());
-    this.events = new ReplicaEvents(node.name(), node::halt, metrics::synced, this::serves);
+    this.events =
+        new ReplicaEvents(node.name(), node.ending()::halt, metrics::synced, this::serves);
     ReplicatedLog started = ready.log().start(group.settings(), metrics.measured(state), events);
     this.files =
         new ReplicaFiles(
@@ -158,7 +159,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     Database database = node.onStop("database", ready.opened().database());
     node.onStop("compaction", FileCompaction.start(database));
     Replica<S> replica = node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
-    node.skipClosingIf(() -> replica.fileLoss.findLoss() != null);
+    node.ending().skipClosingIf(() -> replica.fileLoss.findLoss() != null);
     replica.fileLoss.start();
     replica.otherHistory.start();
     return replica;
@@ -184,11 +185,12 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       LOG.log(Level.WARNING, "cannot quarantine the copy of the Raft log", e);
     }
     String heal = new Rescues(node.config(), ReplicaOpening.dataDirectory(node)).heal(node.self());
-    node.haltAlone(
-        loss
-            + ", but the other replicas have all changes. It can rejoin while they run: '"
-            + (SharedProcess.isActive() ? "toyctl down && " + heal + " && toyctl up" : heal)
-            + "'");
+    node.ending()
+        .haltAlone(
+            loss
+                + ", but the other replicas have all changes. It can rejoin while they run: '"
+                + (SharedProcess.isActive() ? "toyctl down && " + heal + " && toyctl up" : heal)
+                + "'");
   }
 
   /**
@@ -203,14 +205,15 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       try {
         // New records would soon hide the loss from the next start.
         new RecoveryFiles(ReplicaOpening.dataDirectory(node)).writePlan(NodeChanges.NONE);
-        node.halt(
-            loss
-                + ". Take from the last backup what it has, and continue without the rest: '"
-                + rescues.resume()
-                + "'",
-            null);
+        node.ending()
+            .halt(
+                loss
+                    + ". Take from the last backup what it has, and continue without the rest: '"
+                    + rescues.resume()
+                    + "'",
+                null);
       } catch (IOException e) {
-        node.halt(loss, e);
+        node.ending().halt(loss, e);
       }
       throw new StorageException(loss);
     }
@@ -326,7 +329,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   }
 
   private boolean serves() {
-    return node.listens() && !differs;
+    return node.serving().listens() && !differs;
   }
 
   public S state() {

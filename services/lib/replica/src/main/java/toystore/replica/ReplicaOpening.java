@@ -96,7 +96,7 @@ final class ReplicaOpening<S extends ReplicatedState> {
     } else {
       return node.argument("--heal") == null ? startup.start() : heal.heal();
     }
-    throw node.end();
+    throw node.ending().exit();
   }
 
   private void recover(

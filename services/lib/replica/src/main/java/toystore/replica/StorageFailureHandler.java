@@ -27,9 +27,9 @@ final class StorageFailureHandler implements Consumer<Throwable> {
   public void accept(Throwable failure) {
     if (Database.isDamage(failure)) {
       DataFile.recordDamage(file, String.valueOf(failure.getMessage()));
-      node.halt("the database is damaged", failure);
+      node.ending().halt("the database is damaged", failure);
     } else {
-      node.halt("the database cannot be written", failure);
+      node.ending().halt("the database cannot be written", failure);
     }
   }
 }
