@@ -16,6 +16,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.CallId;
@@ -100,11 +101,13 @@ final class RatisLog implements ReplicatedLog {
     keepRatisFromExiting();
     List<RaftPeer> peers = group.members().stream().map(RatisMembership::peer).toList();
     RaftGroup raftGroup = RaftGroup.valueOf(RaftGroupId.valueOf(group.id()), peers);
-    RatisTimers.reportSyncTimes(group.self().name(), listener::synced);
+    RaftPeerId self = RaftPeerId.valueOf(group.self().name());
+    RatisTimers.reportSyncTimes(
+        RaftGroupMemberId.valueOf(self, raftGroup.getGroupId()), listener::synced);
     RatisStateMachine machine = new RatisStateMachine(settings, state, listener);
     RaftServer server =
         RaftServer.newBuilder()
-            .setServerId(RaftPeerId.valueOf(group.self().name()))
+            .setServerId(self)
             .setGroup(raftGroup)
             .setStateMachineRegistry(id -> machine)
             .setOption(RaftStorage.StartupOption.RECOVER)

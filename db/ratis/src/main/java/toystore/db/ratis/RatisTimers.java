@@ -26,22 +26,16 @@ import org.apache.ratis.util.TimeDuration;
 public final class RatisTimers extends MetricRegistries {
   private static final Timekeeper TIMEKEEPER = () -> () -> 0L;
 
-  /** The name of Ratis for the time of an fsync of its log. */
-  private static final String SYNC = "syncTime";
-
-  /** Static, because Ratis creates the only object of this class itself. */
-  private static final Map<String, LongConsumer> SYNC_TIMES = new ConcurrentHashMap<>();
-
   /**
-   * Reports how long each fsync of a member's log takes, in nanoseconds. A later consumer for the
-   * same member replaces the earlier one.
+   * The actions by member and name of the timer. Static, because Ratis creates the only object of
+   * this class itself. A later action replaces the earlier one.
    */
-  static void reportSyncTimes(String member, LongConsumer consumer) {
-    SYNC_TIMES.put(member, consumer);
-  }
+  private static final Map<String, LongConsumer> ACTIONS = new ConcurrentHashMap<>();
 
-  /** The actions of {@link #afterTask}, by member and name of the timer. */
-  private static final Map<String, Runnable> AFTER_TASKS = new ConcurrentHashMap<>();
+  /** Reports how long each fsync of a member's log takes, in nanoseconds. */
+  static void reportSyncTimes(RaftGroupMemberId member, LongConsumer consumer) {
+    ACTIONS.put(member + "syncTime", consumer);
+  }
 
   /**
    * Runs an action on the thread that writes a member's log, after each task of this kind and
@@ -50,33 +44,18 @@ public final class RatisTimers extends MetricRegistries {
    * @param task the name of a task class of {@code SegmentedRaftLogWorker}, in lower case
    */
   static void afterTask(RaftGroupMemberId member, String task, Runnable action) {
-    AFTER_TASKS.put(member + task + "ExecutionTime", action);
+    ACTIONS.put(member + task + "ExecutionTime", _ -> action.run());
   }
 
-  private static Timekeeper taskTimer(MetricRegistryInfo info, String name) {
-    Runnable action = AFTER_TASKS.get(info.getPrefix() + name);
-    return action == null
-        ? TIMEKEEPER
-        : () ->
-            () -> {
-              action.run();
-              return 0L;
-            };
-  }
-
-  private static Timekeeper syncTimer(MetricRegistryInfo info) {
-    // The prefix has the form MEMBER@GROUP.
-    LongConsumer consumer = SYNC_TIMES.get(info.getPrefix().split("@", 2)[0]);
-    return consumer == null
-        ? TIMEKEEPER
-        : () -> {
-          long begun = System.nanoTime();
-          return () -> {
-            long nanos = System.nanoTime() - begun;
-            consumer.accept(nanos);
-            return nanos;
-          };
-        };
+  private static Timekeeper reportingTo(LongConsumer action) {
+    return () -> {
+      long begun = System.nanoTime();
+      return () -> {
+        long nanos = System.nanoTime() - begun;
+        action.accept(nanos);
+        return nanos;
+      };
+    };
   }
 
   private static final LongCounter COUNTER =
@@ -96,9 +75,8 @@ public final class RatisTimers extends MetricRegistries {
   private record Registry(MetricRegistryInfo getMetricRegistryInfo) implements RatisMetricRegistry {
     @Override
     public Timekeeper timer(String name) {
-      return name.equals(SYNC)
-          ? syncTimer(getMetricRegistryInfo)
-          : taskTimer(getMetricRegistryInfo, name);
+      LongConsumer action = ACTIONS.get(getMetricRegistryInfo.getPrefix() + name);
+      return action == null ? TIMEKEEPER : reportingTo(action);
     }
 
     @Override

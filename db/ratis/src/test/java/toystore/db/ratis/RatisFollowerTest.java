@@ -1,7 +1,10 @@
 package toystore.db.ratis;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.db.ratis.RatisInternals.call;
+import static toystore.db.ratis.RatisInternals.field;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -20,17 +25,18 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.TimeDuration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +44,6 @@ import toystore.tests.support.conformance.TestGroup;
 
 /** Plays the leader for one follower of Ratis. */
 @Timeout(180)
-@Tag("slow")
 class RatisFollowerTest {
   @TempDir Path directory;
 
@@ -49,8 +54,7 @@ class RatisFollowerTest {
   @BeforeEach
   void start() throws IOException {
     group = TestGroup.withElectionTimeout(new RatisLogEngine(), directory, 3, Duration.ofHours(1));
-    follower =
-        EntryReceiver.inFrontOf((RaftServer) RatisInternals.field(group.start(1).log(), "server"));
+    follower = EntryReceiver.inFrontOf((RaftServer) field(group.start(1).log(), "server"));
     division = follower.getDivision(RaftGroupId.valueOf(group.id()));
   }
 
@@ -88,6 +92,7 @@ class RatisFollowerTest {
     assertThat(syncedDuring(() -> append(1, 1))).containsExactly("log_inprogress_0");
     assertThat(syncedDuring(() -> append(2, 1)))
         .containsSubsequence("log_0-0", "current", "log_inprogress_1");
+    assertThat(group.member(1).events().syncs()).as("timed syncs").isPositive();
   }
 
   @Test
@@ -95,13 +100,44 @@ class RatisFollowerTest {
   void silentLeaderIsGivenUp() throws IOException {
     append(1, 0);
     assertThat(division.getInfo().getLeaderId()).isNotNull();
-    ((SilentLeaderTimer) RatisInternals.field(group.member(1).log(), "timer")).close();
+    ((SilentLeaderTimer) field(group.member(1).log(), "timer")).close();
 
     try (var timer =
         new SilentLeaderTimer(division, Duration.ofMillis(50), Duration.ofMillis(100))) {
       timer.start();
       Awaitility.await().until(() -> division.getInfo().getLeaderId() == null);
     }
+  }
+
+  @Test
+  @DisplayName("Ratis begins no election while the timer wants to decide")
+  void timerHoldsBackRatis() throws IOException {
+    append(1, 0);
+    Optional<?> state = (Optional<?>) call(field(division, "role"), "getFollowerState");
+    Object role = requireNonNull(state).orElseThrow();
+    Callable<Boolean> isDue =
+        () -> Boolean.TRUE.equals(call(role, "roleChangeChecking", TimeDuration.ZERO));
+    Awaitility.await().until(isDue);
+
+    try (var timer = new SilentLeaderTimer(division, Duration.ofMillis(50), Duration.ofHours(1))) {
+      timer.start();
+      Awaitility.await().until(isDue, due -> !due);
+    }
+  }
+
+  @Test
+  @DisplayName("Ratis writes a vote only with the monitor for which the check of the disk waits")
+  void voteNeedsTheMonitor() throws Exception {
+    RequestVoteRequestProto vote =
+        RequestVoteRequestProto.newBuilder().setServerRequest(header()).setCandidateTerm(1).build();
+    FutureTask<?> voting = new FutureTask<>(() -> follower.requestVote(vote));
+    synchronized (division) {
+      Thread voter = Thread.ofPlatform().start(voting);
+      Awaitility.await().until(() -> voter.getState() == Thread.State.BLOCKED);
+      assertThat(Vote.read(current().resolve(Vote.FILE)).term()).isZero();
+    }
+    var _ = voting.get();
+    assertThat(Vote.read(current().resolve(Vote.FILE)).term()).isOne();
   }
 
   @Test
@@ -182,6 +218,16 @@ class RatisFollowerTest {
 
     assertThat(division.getRaftLog().getLastCommittedIndex()).isNegative();
     append(2, 0);
+  }
+
+  @Test
+  @DisplayName("A member that serves no clients refuses to take over")
+  void takeoverIsRefused() {
+    group.member(1).events().setServes(false);
+    var request = StartLeaderElectionRequestProto.newBuilder().setServerRequest(header()).build();
+
+    assertThatThrownBy(() -> follower.startLeaderElection(request))
+        .hasMessageContaining("does not serve clients");
   }
 
   private Path current() {

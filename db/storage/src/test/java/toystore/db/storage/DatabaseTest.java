@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.BufferedReader;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.ReferenceQueue;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -47,6 +48,40 @@ class DatabaseTest {
       assertThat(count(database)).isEqualTo(2);
     }
     fatal.assertNone();
+  }
+
+  @Test
+  @DisplayName("H2 overwrites a replaced row only after the next sync")
+  void syncedStateIsNotOverwritten() throws Exception {
+    try (Database database = open()) {
+      execute(database, "SET RETENTION_TIME 0; CREATE TABLE t(text VARCHAR)");
+      database.checkpoint().join();
+      execute(database, "INSERT INTO t VALUES ('the synced row')");
+      database.checkpoint().join();
+
+      assertThat(outlastsUpdates(database, "the synced row")).isTrue();
+      database.checkpoint().join();
+      assertThat(outlastsUpdates(database, "the synced row")).isFalse();
+    }
+  }
+
+  private boolean outlastsUpdates(Database database, String text) throws Exception {
+    for (int i = 0; i < 30; i++) {
+      execute(database, "UPDATE t SET text = 'row " + i + "'");
+    }
+    return Files.readString(directory.resolve("db.mv.db"), StandardCharsets.ISO_8859_1)
+        .contains(text);
+  }
+
+  private static void execute(Database database, String sql) {
+    database
+        .write(
+            connection -> {
+              try (Statement statement = connection.createStatement()) {
+                return statement.execute(sql);
+              }
+            })
+        .join();
   }
 
   @Test

@@ -30,7 +30,6 @@ import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +42,6 @@ import toystore.node.overload.PacedEngine;
 import toystore.runtime.authority.CertificateAuthority;
 
 /** Handshakes with Conscrypt, and with the JDK that stands in for it. */
-@Tag("slow")
 class PublicTlsTest {
   /** Longer than a record, which the tickets of the session precede. */
   private static final int LONG_ANSWER = 40_000;

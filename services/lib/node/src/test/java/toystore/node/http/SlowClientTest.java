@@ -40,7 +40,6 @@ import toystore.protocol.message.MessageFrames;
 import toystore.settings.StoreConfig;
 
 /** Clients that stop during a request or a response, but keep their connections open. */
-@Tag("slow")
 class SlowClientTest {
   private static final Duration SHORT = Duration.ofMillis(400);
 
@@ -147,6 +146,7 @@ class SlowClientTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("The server closes the connection of a client that does not finish its request")
   void closesConnectionWithoutWholeRequest() throws IOException {
     List<String> beginnings =
@@ -179,6 +179,7 @@ class SlowClientTest {
         "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n",
         "GET /unread HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n",
       })
+  @Tag("slow")
   @DisplayName("The server closes the connection of a client that sends one byte after another")
   void closesConnectionOfTricklingClient(String beginning) throws IOException {
     start(SHORT);
@@ -203,6 +204,7 @@ class SlowClientTest {
 
   /** When the client sends a further byte, it notices that the connection is closed. */
   @Test
+  @Tag("slow")
   @DisplayName("The server closes the connection of a node that does not read its responses")
   void closesConnectionWithUnreadMessages() throws IOException {
     String message =
@@ -218,6 +220,7 @@ class SlowClientTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("The memory for a long body is released when its connection is closed")
   void closedConnectionReleasesMemory() throws IOException {
     start(SHORT);
@@ -255,6 +258,7 @@ class SlowClientTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("The server closes the connection after a malformed body that no handler reads")
   void closesConnectionAfterMalformedUnreadBody() throws IOException {
     start(LONG);

@@ -12,6 +12,7 @@ public final class RecordedEvents implements LogListener {
   private final List<Long> termsLed = new CopyOnWriteArrayList<>();
   private final List<String> fatal = new CopyOnWriteArrayList<>();
   private final AtomicInteger preparations = new AtomicInteger();
+  private final AtomicInteger syncs = new AtomicInteger();
   private final CountDownLatch leadershipGate;
   private volatile boolean serves = true;
 
@@ -56,6 +57,15 @@ public final class RecordedEvents implements LogListener {
   @Override
   public void fatal(String message, @Nullable Throwable cause) {
     fatal.add(message + (cause == null ? "" : ": " + cause));
+  }
+
+  @Override
+  public void synced(long nanos) {
+    syncs.incrementAndGet();
+  }
+
+  public int syncs() {
+    return syncs.get();
   }
 
   /** How often the member was asked to prepare a transfer of leadership. */
