@@ -56,8 +56,8 @@
     <!-- Only a module outside the core may set this. -->
     <uses.add-ons>false</uses.add-ons>
 
+    <!-- docs/internals/architecture.md says what to check before you upgrade Helidon, H2 or Ratis. -->
     <helidon.version>4.5.0</helidon.version>
-    <!-- docs/internals/design/storage.md says what to check before you change this version. -->
     <h2.version>2.5.252</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <!-- 2.21 has long-term support. -->

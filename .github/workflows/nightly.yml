@@ -36,3 +36,19 @@ jobs:
           name: test-reports-${{ matrix.suite }}
           path: '**/target/surefire-reports'
       - run: sudo chown -R "$(id -u)" "$HOME/.m2"
+  # Tells whether a user can build with a Helidon that has later security fixes.
+  newest-helidon:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      - run: >-
+          mvn -B -N org.codehaus.mojo:versions-maven-plugin:2.23.0:update-property
+          -Dproperty=helidon.version -DallowMajorUpdates=false -DgenerateBackupPoms=false
+      - run: grep '<helidon.version>' pom.xml
+      - run: mvn -B verify
