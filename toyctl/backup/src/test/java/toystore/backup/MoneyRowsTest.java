@@ -78,7 +78,21 @@ class MoneyRowsTest {
             new BoughtOrder(new OrdersSince.Sale(order, ID, "Ticket", 1, 3000, 1), "ada"),
             new Cancellation(order, 1, false, null, 0),
             new RefundRow(
-                1, List.of(1), false, false, 3000, 0, payBack, null, null, 1, 1, label, link)));
+                1,
+                List.of(1),
+                false,
+                false,
+                3000,
+                0,
+                payBack,
+                null,
+                null,
+                1,
+                1,
+                label,
+                link,
+                null,
+                null)));
   }
 
   private List<String> lines() {

@@ -47,61 +47,22 @@ public record RefundRow(
 
   static final int UNIT_BYTES = 5;
 
-  /** A refund that ignores how its order was paid. */
-  public RefundRow(
-      int number,
-      @Nullable List<Integer> units,
-      boolean named,
-      boolean ifUnused,
-      long cents,
-      long remainingCents,
-      boolean payBack,
-      @Nullable String once,
-      @Nullable String by,
-      int unusedFrom,
-      int allFrom,
-      @Nullable String paidBy,
-      @Nullable ExchangeLink exchange) {
-    this(
-        number,
-        units,
-        named,
-        ifUnused,
-        cents,
-        remainingCents,
-        payBack,
-        once,
-        by,
-        unusedFrom,
-        allFrom,
-        paidBy,
-        exchange,
-        null,
-        null);
-  }
-
   /** This refund as a part of an exchange. */
   public RefundRow in(ExchangeLink link, @Nullable String label) {
-    return new RefundRow(
-        number,
-        units,
-        named,
-        ifUnused,
-        cents,
-        remainingCents,
-        payBack,
-        once,
-        by,
-        unusedFrom,
-        allFrom,
-        label,
-        link,
-        parts,
-        partOf);
+    return changed(cents, payBack, label, link, parts);
   }
 
   /** This refund with another amount and payer, as the first record of these parts. */
   public RefundRow with(long amount, boolean byShop, @Nullable String label, @Nullable Paid whole) {
+    return changed(amount, byShop, label, exchange, whole);
+  }
+
+  private RefundRow changed(
+      long amount,
+      boolean byShop,
+      @Nullable String label,
+      @Nullable ExchangeLink link,
+      @Nullable Paid whole) {
     return new RefundRow(
         number,
         units,
@@ -115,7 +76,7 @@ public record RefundRow(
         unusedFrom,
         allFrom,
         label,
-        exchange,
+        link,
         whole,
         partOf);
   }
@@ -157,6 +118,8 @@ public record RefundRow(
         null,
         first,
         first,
+        null,
+        null,
         null,
         null);
   }

@@ -392,7 +392,21 @@ class RevenueScanTest {
     List<Integer> named = IntStream.range(900_000, 900_000 + units).boxed().toList();
     var row =
         new RefundRow(
-            1, named, true, false, cents, 0, true, "€".repeat(64), "ann", 1, 1, null, null);
+            1,
+            named,
+            true,
+            false,
+            cents,
+            0,
+            true,
+            "€".repeat(64),
+            "ann",
+            1,
+            1,
+            null,
+            null,
+            null,
+            null);
     var made = new Cancellation(0, units, false, "🎫".repeat(InputLimits.MAX_REASON), 0);
     var uses = Collections.nCopies(PoolUse.MAX_POOLS, new PoolUse("🎫".repeat(64), 1));
     append(
@@ -448,7 +462,8 @@ class RevenueScanTest {
       LoggedOrder order =
           requireNonNull(log.state().lookup().byNumber(log.state().head().orders() - 1));
       var unpaid =
-          new RefundRow(1, List.of(), false, false, 30, 170, false, null, null, 3, 3, null, null);
+          new RefundRow(
+              1, List.of(), false, false, 30, 170, false, null, null, 3, 3, null, null, null, null);
       append(
           day,
           new OrderCancelled(
