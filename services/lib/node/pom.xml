@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.5.0</version><relativePath>../../../pom.xml</relativePath></parent>
   <artifactId>toystore-node</artifactId>
-  <description>The process of a node: HTTP, admission, calls between nodes, and both sides of the cache protocol.</description>
+  <description>The process of a node: HTTP, overload control, calls between nodes, and both sides of the cache protocol.</description>
   <properties>
     <!-- CacheProtocolTest keeps a hundred thousand states of the protocol in memory.
          BatcherInterleavingTest runs virtual threads on a scheduler of its own. -->

@@ -1,6 +1,5 @@
 package toystore.catalog.state;
 
-
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;

@@ -7,8 +7,8 @@ import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 
 /**
- * What a front end needs of {@code services/addons/pages}: the web pages, the streams and {@code GET
- * /cluster}.
+ * What a front end needs of {@code services/addons/pages}: the web pages, the streams and {@code
+ * GET /cluster}.
  */
 public interface PagesAddOn {
   Pages start(Node node, Leaders leaders, NodeReaders readers, SalesAddOn.Sales sales);

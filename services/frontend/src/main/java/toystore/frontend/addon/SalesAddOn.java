@@ -11,8 +11,8 @@ import toystore.node.http.NodeRoutes;
 import toystore.protocol.message.NodeDetails;
 
 /**
- * What a front end needs of {@code services/addons/sales}: checkouts, tickets, call-offs, reports and the
- * feed.
+ * What a front end needs of {@code services/addons/sales}: checkouts, tickets, call-offs, reports
+ * and the feed.
  */
 public interface SalesAddOn {
   Sales start(Node node, Leaders leaders, NodeReaders readers, UnknownProducts products);

@@ -1,6 +1,5 @@
 package toystore.node;
 
-
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;

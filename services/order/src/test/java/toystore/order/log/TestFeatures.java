@@ -8,7 +8,8 @@ import toystore.order.journal.Journal;
 import toystore.order.token.TokenFeature;
 
 /**
- * The features of the core, and in the tests of {@code services/addons/sales} also those of that add-on.
+ * The features of the core, and in the tests of {@code services/addons/sales} also those of that
+ * add-on.
  */
 public final class TestFeatures {
   private TestFeatures() {}

@@ -77,7 +77,8 @@ public class Java17ClientTest {
     String example = examples(SourceTree.HOME.resolve("docs/reference/java.md")).getFirst();
     String documentation =
         Files.readString(
-            SourceTree.HOME.resolve("services/lib/client/src/main/java/toystore/client/ToyStore.java"));
+            SourceTree.HOME.resolve(
+                "services/lib/client/src/main/java/toystore/client/ToyStore.java"));
     assertThat(documentation.replaceAll("(?m)^ \\* ?", "")).contains(example);
     compile(example);
 

@@ -183,18 +183,18 @@ class ReleasedSurfaceTest {
       """;
 
   /**
-   * The classes that commands print, below {@code toystore.toyctl}. These commands take too long to
-   * run here, or have fields and words that appear only after faults.
+   * The classes that commands print, below {@code toystore}. These commands take too long to run
+   * here, or have fields and words that appear only after faults.
    */
   private static final String PRINTED_CLASSES =
       """
-      backup check: toyctl.cli.backup.BackupCommand$CheckCommand$Checked
-      backup compare, for each row: toyctl.cluster.backup.MoneyRows$Row
-      backup restore: toyctl.cli.backup.RestoreCommand$Restored
+      backup check: backup.cli.BackupCommand$CheckCommand$Checked
+      backup compare, for each row: backup.MoneyRows$Row
+      backup restore: backup.cli.RestoreCommand$Restored
       bench: lab.load.BenchReport
       chaos: lab.chaos.ChaosReport
       check: lab.cli.CheckCommand$Checked
-      config pack, for each host: toyctl.cli.hosts.ConfigPackCommand$Packed
+      config pack, for each host: deploy.cli.hosts.ConfigPackCommand$Packed
       demo: lab.cli.DemoCommand$Addresses
       demo broken: lab.missing.MissingPartReport
       demo crash: lab.chaos.CrashDemoReport
@@ -204,9 +204,9 @@ class ReleasedSurfaceTest {
       grade: lab.grade.GradeReport$Data
       heal, restart, start: toyctl.cli.run.StartCommand$Nodes
       load: lab.load.LoadReport
-      member add, member remove: toyctl.cli.membership.MemberCommand$Members
-      member add on another host: toyctl.cli.membership.MemberCommand$RemoteReplica
-      pool draw: toyctl.cluster.draw.DrawCheck$Report
+      member add, member remove: deploy.cli.membership.MemberCommand$Members
+      member add on another host: deploy.cli.membership.MemberCommand$RemoteReplica
+      pool draw: sell.draw.DrawCheck$Report
       rehearse, for each front end: protocol.message.RehearsalState
       status: toyctl.cluster.status.StatusReport
       up: toyctl.cli.run.UpCommand$Up
