@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -77,6 +79,22 @@ class SourceConventionsTest {
     assertThat(SourceTree.HOME.resolve("CONTRIBUTING.md"))
         .content(UTF_8)
         .contains(suites.stream().map(suite -> "| `" + suite + "` |").toList());
+  }
+
+  @Test
+  @DisplayName("Each package begins with the name of its module, and lies in no other module")
+  void packagesMatchModules() {
+    Map<String, String> modules = new TreeMap<>();
+    for (CompilationUnitTree unit : units) {
+      String file = SourceTree.relative(Path.of(unit.getSourceFile().toUri())).toString();
+      String module = file.substring(0, file.indexOf("/src/"));
+      // The folders below services and toyctl only group modules.
+      String prefix = module.replaceFirst("^(services|toyctl)/(.*/)?", "").replace('/', '.');
+      String name = unit.getPackageName().toString();
+
+      assertThat(name + ".").as(file).startsWith("toystore." + prefix + ".");
+      assertThat(modules.computeIfAbsent(name, _ -> module)).as(file).isEqualTo(module);
+    }
   }
 
   @Test
