@@ -334,6 +334,8 @@
               </execution>
             </executions>
           </plugin>
+          <!-- Its goal is not marked as thread-safe, but only reads the JDKs and notes one in the
+               module's own context. .mvn/jvm.config silences the banner that each module would print. -->
           <plugin>
             <artifactId>maven-toolchains-plugin</artifactId>
             <version>3.2.0</version>

@@ -29,6 +29,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** Starts and stops real processes, each a {@link FakeNode}. */
 @Order(1)
+@Tag("slow")
 class ProcessesTest extends FakeNodesFixture {
   @Test
   @DisplayName("up starts a store once, status shows it, and down --wipe removes it")

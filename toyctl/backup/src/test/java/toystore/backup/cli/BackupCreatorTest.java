@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
@@ -31,6 +32,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** What a backup contains, and where it takes it from. */
+@Tag("slow")
 class BackupCreatorTest extends FakeBackupSource {
   @Test
   @DisplayName("Only its owner can read a backup, or a file that is copied out of it")

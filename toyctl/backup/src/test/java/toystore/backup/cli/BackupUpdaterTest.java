@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.DataWipe;
 
 /** Follows fake replicas into a directory, one round at a time. */
+@Tag("slow")
 class BackupUpdaterTest extends FakeFollowedStore {
   @Test
   @DisplayName(

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import toystore.backup.place.FakeBucket;
 import toystore.toyctl.cli.CliHarness;
 
 /** Backups in a bucket that behaves as those of real providers can. */
+@Tag("slow")
 class BucketFaultsTest extends FakeBackupSource {
   private final FakeBucket bucket = new FakeBucket(null);
   private String variable = "";

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ import toystore.toyctl.cli.TestStock;
 import toystore.toyctl.cluster.ExitCode;
 
 /** What an operator learns about sales that a store has lost, or that a restore drops. */
+@Tag("slow")
 class LostSalesTest extends FakeFollowedStore {
   private int restores;
 

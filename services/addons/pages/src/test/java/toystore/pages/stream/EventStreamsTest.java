@@ -325,6 +325,7 @@ class EventStreamsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("While no stream is open, only the state of the nodes is read, and rarely")
   void idleStreamsReadNothing() throws Exception {
     try (EventReader stream = frontEnd().open("/streams")) {
