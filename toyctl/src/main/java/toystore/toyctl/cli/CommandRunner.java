@@ -2,9 +2,9 @@ package toystore.toyctl.cli;
 
 import java.io.FileDescriptor;
 import java.io.PrintWriter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -18,6 +18,7 @@ import toystore.toyctl.cli.context.GlobalOptions;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
 import toystore.toyctl.cli.context.StandardStream;
+import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.usage.CommandSetup;
 import toystore.toyctl.cli.usage.ListedCommand;
 import toystore.toyctl.cli.usage.Overview;
@@ -27,9 +28,9 @@ import toystore.toyctl.cluster.process.Distribution;
 /**
  * Finds the command that the arguments name, and runs it.
  *
- * @param parts lists all commands
+ * @param parts the modules that have commands
  */
-public record CommandRunner(Function<CommandContext, List<ListedCommand>> parts) {
+public record CommandRunner(Supplier<List<AddOn>> parts) {
   /** The commands that describe all other commands. */
   private static final Set<String> DESCRIBING = Set.of("help", "completion", "manual");
 
@@ -121,13 +122,33 @@ public record CommandRunner(Function<CommandContext, List<ListedCommand>> parts)
     Root root = new Root();
     CommandContext context = new CommandContext(root.options, invocation);
     CommandLine commands = new CommandLine(root);
-    List<ListedCommand> all = parts.apply(context).stream().sorted(ListedCommand.ORDER).toList();
+    List<AddOn> modules = parts.get();
+    List<ListedCommand> all =
+        modules.stream()
+            .flatMap(module -> module.commands().stream())
+            .sorted(ListedCommand.ORDER)
+            .toList();
     for (ListedCommand listed : all) {
       if (wanted.test(listed.name())) {
-        commands.addSubcommand(listed.name(), listed.command().get());
+        commands.addSubcommand(listed.name(), create(listed, modules));
       }
     }
     new Overview(all).replaceListIn(commands.getCommandSpec().usageMessage());
     return CommandSetup.apply(commands, context, invocation);
+  }
+
+  /** A command, with the subcommands of all modules in the order of its usage line. */
+  private static CommandLine create(ListedCommand listed, List<AddOn> modules) {
+    CommandLine command = new CommandLine(listed.type());
+    String usage = command.getCommandSpec().usageMessage().synopsisSubcommandLabel();
+    List<String> order = List.of(usage.split("[ (|)]+", -1));
+    modules.stream()
+        .flatMap(module -> module.subcommands(listed.name()).stream())
+        // JDK 25 crashes when it writes a reference to a constructor of Picocli to an AOT cache,
+        // because the class files of Picocli have an old version.
+        .map(type -> new CommandLine(type))
+        .sorted(Comparator.comparingInt(subcommand -> order.indexOf(subcommand.getCommandName())))
+        .forEach(subcommand -> command.addSubcommand(subcommand));
+    return command;
   }
 }

@@ -5,11 +5,7 @@ import static toystore.toyctl.cli.usage.ListedCommand.Task.RUN;
 import static toystore.toyctl.cli.usage.ListedCommand.Task.SELL;
 import static toystore.toyctl.cli.usage.ListedCommand.Task.TOYCTL;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import picocli.CommandLine;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.diagnosis.ConfigCommand;
 import toystore.toyctl.cli.diagnosis.DoctorCommand;
 import toystore.toyctl.cli.diagnosis.EventsCommand;
@@ -33,85 +29,52 @@ import toystore.toyctl.cli.usage.ListedCommand;
 import toystore.toyctl.cli.usage.ManualCommand;
 
 /** The commands that run a store on this host, buy from it and verify it. */
-final class CoreCommands {
-  private CoreCommands() {}
-
-  static List<ListedCommand> all(CommandContext context) {
+final class CoreCommands implements AddOn {
+  @Override
+  public List<ListedCommand> commands() {
     return List.of(
         RUN.command(
-            "up",
-            "Start the nodes of this host, and wait until people can buy",
-            () -> new UpCommand(context)),
-        RUN.command("down", "Stop all nodes of this host", () -> new DownCommand(context)),
+            "up", "Start the nodes of this host, and wait until people can buy", UpCommand.class),
+        RUN.command("down", "Stop all nodes of this host", DownCommand.class),
         RUN.command(
-            "status",
-            "Say whether people can buy, and show every node",
-            () -> new StatusCommand(context)),
-        RUN.command("run", "Run one node in this terminal", () -> new RunCommand(context)),
-        RUN.command("start", "Start single nodes", () -> new StartCommand(context)),
-        RUN.command("stop", "Stop single nodes", () -> new StopCommand(context)),
-        RUN.command(
-            "top", "Show orders per second, CPU time and memory", () -> new TopCommand(context)),
-        RUN.command(
-            "events", "Show what has happened to the nodes", () -> new EventsCommand(context)),
-        RUN.command("logs", "Print the logs of the nodes", () -> new LogsCommand(context)),
-        RUN.command("doctor", "Check this host and the settings", () -> new DoctorCommand(context)),
-        RUN.command(
-            "config",
-            "Show, check and write settings",
-            () ->
-                group(
-                    context,
-                    new ConfigCommand(),
-                    new ConfigCommand.ShowCommand(context),
-                    new ConfigCommand.ValidateCommand(context))),
-        RUN.command("supervise", "", () -> new SuperviseCommand(context)),
-        SELL.command("buy", "Buy a product", () -> new BuyCommand(context)),
-        SELL.command(
-            "order",
-            "Show, export, cancel and exchange orders",
-            () ->
-                group(
-                    context,
-                    new OrderCommand(),
-                    new OrderCommand.GetCommand(context),
-                    new OrderCommand.ListCommand(context),
-                    new OrderCommand.WhyCommand(context))),
+            "status", "Say whether people can buy, and show every node", StatusCommand.class),
+        RUN.command("run", "Run one node in this terminal", RunCommand.class),
+        RUN.command("start", "Start single nodes", StartCommand.class),
+        RUN.command("stop", "Stop single nodes", StopCommand.class),
+        RUN.command("top", "Show orders per second, CPU time and memory", TopCommand.class),
+        RUN.command("events", "Show what has happened to the nodes", EventsCommand.class),
+        RUN.command("logs", "Print the logs of the nodes", LogsCommand.class),
+        RUN.command("doctor", "Check this host and the settings", DoctorCommand.class),
+        RUN.command("config", "Show, check and write settings", ConfigCommand.class),
+        RUN.command("supervise", "", SuperviseCommand.class),
+        SELL.command("buy", "Buy a product", BuyCommand.class),
+        SELL.command("order", "Show, export, cancel and exchange orders", OrderCommand.class),
         PROTECT.command(
-            "verify",
-            "Compare the replicas, and the stock with the orders",
-            () -> new VerifyCommand(context)),
+            "verify", "Compare the replicas, and the stock with the orders", VerifyCommand.class),
+        TOYCTL.command("build", "Build the distribution from the sources", BuildCommand.class),
         TOYCTL.command(
-            "build", "Build the distribution from the sources", () -> new BuildCommand()),
-        TOYCTL.command(
-            "train",
-            "Create the start-up caches for selling at full speed",
-            () -> new TrainCommand(context)),
+            "train", "Create the start-up caches for selling at full speed", TrainCommand.class),
         TOYCTL.command(
             "completion",
             "Print a script with which a shell completes commands",
-            () -> new CompletionCommand()),
-        TOYCTL.command("manual", "", () -> new ManualCommand()),
+            CompletionCommand.class),
+        TOYCTL.command("manual", "", ManualCommand.class),
         TOYCTL.command(
-            "version",
-            "Show the versions of the store and of Java",
-            () -> new VersionCommand(context)),
-        TOYCTL.command("help", "Show the help of a command", () -> new HelpCommand()));
+            "version", "Show the versions of the store and of Java", VersionCommand.class),
+        TOYCTL.command("help", "Show the help of a command", HelpCommand.class));
   }
 
-  /** A command with its own subcommands and those of add-ons, in the order of its usage line. */
-  private static CommandLine group(CommandContext context, Object parent, Object... own) {
-    CommandLine group = new CommandLine(parent);
-    List<Object> all = new ArrayList<>(List.of(own));
-    AddOn.installed()
-        .forEach(addOn -> all.addAll(addOn.subcommands(context, group.getCommandName())));
-    List<String> usage =
-        List.of(
-            group.getCommandSpec().usageMessage().synopsisSubcommandLabel().split("[ (|)]+", -1));
-    all.stream()
-        .map(command -> new CommandLine(command))
-        .sorted(Comparator.comparingInt(command -> usage.indexOf(command.getCommandName())))
-        .forEach(command -> group.addSubcommand(command));
-    return group;
+  @Override
+  public List<Class<?>> subcommands(String command) {
+    return switch (command) {
+      case "config" ->
+          List.of(ConfigCommand.ShowCommand.class, ConfigCommand.ValidateCommand.class);
+      case "order" ->
+          List.of(
+              OrderCommand.GetCommand.class,
+              OrderCommand.ListCommand.class,
+              OrderCommand.WhyCommand.class);
+      default -> List.of();
+    };
   }
 }

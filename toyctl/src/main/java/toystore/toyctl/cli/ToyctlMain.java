@@ -2,10 +2,8 @@ package toystore.toyctl.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Invocation;
 import toystore.toyctl.cli.extension.AddOn;
-import toystore.toyctl.cli.usage.ListedCommand;
 import toystore.toyctl.cluster.process.Distribution;
 
 /** The command line of the toy store. */
@@ -23,11 +21,9 @@ public final class ToyctlMain {
     return RUNNER.run(invocation);
   }
 
-  private static List<ListedCommand> parts(CommandContext context) {
-    List<ListedCommand> commands = new ArrayList<>(CoreCommands.all(context));
-    for (AddOn addOn : AddOn.installed()) { // sell, backup, deploy and lab
-      commands.addAll(addOn.commands(context));
-    }
-    return commands;
+  private static List<AddOn> parts() {
+    List<AddOn> parts = new ArrayList<>(List.of(new CoreCommands()));
+    parts.addAll(AddOn.installed()); // sell, backup, deploy and lab
+    return parts;
   }
 }

@@ -3,11 +3,10 @@ package toystore.toyctl.cli;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.settings.ReplicationSettings.Engine;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.process.Distribution;
@@ -22,17 +21,11 @@ import toystore.toyctl.cluster.process.Distribution;
           + " training, and an unpacked archive has no caches. With --config, it also creates the"
           + " caches for the engine in this file, and for jvm.one-process. Running nodes use the new caches after their next start."
     })
-final class TrainCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+final class TrainCommand extends ToyctlCommand {
   @Option(
       names = "--short",
       description = "Make only the short training, without load, unless the caches are current.")
   private boolean isShort;
-
-  TrainCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

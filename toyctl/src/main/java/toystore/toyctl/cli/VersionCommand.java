@@ -3,20 +3,14 @@ package toystore.toyctl.cli;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
 /** {@code toyctl version} */
 @Command(name = "version", description = "Shows the versions of the store and of Java.")
-final class VersionCommand implements Callable<Integer> {
-  private final CommandContext context;
-
-  VersionCommand(CommandContext context) {
-    this.context = context;
-  }
+final class VersionCommand extends ToyctlCommand {
 
   /** The JSON output. */
   record Version(String version, String java) {

@@ -4,7 +4,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,6 +12,7 @@ import toystore.backup.Archiver;
 import toystore.backup.BackupDirectory;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -20,7 +20,8 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "archive",
     description = "Moves old orders from the store to files, and checks these files.",
-    synopsisSubcommandLabel = "(create | check)")
+    synopsisSubcommandLabel = "(create | check)",
+    subcommands = {ArchiveCommand.CreateCommand.class, ArchiveCommand.CheckCommand.class})
 public final class ArchiveCommand {
   /** Selects the directory that contains the archive. */
   static final class Directory {
@@ -61,9 +62,7 @@ public final class ArchiveCommand {
             + " the command. Afterwards, older versions cannot run the store.",
         "Archived orders have no tickets, so archive none of an event that is still to come."
       })
-  public static final class CreateCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class CreateCommand extends ToyctlCommand {
     @Option(
         names = "--keep",
         required = true,
@@ -72,10 +71,6 @@ public final class ArchiveCommand {
     private long keep;
 
     @Mixin private final Directory directory = new Directory();
-
-    public CreateCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -115,14 +110,8 @@ public final class ArchiveCommand {
         "Recomputes the running hash from order 0 through the files of the archive to the first"
             + " order that the store still has."
       })
-  public static final class CheckCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class CheckCommand extends ToyctlCommand {
     @Mixin private final Directory directory = new Directory();
-
-    public CheckCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -3,7 +3,6 @@ package toystore.backup.cli;
 import static toystore.toyctl.cli.usage.ListedCommand.Task.PROTECT;
 
 import java.util.List;
-import picocli.CommandLine;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.usage.ListedCommand;
@@ -11,28 +10,11 @@ import toystore.toyctl.cli.usage.ListedCommand;
 /** The commands that save and rescue data, and the comparison with the backups after a start. */
 public final class BackupAddOn implements AddOn {
   @Override
-  public List<ListedCommand> commands(CommandContext context) {
+  public List<ListedCommand> commands() {
     return List.of(
-        PROTECT.command(
-            "backup",
-            "Create, check and restore backups",
-            () ->
-                new CommandLine(new BackupCommand())
-                    .addSubcommand(new BackupCommand.CreateCommand(context))
-                    .addSubcommand(new FollowCommand(context))
-                    .addSubcommand(new BackupCommand.ListCommand(context))
-                    .addSubcommand(new BackupCommand.CheckCommand(context))
-                    .addSubcommand(new CompareCommand(context))
-                    .addSubcommand(new RestoreCommand(context))),
-        PROTECT.command(
-            "archive",
-            "Move old orders to files",
-            () ->
-                new CommandLine(new ArchiveCommand())
-                    .addSubcommand(new ArchiveCommand.CreateCommand(context))
-                    .addSubcommand(new ArchiveCommand.CheckCommand(context))),
-        PROTECT.command(
-            "heal", "Rebuild a damaged node from the others", () -> new HealCommand(context)));
+        PROTECT.command("backup", "Create, check and restore backups", BackupCommand.class),
+        PROTECT.command("archive", "Move old orders to files", ArchiveCommand.class),
+        PROTECT.command("heal", "Rebuild a damaged node from the others", HealCommand.class));
   }
 
   @Override

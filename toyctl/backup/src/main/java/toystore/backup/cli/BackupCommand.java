@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +22,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.run.UpCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -32,7 +32,15 @@ import toystore.toyctl.cluster.verify.VerifyReport;
 @Command(
     name = "backup",
     description = "Creates, continues, lists, checks, compares and restores backups of a store.",
-    synopsisSubcommandLabel = "(create | follow | list | check | compare | restore)")
+    synopsisSubcommandLabel = "(create | follow | list | check | compare | restore)",
+    subcommands = {
+      BackupCommand.CreateCommand.class,
+      FollowCommand.class,
+      BackupCommand.ListCommand.class,
+      BackupCommand.CheckCommand.class,
+      CompareCommand.class,
+      RestoreCommand.class
+    })
 public final class BackupCommand {
   /**
    * The JSON output for one backup.
@@ -95,9 +103,7 @@ public final class BackupCommand {
             + " can delete the others.",
         "Keep it secret, because the codes of all tickets can be computed from it."
       })
-  public static final class CreateCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class CreateCommand extends ToyctlCommand {
     @Mixin private final BackupPlace directory = new BackupPlace();
 
     @Mixin private final BackupMaking making = new BackupMaking();
@@ -107,10 +113,6 @@ public final class BackupCommand {
         description =
             "Use the stopped replicas of this host instead of a running store. They are copied to the directory of the backups meanwhile, and stay unchanged.")
     private boolean stopped;
-
-    public CreateCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** Notes nothing, because a stopped host can be far behind the store. */
     private BackupFiles ofStopped(BackupDirectory place, StoreConfig config)
@@ -176,14 +178,8 @@ public final class BackupCommand {
       name = "list",
       description =
           "Lists the backups, the oldest first, with the times that each one can restore.")
-  public static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ListCommand extends ToyctlCommand {
     @Mixin private final BackupPlace directory = new BackupPlace();
-
-    public ListCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -235,16 +231,10 @@ public final class BackupCommand {
             + " it, compares it with the backup, and deletes it. It stops before that directory's disk is full.",
         "Without NAME and --at, a failed check of this host's backups shows in status and raises an alert."
       })
-  public static final class CheckCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class CheckCommand extends ToyctlCommand {
     @Mixin private final MomentOption which = new MomentOption();
 
     @Mixin private final BackupPlace directory = new BackupPlace();
-
-    public CheckCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** The JSON output. */
     record Checked(Backup backup, VerifyReport report) {}

@@ -3,7 +3,6 @@ package toystore.backup.cli;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -11,7 +10,7 @@ import toystore.backup.BackupDirectory;
 import toystore.backup.MoneyRows;
 import toystore.runtime.notes.BackupState;
 import toystore.runtime.notes.LossNote;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -23,9 +22,7 @@ import toystore.toyctl.cluster.ToyctlException;
       "This happens if an older copy replaces the data directory. What a restore has listed does not"
           + " count. The exit code is 7 if something is missing. Each new backup and the follower compare too."
     })
-public final class CompareCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class CompareCommand extends ToyctlCommand {
   @Mixin private final BackupPlace directory = new BackupPlace();
 
   @Option(
@@ -33,10 +30,6 @@ public final class CompareCommand implements Callable<Integer> {
       description =
           "Keep the store as it is, and end the warnings about this loss. The backups keep the sales. This also works if they are deleted.")
   private boolean accept;
-
-  public CompareCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,8 +24,8 @@ import toystore.settings.ConfigException;
 import toystore.settings.RecordedSettings;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -41,7 +40,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
           + " for it. If the store or the directory does not answer, it warns and tries again. When it is stopped, it copies once more, and the exit code is 1 if that fails.",
       "Keep the backups secret, because the codes of all tickets can be computed from them."
     })
-public final class FollowCommand implements Callable<Integer>, BackupUpdater.Surroundings {
+public final class FollowCommand extends ToyctlCommand implements BackupUpdater.Surroundings {
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -49,7 +48,6 @@ public final class FollowCommand implements Callable<Integer>, BackupUpdater.Sur
   /** A warning is repeated after this time, and a full disk is tidied. */
   private static final Duration REMINDER = Duration.ofMinutes(10);
 
-  private final CommandContext context;
   private final Map<String, Deadline> warned = new ConcurrentHashMap<>();
   private Deadline nextTidying = Deadline.in(Duration.ZERO);
   private List<Node> nodes = List.of();
@@ -63,10 +61,6 @@ public final class FollowCommand implements Callable<Integer>, BackupUpdater.Sur
       converter = DurationConverter.class,
       description = "How often to look for changes (default: 1s).")
   private Duration every = Duration.ofSeconds(1);
-
-  public FollowCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,8 +24,8 @@ import toystore.settings.RecoveryFiles;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cli.run.StartCommand;
 import toystore.toyctl.cluster.ExitCode;
@@ -49,9 +48,7 @@ import toystore.toyctl.cluster.process.ReadyNode;
           + " lose the last changes. The command then corrects the stock, starts all nodes of this host, and verifies the store.",
       "In a store with one order replica and one catalog, a heal counts as a restore: it closes reserved checkouts and empties the queues. It takes damaged or lost orders from the place of the last backup, and keeps the later ones that continue it. If the command is interrupted, run it again."
     })
-public final class HealCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class HealCommand extends ToyctlCommand {
   @Parameters(
       index = "0",
       paramLabel = "NODE",
@@ -70,10 +67,6 @@ public final class HealCommand implements Callable<Integer> {
   @Mixin private final HealBackup backups = new HealBackup();
 
   @Mixin private final WaitOption wait = new WaitOption("the node is ready", 120);
-
-  public HealCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

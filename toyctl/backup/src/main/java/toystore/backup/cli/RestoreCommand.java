@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,8 +22,8 @@ import toystore.backup.cli.BackupCommand.Backup;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -39,11 +38,9 @@ import toystore.toyctl.cluster.nodes.NodeClient;
       "Admissions, replacements of tickets and cancellations after the backup are lost, so such"
           + " codes work again. A backup from before the store's secret changes all codes."
     })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends ToyctlCommand {
   private static final String CHANGES_LOST =
       "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never, and changes of pools and sale times";
-
-  private final CommandContext context;
 
   @Mixin private final MomentOption which = new MomentOption();
 
@@ -55,10 +52,6 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean catalogOnly;
 
   @Mixin private final BackupPlace directory = new BackupPlace();
-
-  public RestoreCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. A restore of the catalog closes no checkouts and changes no tokens. */
   record Restored(

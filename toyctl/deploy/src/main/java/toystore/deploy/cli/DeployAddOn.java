@@ -9,20 +9,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import picocli.CommandLine;
 import toystore.client.Deadline;
 import toystore.deploy.cli.hosts.ConfigInitCommand;
 import toystore.deploy.cli.hosts.ConfigPackCommand;
 import toystore.deploy.cli.hosts.ServiceCommand;
 import toystore.deploy.cli.membership.EngineCommand;
-import toystore.deploy.cli.membership.JoinHostCommand;
 import toystore.deploy.cli.membership.LeaderCommand;
 import toystore.deploy.cli.membership.MemberCommand;
 import toystore.deploy.cli.membership.RecoverCommand;
-import toystore.deploy.cli.membership.ReplaceHostCommand;
 import toystore.deploy.cli.membership.RestartCommand;
 import toystore.deploy.cli.security.CertsCommand;
-import toystore.deploy.cli.security.ReplaceAuthorityCommand;
 import toystore.deploy.cli.security.TokenCommand;
 import toystore.deploy.monitoring.Monitoring;
 import toystore.settings.StoreConfig;
@@ -36,67 +32,26 @@ public final class DeployAddOn implements AddOn {
   private static final Duration MONITORING_TIMEOUT = Duration.ofSeconds(30);
 
   @Override
-  public List<ListedCommand> commands(CommandContext context) {
+  public List<ListedCommand> commands() {
     return List.of(
-        RUN.command(
-            "restart", "Restart nodes one after the other", () -> new RestartCommand(context)),
-        RUN.command(
-            "service",
-            "Let systemd run the nodes of this host",
-            () ->
-                new CommandLine(new ServiceCommand())
-                    .addSubcommand(new ServiceCommand.InstallCommand(context))
-                    .addSubcommand(new ServiceCommand.UninstallCommand(context))),
-        PROTECT.command(
-            "token",
-            "Give clients access, and take it away",
-            () ->
-                new CommandLine(new TokenCommand())
-                    .addSubcommand(new TokenCommand.CreateCommand(context))
-                    .addSubcommand(new TokenCommand.ListCommand(context))
-                    .addSubcommand(new TokenCommand.ReplaceCommand(context))
-                    .addSubcommand(new TokenCommand.RevokeCommand(context))),
-        PROTECT.command(
-            "certs",
-            "Issue and renew certificates",
-            () ->
-                new CommandLine(new CertsCommand())
-                    .addSubcommand(new CertsCommand.InitCommand(context))
-                    .addSubcommand(new CertsCommand.IssueCommand(context))
-                    .addSubcommand(new CertsCommand.RenewCommand(context))
-                    .addSubcommand(new ReplaceAuthorityCommand(context))),
+        RUN.command("restart", "Restart nodes one after the other", RestartCommand.class),
+        RUN.command("service", "Let systemd run the nodes of this host", ServiceCommand.class),
+        PROTECT.command("token", "Give clients access, and take it away", TokenCommand.class),
+        PROTECT.command("certs", "Issue and renew certificates", CertsCommand.class),
         HOSTS.command(
-            "member",
-            "Add or remove replicas, and add or replace hosts",
-            () ->
-                new CommandLine(new MemberCommand())
-                    .addSubcommand(new MemberCommand.ListCommand(context))
-                    .addSubcommand(new MemberCommand.AddCommand(context))
-                    .addSubcommand(new MemberCommand.RemoveCommand(context))
-                    .addSubcommand(new JoinHostCommand(context))
-                    .addSubcommand(new ReplaceHostCommand(context))),
-        HOSTS.command(
-            "leader",
-            "Let another replica lead",
-            () ->
-                new CommandLine(new LeaderCommand())
-                    .addSubcommand(new LeaderCommand.TransferCommand(context))),
-        HOSTS.command(
-            "engine",
-            "Change the engine that replicates the data",
-            () ->
-                new CommandLine(new EngineCommand())
-                    .addSubcommand(new EngineCommand.ConvertCommand(context))),
+            "member", "Add or remove replicas, and add or replace hosts", MemberCommand.class),
+        HOSTS.command("leader", "Let another replica lead", LeaderCommand.class),
+        HOSTS.command("engine", "Change the engine that replicates the data", EngineCommand.class),
         HOSTS.command(
             "recover",
             "Make this host the whole store, after the others are lost",
-            () -> new RecoverCommand(context)));
+            RecoverCommand.class));
   }
 
   @Override
-  public List<Object> subcommands(CommandContext context, String command) {
+  public List<Class<?>> subcommands(String command) {
     return command.equals("config")
-        ? List.of(new ConfigInitCommand(context), new ConfigPackCommand(context))
+        ? List.of(ConfigInitCommand.class, ConfigPackCommand.class)
         : List.of();
   }
 

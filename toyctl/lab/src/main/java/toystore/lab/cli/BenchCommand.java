@@ -5,7 +5,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,6 +18,7 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -31,11 +31,9 @@ import toystore.toyctl.cluster.ToyctlException;
       "With --rate, requests are due at fixed times, even if the store is slower. The latency of a"
           + " request is measured from the time when the request is due."
     })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends ToyctlCommand {
   private static final int MAX_CLIENTS = 10_000;
   private static final Duration MAX_DURATION = Duration.ofDays(1);
-
-  private final CommandContext context;
 
   @Option(
       names = "--what",
@@ -88,10 +86,6 @@ public final class BenchCommand implements Callable<Integer> {
         "By default, the command measures a throwaway store with practically unlimited stock."
       })
   private boolean running;
-
-  public BenchCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

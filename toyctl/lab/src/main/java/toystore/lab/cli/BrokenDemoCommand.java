@@ -2,7 +2,6 @@ package toystore.lab.cli;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -12,8 +11,8 @@ import picocli.CommandLine.TypeConversionException;
 import toystore.lab.missing.MissingPart;
 import toystore.lab.missing.MissingPartDemo;
 import toystore.lab.missing.MissingPartReport;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
 /** {@code toyctl demo broken} */
@@ -25,9 +24,7 @@ import toystore.toyctl.cluster.ExitCode;
           + " part, and checks all promises. The exit code is 0 if the store broke the expected"
           + " promise, or if no part was missing and the store kept all promises."
     })
-public final class BrokenDemoCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class BrokenDemoCommand extends ToyctlCommand {
   @Option(
       names = "--without",
       paramLabel = "PART",
@@ -39,10 +36,6 @@ public final class BrokenDemoCommand implements Callable<Integer> {
   private MissingPart missing = MissingPart.NOTHING;
 
   @Mixin private final SeedOption seed = new SeedOption();
-
-  public BrokenDemoCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** Parses the name of a part, such as duplicate-check. */
   static final class PartConverter implements ITypeConverter<MissingPart> {

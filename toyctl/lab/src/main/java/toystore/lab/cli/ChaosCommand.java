@@ -3,7 +3,6 @@ package toystore.lab.cli;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,8 +10,8 @@ import picocli.CommandLine.Option;
 import toystore.lab.chaos.ChaosRun;
 import toystore.lab.chaos.RandomFaults;
 import toystore.lab.store.ThrowawayStorePlan;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -22,9 +21,7 @@ import toystore.toyctl.cluster.ToyctlException;
     description =
         "Starts a throwaway store under load, injects the faults that this machine supports, and"
             + " checks every promise of the store.")
-public final class ChaosCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class ChaosCommand extends ToyctlCommand {
   @Option(
       names = "--duration",
       paramLabel = "TIME",
@@ -67,10 +64,6 @@ public final class ChaosCommand implements Callable<Integer> {
   private int frontEnds = 2;
 
   @Mixin private final FaultReportOption report = new FaultReportOption();
-
-  public ChaosCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -5,7 +5,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,9 +21,9 @@ import toystore.protocol.api.Product;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
@@ -35,10 +34,8 @@ import toystore.toyctl.cluster.ToyctlException;
     description =
         "Runs clients against the running store and checks every promise of the store. You may"
             + " stop or kill nodes during the check. The clients buy, so do not check a real sale.")
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends ToyctlCommand {
   private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(60);
-
-  private final CommandContext context;
 
   @Option(
       names = "--duration",
@@ -51,10 +48,6 @@ public final class CheckCommand implements Callable<Integer> {
   private int clients = 8;
 
   @Mixin private final SeedOption seed = new SeedOption();
-
-  public CheckCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   record Checked(

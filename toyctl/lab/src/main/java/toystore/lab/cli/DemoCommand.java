@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,10 +16,10 @@ import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -33,13 +32,17 @@ import toystore.toyctl.cluster.ToyctlException;
       "The store runs until you press Ctrl-C. Then the command deletes the data of the store,"
           + " unless you keep them. The subcommands show experiments that run by themselves."
     },
-    synopsisSubcommandLabel = "[sale | crash | recorded | broken]")
-public final class DemoCommand implements Callable<Integer> {
+    synopsisSubcommandLabel = "[sale | crash | recorded | broken]",
+    subcommands = {
+      SaleDemoCommand.class,
+      DemoCommand.CrashCommand.class,
+      RecordedDemoCommand.class,
+      BrokenDemoCommand.class
+    })
+public final class DemoCommand extends ToyctlCommand {
   private static final int MAX_PORT = 65_535;
   private static final double MAX_RATE = 1_000;
   private static final Duration FOREVER = Duration.ofDays(365);
-
-  private final CommandContext context;
 
   @Option(
       names = "--port",
@@ -66,10 +69,6 @@ public final class DemoCommand implements Callable<Integer> {
           "Keep the data at the end, and show the command that starts the store again. You can also"
               + " decide this in the console.")
   private boolean keep;
-
-  public DemoCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON form of the addresses. */
   private record Addresses(String store, String console) {}
@@ -128,11 +127,9 @@ public final class DemoCommand implements Callable<Integer> {
       description =
           "Kills a node repeatedly under load. Reports what the clients observed and whether the"
               + " store kept its promises.")
-  public static final class CrashCommand implements Callable<Integer> {
+  public static final class CrashCommand extends ToyctlCommand {
     private static final int MAX_TIMES = 100_000;
     private static final int MAX_CLIENTS = 1_000;
-
-    private final CommandContext context;
 
     @Option(
         names = "--target",
@@ -150,10 +147,6 @@ public final class DemoCommand implements Callable<Integer> {
     @Mixin private final SeedOption seed = new SeedOption();
 
     @Mixin private final FaultReportOption report = new FaultReportOption();
-
-    public CrashCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {

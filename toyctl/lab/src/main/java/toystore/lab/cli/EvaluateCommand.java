@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,9 +14,9 @@ import toystore.lab.evaluation.Evaluation;
 import toystore.lab.evaluation.EvaluationReport;
 import toystore.lab.report.ReportPage;
 import toystore.lab.store.ThrowawayStorePlan;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -29,11 +28,9 @@ import toystore.toyctl.cluster.ToyctlException;
       "Clients query random products, and buy them with a probability p. The command measures each"
           + " p with and without a cache in turns, and then while random order replicas crash."
     })
-public final class EvaluateCommand implements Callable<Integer> {
+public final class EvaluateCommand extends ToyctlCommand {
   private static final int MAX_CLIENTS = 1_000;
   private static final Duration MAX_DURATION = Duration.ofHours(1);
-
-  private final CommandContext context;
 
   @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 5).")
   private int clients = 5;
@@ -70,10 +67,6 @@ public final class EvaluateCommand implements Callable<Integer> {
           "The file for the HTML page (default: evaluation.html). The same measurements are written"
               + " next to this file as JSON and CSV.")
   private Path report = Path.of("evaluation.html");
-
-  public EvaluateCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +22,10 @@ import toystore.lab.grade.GradePage;
 import toystore.lab.grade.GradeReport;
 import toystore.lab.grade.GradeStage;
 import toystore.lab.grade.Grader;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -43,10 +42,8 @@ import toystore.toyctl.cluster.ToyctlException;
           + " a port, and may have dir and env. An order replica also has an id, and may have"
           + " orders or orders-command. See docs/guides/grading.md."
     })
-public final class GradeCommand implements Callable<Integer> {
+public final class GradeCommand extends ToyctlCommand {
   private static final String HELP = "toyctl grade --help";
-
-  private final CommandContext context;
 
   @Parameters(paramLabel = "FILE", description = "The YAML file that describes the store.")
   private Path file = Path.of("");
@@ -84,10 +81,6 @@ public final class GradeCommand implements Callable<Integer> {
   private @Nullable Path table;
 
   @Mixin private final SeedOption seed = new SeedOption();
-
-  public GradeCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -4,8 +4,6 @@ import static toystore.toyctl.cli.usage.ListedCommand.Task.LABORATORY;
 
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.extension.TrainingLoad;
 import toystore.toyctl.cli.usage.ListedCommand;
@@ -13,41 +11,29 @@ import toystore.toyctl.cli.usage.ListedCommand;
 /** The entry of the laboratory, which {@code toyctl} finds as a service. */
 public final class LabAddOn implements AddOn {
   @Override
-  public List<ListedCommand> commands(CommandContext context) {
+  public List<ListedCommand> commands() {
     return List.of(
-        LABORATORY.command(
-            "demo",
-            "Watch a throwaway store survive crashes",
-            () ->
-                new CommandLine(new DemoCommand(context))
-                    .addSubcommand(new SaleDemoCommand(context))
-                    .addSubcommand(new DemoCommand.CrashCommand(context))
-                    .addSubcommand(new RecordedDemoCommand(context))
-                    .addSubcommand(new BrokenDemoCommand(context))),
+        LABORATORY.command("demo", "Watch a throwaway store survive crashes", DemoCommand.class),
         LABORATORY.command(
             "chaos",
             "Inject faults into a throwaway store, and check its promises",
-            () -> new ChaosCommand(context)),
+            ChaosCommand.class),
         LABORATORY.command(
             "check",
             "Check the promises of the running store, with clients that buy",
-            () -> new CheckCommand(context)),
+            CheckCommand.class),
         LABORATORY.command(
-            "grade",
-            "Crash anybody's toy store, and say what it loses",
-            () -> new GradeCommand(context)),
-        LABORATORY.command(
-            "load", "Read and buy on the running store", () -> new LoadCommand(context)),
-        LABORATORY.command(
-            "bench", "Measure throughput and latency", () -> new BenchCommand(context)),
+            "grade", "Crash anybody's toy store, and say what it loses", GradeCommand.class),
+        LABORATORY.command("load", "Read and buy on the running store", LoadCommand.class),
+        LABORATORY.command("bench", "Measure throughput and latency", BenchCommand.class),
         LABORATORY.command(
             "evaluate",
             "Write a report of the latency of each kind of request",
-            () -> new EvaluateCommand(context)),
+            EvaluateCommand.class),
         LABORATORY.command(
             "simulate",
             "Simulate Raft with faults, and write a page that replays it",
-            () -> new SimulateCommand(context)));
+            SimulateCommand.class));
   }
 
   @Override

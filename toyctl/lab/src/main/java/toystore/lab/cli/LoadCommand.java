@@ -4,7 +4,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,7 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -29,12 +29,10 @@ import toystore.toyctl.cluster.ToyctlException;
     description =
         "Runs clients that query and buy products, and then checks that the store still has each"
             + " order that these clients placed.")
-public final class LoadCommand implements Callable<Integer> {
+public final class LoadCommand extends ToyctlCommand {
   private static final int MAX_CLIENTS = 10_000;
   private static final int MAX_ERRORS_SHOWN = 5;
   private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
-
-  private final CommandContext context;
 
   @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 5).")
   private int clients = 5;
@@ -65,10 +63,6 @@ public final class LoadCommand implements Callable<Integer> {
   private boolean trace;
 
   @Mixin private final SeedOption seed = new SeedOption();
-
-  public LoadCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -1,14 +1,13 @@
 package toystore.lab.cli;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import toystore.lab.recorded.RecordedExperiment;
 import toystore.lab.recorded.RecordedReport;
 import toystore.lab.store.StoreExperiment;
 import toystore.lab.store.ThrowawayStore;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
 /** {@code toyctl demo recorded} */
@@ -19,12 +18,7 @@ import toystore.toyctl.cluster.ExitCode;
       "Clients place 20 orders while a follower and the leader crash and return. At the end, the"
           + " command shows the order logs of all replicas side by side."
     })
-public final class RecordedDemoCommand implements Callable<Integer> {
-  private final CommandContext context;
-
-  public RecordedDemoCommand(CommandContext context) {
-    this.context = context;
-  }
+public final class RecordedDemoCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {

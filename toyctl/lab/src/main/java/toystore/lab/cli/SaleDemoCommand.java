@@ -1,13 +1,12 @@
 package toystore.lab.cli;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.lab.chaos.SaleDemo;
 import toystore.lab.store.ThrowawayStorePlan;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -22,19 +21,13 @@ import toystore.toyctl.cluster.ToyctlException;
           + " places are sold, nobody has more than four, nothing is sold early, the turns follow the draw,"
           + " and each valid ticket gets in exactly once."
     })
-public final class SaleDemoCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class SaleDemoCommand extends ToyctlCommand {
   @Option(names = "--buyers", paramLabel = "N", description = "Number of buyers (default: 10000).")
   private int buyers = 10_000;
 
   @Mixin private final SeedOption seed = new SeedOption();
 
   @Mixin private final FaultReportOption report = new FaultReportOption();
-
-  public SaleDemoCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

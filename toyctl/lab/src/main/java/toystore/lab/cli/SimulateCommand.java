@@ -6,14 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.lab.report.ReplayPage;
 import toystore.lab.simulation.RecordedWorld;
 import toystore.lab.simulation.RecordedWorld.Event;
 import toystore.lab.simulation.WorldRecorder;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -25,11 +24,9 @@ import toystore.toyctl.cluster.ToyctlException;
       "The page shows the messages, terms, logs and crashes step by step, forward and back. The"
           + " command needs no running store."
     })
-public final class SimulateCommand implements Callable<Integer> {
+public final class SimulateCommand extends ToyctlCommand {
   private static final int MAX_STEPS = 2_000;
   private static final int MAX_MEMBERS = 5;
-
-  private final CommandContext context;
 
   @Option(
       names = "--seed",
@@ -56,10 +53,6 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "The file for the HTML page (default: simulation.html).")
   private Path report = Path.of("simulation.html");
-
-  public SimulateCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** What the command prints as JSON. */
   record Summary(long seed, int members, int steps, long crashes, long committed, String report) {

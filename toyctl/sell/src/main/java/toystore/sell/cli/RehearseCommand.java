@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,8 +20,8 @@ import toystore.protocol.message.RehearsalState.Phase;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -36,13 +35,11 @@ import toystore.toyctl.cluster.nodes.NodeClient;
           + " changes no data, and pauses for real requests and on a busy machine. Before an"
           + " opens_at, the store rehearses by itself."
     })
-public final class RehearseCommand implements Callable<Integer> {
+public final class RehearseCommand extends ToyctlCommand {
   private static final Duration POLL = Duration.ofMillis(500);
 
   /** A front end ends its wait and its rehearsal by itself, in half of this time. */
   private static final Duration LIMIT = Duration.ofMinutes(5);
-
-  private final CommandContext context;
 
   @Parameters(paramLabel = "FRONTEND", description = "Names of front ends (default: all).")
   private List<String> names = new ArrayList<>();
@@ -57,10 +54,6 @@ public final class RehearseCommand implements Callable<Integer> {
 
   @Option(names = "--stop", description = "End a rehearsal that runs or waits, and start none.")
   private boolean stop;
-
-  public RehearseCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() {

@@ -6,7 +6,6 @@ import static toystore.toyctl.cli.usage.ListedCommand.Task.SELL;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
 import toystore.productfile.ProductCsv;
 import toystore.sell.cli.calloff.PayoutCommand;
 import toystore.sell.cli.checkout.CancelCommand;
@@ -15,10 +14,7 @@ import toystore.sell.cli.checkout.ExchangeCommand;
 import toystore.sell.cli.checkout.FeedCommand;
 import toystore.sell.cli.checkout.OrderExportCommand;
 import toystore.sell.cli.pool.PoolCommand;
-import toystore.sell.cli.product.ProductChangeCommands;
 import toystore.sell.cli.product.ProductCommand;
-import toystore.sell.cli.product.StockCommands;
-import toystore.sell.cli.productfile.ProductFileCommands;
 import toystore.sell.cli.productfile.ProductFileReader;
 import toystore.sell.cli.report.ReportCommand;
 import toystore.sell.cli.report.TakingsCommand;
@@ -31,58 +27,29 @@ import toystore.toyctl.cli.usage.ListedCommand;
 /** The commands of sellers, and the reader of product files. */
 public final class SellAddOn implements AddOn {
   @Override
-  public List<ListedCommand> commands(CommandContext context) {
+  public List<ListedCommand> commands() {
     return List.of(
-        RUN.command("rehearse", "Warm the store up for a rush", () -> new RehearseCommand(context)),
+        RUN.command("rehearse", "Warm the store up for a rush", RehearseCommand.class),
+        SELL.command("product", "Show, change, import and export products", ProductCommand.class),
         SELL.command(
-            "product",
-            "Show, change, import and export products",
-            () ->
-                new CommandLine(new ProductCommand())
-                    .addSubcommand(new ProductCommand.ListCommand(context))
-                    .addSubcommand(new ProductCommand.GetCommand(context))
-                    .addSubcommand(new ProductChangeCommands.AddCommand(context))
-                    .addSubcommand(new ProductChangeCommands.PriceCommand(context))
-                    .addSubcommand(new ProductChangeCommands.RestockCommand(context))
-                    .addSubcommand(new StockCommands.SetCommand(context))
-                    .addSubcommand(new StockCommands.AdjustCommand(context))
-                    .addSubcommand(new StockCommands.CountCommand(context))
-                    .addSubcommand(new ProductChangeCommands.RetireCommand(context))
-                    .addSubcommand(new ProductFileCommands.ImportCommand(context))
-                    .addSubcommand(new ProductFileCommands.ExportCommand(context))
-                    .addSubcommand(new ProductChangeCommands.HistoryCommand(context))),
+            "pool", "Show and change stock that products share, such as a hall", PoolCommand.class),
         SELL.command(
-            "pool",
-            "Show and change stock that products share, such as a hall",
-            () -> PoolCommand.withSubcommands(context)),
+            "checkout", "Reserve a basket, and confirm or release it", CheckoutCommand.class),
+        SELL.command("ticket", "Show, replace and admit tickets", TicketCommand.class),
         SELL.command(
-            "checkout",
-            "Reserve a basket, and confirm or release it",
-            () -> CheckoutCommand.withSubcommands(context)),
-        SELL.command(
-            "ticket",
-            "Show, replace and admit tickets",
-            () -> TicketCommand.withSubcommands(context)),
-        SELL.command(
-            "report",
-            "Show units and money for each day and product",
-            () -> new ReportCommand(context)),
-        SELL.command(
-            "takings",
-            "Show a day's money by cash, card and shop",
-            () -> new TakingsCommand(context)),
-        SELL.command(
-            "feed", "Print every change of checkouts and orders", () -> new FeedCommand(context)));
+            "report", "Show units and money for each day and product", ReportCommand.class),
+        SELL.command("takings", "Show a day's money by cash, card and shop", TakingsCommand.class),
+        SELL.command("feed", "Print every change of checkouts and orders", FeedCommand.class));
   }
 
   @Override
-  public List<Object> subcommands(CommandContext context, String command) {
+  public List<Class<?>> subcommands(String command) {
     return command.equals("order")
         ? List.of(
-            new OrderExportCommand(context),
-            new CancelCommand(context),
-            new ExchangeCommand(context),
-            new PayoutCommand(context))
+            OrderExportCommand.class,
+            CancelCommand.class,
+            ExchangeCommand.class,
+            PayoutCommand.class)
         : List.of();
   }
 

@@ -4,13 +4,12 @@ import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
@@ -25,15 +24,9 @@ public final class ConfigCommand {
   @Command(
       name = "show",
       description = "Lists the settings that toyctl and new nodes use, and where they come from.")
-  public static final class ShowCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ShowCommand extends ToyctlCommand {
     @Option(names = "--changed", description = "List only settings that differ from the default.")
     private boolean changed;
-
-    public ShowCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() {
@@ -66,18 +59,12 @@ public final class ConfigCommand {
         "Checks the settings without starting anything.",
         "Reports invalid settings, and valid settings that work against each other."
       })
-  public static final class ValidateCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ValidateCommand extends ToyctlCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "FILE",
         description = "A settings file. Without it, the settings that new nodes would use.")
     private @Nullable Path file;
-
-    public ValidateCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** The JSON output. */
     record Validation(List<String> conflicts) {}

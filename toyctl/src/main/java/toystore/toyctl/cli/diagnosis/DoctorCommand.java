@@ -5,7 +5,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -13,8 +12,8 @@ import toystore.settings.ConfigException;
 import toystore.settings.EngineChange;
 import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Hints;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -34,14 +33,8 @@ import toystore.toyctl.cluster.status.StatusReader;
       "Checks Java, ports, disk space, the time of a sync, limits, time zones, clocks,"
           + " certificates, the proxy's socket, start-up caches, backups, and settings that work against each other. The exit code is 1 if there is a problem."
     })
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends ToyctlCommand {
   private static final String CACHES = "start-up caches";
-
-  private final CommandContext context;
-
-  public DoctorCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import toystore.runtime.logs.LogTime;
 import toystore.runtime.logs.RepeatedWarnings;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.CrashLog;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -34,11 +33,10 @@ import toystore.toyctl.cluster.process.NodePorts;
       "Events are starts, stops, crashes, elections, rehearsals, and problems. They come from the logs of the"
           + " nodes, so this command also works while the store is stopped. Of a series of similar warnings, only the first is shown."
     })
-public final class EventsCommand implements Callable<Integer> {
+public final class EventsCommand extends ToyctlCommand {
   /** Longer than the interval at which a node logs a repeated warning. */
   private static final Duration PAUSE = Duration.ofMinutes(5);
 
-  private final CommandContext context;
   private final Map<String, RepeatedWarnings> warnings = new HashMap<>();
   private final Set<String> repeating = new TreeSet<>();
 
@@ -48,10 +46,6 @@ public final class EventsCommand implements Callable<Integer> {
   private long leftOut;
 
   @Mixin private final LogSelection selection = new LogSelection();
-
-  public EventsCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

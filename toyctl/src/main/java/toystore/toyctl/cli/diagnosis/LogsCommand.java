@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -13,8 +12,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.NodeLog;
@@ -26,9 +25,7 @@ import toystore.toyctl.cluster.process.NodePorts;
 @Command(
     name = "logs",
     description = "Prints the logs of nodes of this host. Several logs are merged by time.")
-public final class LogsCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class LogsCommand extends ToyctlCommand {
   @Mixin private final LogSelection selection = new LogSelection();
 
   @Parameters(
@@ -44,10 +41,6 @@ public final class LogsCommand implements Callable<Integer> {
       paramLabel = "PATTERN",
       description = "Print only lines that match this regular expression.")
   private @Nullable Pattern pattern;
-
-  public LogsCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -12,12 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.QuitKey;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -32,14 +31,8 @@ import toystore.toyctl.cluster.status.StatusReport;
       "On a terminal, the values are updated every second until you press q. Otherwise the"
           + " command prints one measurement of a second."
     })
-public final class TopCommand implements Callable<Integer> {
+public final class TopCommand extends ToyctlCommand {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-  private final CommandContext context;
-
-  public TopCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** What is known about a process at one moment. */
   private record Sample(long nanos, @Nullable Duration cpu, @Nullable Long orders) {}

@@ -3,13 +3,12 @@ package toystore.toyctl.cli.diagnosis;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import toystore.runtime.notes.Rescues;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
@@ -19,12 +18,7 @@ import toystore.toyctl.cluster.verify.VerifyReport;
     description =
         "Compares the orders of all replicas row by row at one log index, and compares the stock"
             + " with the orders.")
-public final class VerifyCommand implements Callable<Integer> {
-  private final CommandContext context;
-
-  public VerifyCommand(CommandContext context) {
-    this.context = context;
-  }
+public final class VerifyCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {

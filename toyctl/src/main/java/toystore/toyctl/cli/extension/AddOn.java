@@ -23,10 +23,10 @@ public interface AddOn {
     return ServiceLoader.load(AddOn.class).stream().map(ServiceLoader.Provider::get).toList();
   }
 
-  List<ListedCommand> commands(CommandContext context);
+  List<ListedCommand> commands();
 
-  /** Further subcommands for a command of the core, such as {@code order}. */
-  default List<Object> subcommands(CommandContext context, String command) {
+  /** Subcommands for a command that several modules share, such as {@code order}. */
+  default List<Class<?>> subcommands(String command) {
     return List.of();
   }
 

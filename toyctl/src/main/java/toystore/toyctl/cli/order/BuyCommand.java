@@ -2,7 +2,6 @@ package toystore.toyctl.cli.order;
 
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,16 +9,14 @@ import picocli.CommandLine.Parameters;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
 /** {@code toyctl buy NAME QUANTITY} */
 @Command(
     name = "buy",
     description = "Buys a product exactly once, with retries, and prints the order number.")
-public final class BuyCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class BuyCommand extends ToyctlCommand {
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product, such as Tux.")
   private String name = "";
 
@@ -29,10 +26,6 @@ public final class BuyCommand implements Callable<Integer> {
   @Mixin private final CustomerOption customer = new CustomerOption();
 
   @Mixin private final KeyOption key = new KeyOption();
-
-  public BuyCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   record Bought(

@@ -8,7 +8,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +21,7 @@ import toystore.protocol.api.Restore;
 import toystore.runtime.logs.LogTime;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -80,9 +80,7 @@ public final class OrderCommand {
 
   /** {@code toyctl order get NUMBER} */
   @Command(name = "get", description = "Shows one order.")
-  public static final class GetCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class GetCommand extends ToyctlCommand {
     @Parameters(
         paramLabel = "NUMBER",
         description = "Number of the order; the first order has number 0.")
@@ -92,10 +90,6 @@ public final class OrderCommand {
         names = "--cancellations",
         description = "List its cancellations and refunds instead, with their tickets and amounts.")
     private boolean cancellations;
-
-    public GetCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -145,17 +139,11 @@ public final class OrderCommand {
         "Shows which replica placed the order, its log entry, what became of the stock that was"
             + " held for it, and when each replica got the order."
       })
-  public static final class WhyCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class WhyCommand extends ToyctlCommand {
     @Parameters(
         paramLabel = "NUMBER",
         description = "Number of the order; the first order has number 0.")
     private long number;
-
-    public WhyCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -191,9 +179,7 @@ public final class OrderCommand {
 
   /** {@code toyctl order list} */
   @Command(name = "list", description = "Lists orders by number.")
-  public static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ListCommand extends ToyctlCommand {
     @Option(
         names = "--after",
         paramLabel = "NUMBER",
@@ -217,10 +203,6 @@ public final class OrderCommand {
     private @Nullable String replica;
 
     @Mixin private final WatchOption watch = new WatchOption();
-
-    public ListCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws Exception {

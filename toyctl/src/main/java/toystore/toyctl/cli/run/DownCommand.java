@@ -8,12 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.client.Deadline;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -26,9 +25,7 @@ import toystore.toyctl.cluster.process.StopResult;
 @Command(
     name = "down",
     description = "Stops all nodes on this host, the supervisor, Prometheus and Grafana.")
-public final class DownCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class DownCommand extends ToyctlCommand {
   @Option(
       names = "--wipe",
       description =
@@ -43,10 +40,6 @@ public final class DownCommand implements Callable<Integer> {
       description =
           "Kill the nodes if they cannot be stopped within --timeout. No acknowledged change is lost.")
   private boolean force;
-
-  public DownCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   record Down(List<String> stopped, boolean wiped) {}

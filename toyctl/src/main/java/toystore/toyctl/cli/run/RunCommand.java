@@ -5,7 +5,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -13,8 +12,8 @@ import toystore.client.Deadline;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.logs.LogLine;
@@ -30,10 +29,8 @@ import toystore.toyctl.cluster.process.Cluster;
       "Run each node in a terminal of its own, in any order. If this command is killed, its node"
           + " crashes."
     })
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends ToyctlCommand {
   private static final Duration POLL = Duration.ofMillis(100);
-
-  private final CommandContext context;
 
   @Parameters(
       paramLabel = "NODE",
@@ -44,10 +41,6 @@ public final class RunCommand implements Callable<Integer> {
   @Mixin private final FirstProducts products = new FirstProducts();
 
   private boolean isFirstLine = true;
-
-  public RunCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

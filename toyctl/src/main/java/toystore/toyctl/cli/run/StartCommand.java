@@ -3,16 +3,15 @@ package toystore.toyctl.cli.run;
 import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.process.Cluster;
@@ -26,9 +25,7 @@ import toystore.toyctl.cluster.process.ReadyNode;
       "If a node only waits for nodes of this host that nobody has started, the command names them"
           + " and succeeds."
     })
-public final class StartCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class StartCommand extends ToyctlCommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "NODE",
@@ -39,10 +36,6 @@ public final class StartCommand implements Callable<Integer> {
   @Mixin private final HostOption host = new HostOption();
 
   @Mixin private final WaitOption wait = new WaitOption("the nodes are ready", 60);
-
-  public StartCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   public record Nodes(List<ReadyNode> nodes) {

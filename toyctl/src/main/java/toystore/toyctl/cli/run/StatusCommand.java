@@ -3,12 +3,11 @@ package toystore.toyctl.cli.run;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cluster.process.EarlierBuild;
@@ -21,14 +20,8 @@ import toystore.toyctl.cluster.status.StatusReport;
     name = "status",
     description =
         "Says whether people can buy, also in the exit code, and shows the state of every node.")
-public final class StatusCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class StatusCommand extends ToyctlCommand {
   @Mixin private final WatchOption watch = new WatchOption();
-
-  public StatusCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws Exception {

@@ -4,7 +4,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,18 +11,16 @@ import picocli.CommandLine.Parameters;
 import toystore.client.Deadline;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.StopResult;
 
 /** {@code toyctl stop [NODE…]} */
 @Command(name = "stop", description = "Stops all nodes of this host, or only the named ones.")
-public final class StopCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class StopCommand extends ToyctlCommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "NODE",
@@ -37,10 +34,6 @@ public final class StopCommand implements Callable<Integer> {
       names = "--kill",
       description = "Kill the named nodes immediately with SIGKILL, like a crash.")
   private boolean kill;
-
-  public StopCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   record StoppedNodes(List<String> stopped, List<String> wereNotRunning) {}

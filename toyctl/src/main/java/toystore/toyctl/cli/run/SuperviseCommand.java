@@ -7,7 +7,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,8 +14,8 @@ import toystore.runtime.logs.LogTime;
 import toystore.runtime.logs.OutputRotation;
 import toystore.settings.LogFileSettings;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.process.Supervisor;
@@ -26,9 +25,7 @@ import toystore.toyctl.cluster.process.Supervisor;
  * restarts crashed nodes.
  */
 @Command(name = "supervise", hidden = true, description = "Restarts crashed nodes of this host.")
-public final class SuperviseCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class SuperviseCommand extends ToyctlCommand {
   @Mixin private final CatalogOption catalog = new CatalogOption();
 
   @Option(names = "--start", description = "First start the nodes of this host.")
@@ -38,10 +35,6 @@ public final class SuperviseCommand implements Callable<Integer> {
   private boolean service;
 
   @Mixin private final HostOption host = new HostOption();
-
-  public SuperviseCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

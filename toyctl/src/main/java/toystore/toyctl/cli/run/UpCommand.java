@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +24,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.training.AotCacheTraining;
@@ -42,9 +42,7 @@ import toystore.toyctl.cluster.status.MonitoringService;
     description =
         "Starts all nodes of this host that are not running, and waits until the store accepts"
             + " purchases.")
-public final class UpCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class UpCommand extends ToyctlCommand {
   @Mixin private final HostOption host = new HostOption();
 
   @Mixin private final FirstProducts firstProducts = new FirstProducts();
@@ -76,10 +74,6 @@ public final class UpCommand implements Callable<Integer> {
           "Do not create the start-up caches of a store on several hosts or with the engine ratis,"
               + " which takes a minute or two once. Without them, the nodes start more slowly.")
   private boolean skipCache;
-
-  public UpCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   record Up(

@@ -5,6 +5,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
@@ -36,6 +37,9 @@ final class CheckedExecution implements IExecutionStrategy {
     } catch (ToyctlException e) {
       context.output().error(e);
       return e.exitCode();
+    }
+    if (last.commandSpec().userObject() instanceof ToyctlCommand command) {
+      command.setContext(context);
     }
     context.output().startProgress(last.commandSpec().qualifiedName());
     try {

@@ -1,17 +1,14 @@
 package toystore.toyctl.cli.usage;
 
 import java.util.Comparator;
-import java.util.function.Supplier;
 
 /**
  * A command of {@code toyctl}, before it is set up.
  *
  * @param summary the line that the help of {@code toyctl} shows, or an empty text for none
- * @param command creates an annotated object or a {@code CommandLine}. Do not use a reference to a
- *     constructor of a Picocli class. Their class files have an old version, and JDK 25 crashes
- *     when it writes such a reference to an AOT cache.
+ * @param type the class with the annotations of Picocli
  */
-public record ListedCommand(Task task, String name, String summary, Supplier<Object> command) {
+public record ListedCommand(Task task, String name, String summary, Class<?> type) {
   /** The order of the help, in which the commands of the core and of add-ons alternate. */
   public static final Comparator<ListedCommand> ORDER =
       Comparator.comparing(ListedCommand::task).thenComparingInt(ListedCommand::position);
@@ -45,8 +42,8 @@ public record ListedCommand(Task task, String name, String summary, Supplier<Obj
       this.heading = heading;
     }
 
-    public ListedCommand command(String name, String summary, Supplier<Object> command) {
-      return new ListedCommand(this, name, summary, command);
+    public ListedCommand command(String name, String summary, Class<?> type) {
+      return new ListedCommand(this, name, summary, type);
     }
   }
 }

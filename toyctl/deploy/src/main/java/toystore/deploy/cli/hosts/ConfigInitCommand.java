@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +17,7 @@ import toystore.settings.EngineChange;
 import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -33,13 +32,11 @@ import toystore.toyctl.cluster.doctor.ProxyChecks;
       "With --hosts, each host gets an order replica, a catalog replica and a front end, and all"
           + " hosts use the same file."
     })
-public final class ConfigInitCommand implements Callable<Integer> {
+public final class ConfigInitCommand extends ToyctlCommand {
   /** More catalog replicas than this number are not possible. */
   private static final int MAX_CATALOG_REPLICAS = 3;
 
   private static final int MAX_HOSTS = 7;
-
-  private final CommandContext context;
 
   @Parameters(
       arity = "0..1",
@@ -94,10 +91,6 @@ public final class ConfigInitCommand implements Callable<Integer> {
           "Whether sold-out products refill themselves (default: auto, but never with"
               + " --one-server). A real sale needs never.")
   private @Nullable Restock restock;
-
-  public ConfigInitCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   record NewSettings(String file, List<String> nodes) {}

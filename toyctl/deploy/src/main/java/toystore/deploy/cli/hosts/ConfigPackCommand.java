@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ import toystore.settings.RecordedSettings;
 import toystore.settings.RememberedSettings;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
@@ -40,13 +39,11 @@ import toystore.toyctl.cluster.process.NodePorts;
       "Writes toystore-HOST.tar with the programs, the settings and only the keys of that host.",
       "There, 'tar -xf FILE -C /' puts them at the same paths as here."
     })
-public final class ConfigPackCommand implements Callable<Integer> {
+public final class ConfigPackCommand extends ToyctlCommand {
   /** The files in config/ that the distribution brings. The user's own ones may have secrets. */
   private static final Pattern SHIPPED =
       Pattern.compile(
           "toystore[.]yaml|catalog[.]csv|logging.*[.]properties|prometheus-rules.*|Caddyfile|nginx[.]conf|profiles/.*");
-
-  private final CommandContext context;
 
   @Parameters(
       arity = "0..*",
@@ -75,10 +72,6 @@ public final class ConfigPackCommand implements Callable<Integer> {
       names = "--joins",
       description = "HOST is new, and will join the store with 'toyctl member join'.")
   private boolean joins;
-
-  public ConfigPackCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output for one host. */
   record Packed(String host, List<String> nodes, String file) {}

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,6 +23,7 @@ import toystore.settings.RememberedSettings;
 import toystore.settings.SecuritySettings;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.LocalPath;
 import toystore.toyctl.cluster.ShellWord;
@@ -36,7 +36,8 @@ import toystore.toyctl.cluster.doctor.ProxyChecks;
 @Command(
     name = "service",
     description = "Lets systemd run the nodes of this host.",
-    synopsisSubcommandLabel = "(install | uninstall)")
+    synopsisSubcommandLabel = "(install | uninstall)",
+    subcommands = {ServiceCommand.InstallCommand.class, ServiceCommand.UninstallCommand.class})
 public final class ServiceCommand {
   /** The directory of the unit file. */
   static final class UnitDirectory {
@@ -103,9 +104,7 @@ public final class ServiceCommand {
         "On the host with ca-key.pem, a timer renews the certificates every week.",
         "The options --data and --config select the store."
       })
-  public static final class InstallCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class InstallCommand extends ToyctlCommand {
     @Option(
         names = "--user",
         paramLabel = "NAME",
@@ -134,10 +133,6 @@ public final class ServiceCommand {
     private @Nullable Path credentials;
 
     @Mixin private final UnitDirectory unit = new UnitDirectory();
-
-    public InstallCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -354,14 +349,8 @@ public final class ServiceCommand {
   @Command(
       name = "uninstall",
       description = "Deletes the unit files. The data of the store remain.")
-  public static final class UninstallCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class UninstallCommand extends ToyctlCommand {
     @Mixin private final UnitDirectory unit = new UnitDirectory();
-
-    public UninstallCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException {

@@ -6,7 +6,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +17,7 @@ import toystore.settings.RecordedSettings;
 import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
@@ -29,7 +28,8 @@ import toystore.toyctl.cluster.process.NodePorts;
 @Command(
     name = "engine",
     description = "Changes the engine that replicates the data of a store.",
-    synopsisSubcommandLabel = "convert")
+    synopsisSubcommandLabel = "convert",
+    subcommands = {EngineCommand.ConvertCommand.class})
 public final class EngineCommand {
   /** {@code toyctl engine convert} */
   @Command(
@@ -40,9 +40,7 @@ public final class EngineCommand {
             + " command is interrupted, run it again: nodes do not start before the change is"
             + " complete. To go back, convert the store to its previous engine."
       })
-  public static final class ConvertCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ConvertCommand extends ToyctlCommand {
     @Option(
         names = "--to",
         paramLabel = "builtin|ratis",
@@ -59,10 +57,6 @@ public final class EngineCommand {
             "Do not compare the replicas. Required if the store has several hosts: run 'toyctl"
                 + " verify', stop the store on all hosts, then run this command on each host.")
     private boolean skipVerify;
-
-    public ConvertCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** The JSON output. */
     record Converted(String from, String to, boolean changed, List<String> replicas) {}

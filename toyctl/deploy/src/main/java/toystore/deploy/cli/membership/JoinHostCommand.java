@@ -1,14 +1,13 @@
 package toystore.deploy.cli.membership;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import toystore.deploy.change.ReplacementPlan;
 import toystore.settings.Role;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -23,17 +22,11 @@ import toystore.toyctl.cluster.ShellWord;
           + " be ready.",
       "'toyctl config pack HOST --joins' writes the files that the host needs."
     })
-public final class JoinHostCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class JoinHostCommand extends ToyctlCommand {
   @Parameters(paramLabel = "HOST", description = "The address or name of this host.")
   private String host = "";
 
   @Mixin private final WaitOption wait = new WaitOption("all new nodes are ready", 600);
-
-  public JoinHostCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -2,15 +2,14 @@ package toystore.deploy.cli.membership;
 
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import toystore.deploy.change.LeadershipChange;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 
@@ -18,7 +17,8 @@ import toystore.toyctl.cluster.ExitCode;
 @Command(
     name = "leader",
     description = "Changes the leader of a group of replicas.",
-    synopsisSubcommandLabel = "transfer")
+    synopsisSubcommandLabel = "transfer",
+    subcommands = {LeaderCommand.TransferCommand.class})
 public final class LeaderCommand {
   /** {@code toyctl leader transfer NODE} */
   @Command(
@@ -29,9 +29,7 @@ public final class LeaderCommand {
             + " the next transfer. To return to the normal order, transfer leadership to the"
             + " replica with the highest number."
       })
-  public static final class TransferCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class TransferCommand extends ToyctlCommand {
     @Parameters(
         paramLabel = "NODE",
         completionCandidates = NodeNameCandidates.Replicas.class,
@@ -39,10 +37,6 @@ public final class LeaderCommand {
     private String node = "";
 
     @Mixin private final WaitOption wait = new WaitOption("the replica leads", 30);
-
-    public TransferCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** The JSON output. */
     record Transferred(String leader, boolean changed) {}

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,6 +23,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -40,7 +40,14 @@ import toystore.toyctl.cluster.process.NodePorts;
       "Lists, adds or removes replicas, or adds or replaces a host, while clients use the store.",
       "If a command is interrupted, run it again."
     },
-    synopsisSubcommandLabel = "(list | add | remove | join | replace)")
+    synopsisSubcommandLabel = "(list | add | remove | join | replace)",
+    subcommands = {
+      MemberCommand.ListCommand.class,
+      MemberCommand.AddCommand.class,
+      MemberCommand.RemoveCommand.class,
+      JoinHostCommand.class,
+      ReplaceHostCommand.class
+    })
 public final class MemberCommand {
 
   /** The JSON output after a change. */
@@ -118,15 +125,9 @@ public final class MemberCommand {
 
   /** {@code toyctl member list} */
   @Command(name = "list", description = "Lists the order replicas.")
-  public static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ListCommand extends ToyctlCommand {
     @Option(names = "--catalog", description = "List the catalog replicas instead.")
     private boolean catalog;
-
-    public ListCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -163,19 +164,13 @@ public final class MemberCommand {
             + " this command on each host, and last on the host of the new replica. For a catalog"
             + " replica, both steps are needed only on its own host."
       })
-  public static final class AddCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class AddCommand extends ToyctlCommand {
     @Parameters(
         paramLabel = "NODE",
         description = "Name of the new replica: order- or catalog- and its id, such as order-4.")
     private String name = "";
 
     @Mixin private final WaitOption wait = new WaitOption("the replica has caught up", 300);
-
-    public AddCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -319,9 +314,7 @@ public final class MemberCommand {
             + " the host of the replica. One host is enough for a catalog replica, and for a replica"
             + " that 'member replace' has added."
       })
-  public static final class RemoveCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class RemoveCommand extends ToyctlCommand {
     @Parameters(
         paramLabel = "NODE",
         completionCandidates = NodeNameCandidates.Replicas.class,
@@ -329,10 +322,6 @@ public final class MemberCommand {
     private String name = "";
 
     @Mixin private final WaitOption wait = new WaitOption("the replica is removed and stopped", 60);
-
-    public RemoveCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {

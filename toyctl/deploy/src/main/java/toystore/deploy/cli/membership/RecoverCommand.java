@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,7 +25,7 @@ import toystore.settings.NodeChanges;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -44,18 +43,12 @@ import toystore.toyctl.cluster.process.NodePorts;
       "It keeps all orders, checkouts and cancellations that this host has, corrects the stock, starts the nodes, and verifies the store. What only the other hosts had is lost, and they can never return with their data. If the command is interrupted, run it again.",
       "Afterwards, 'toyctl member replace' adds hosts."
     })
-public final class RecoverCommand implements Callable<Integer> {
+public final class RecoverCommand extends ToyctlCommand {
   private static final Duration START_TIME = Duration.ofMinutes(10);
   private static final String WITHOUT_QUESTION = "toyctl recover --yes";
 
-  private final CommandContext context;
-
   @Option(names = "--yes", description = "Do not ask first.")
   private boolean yes;
-
-  public RecoverCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /**
    * The JSON output.

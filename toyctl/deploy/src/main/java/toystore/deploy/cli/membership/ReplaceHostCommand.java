@@ -1,12 +1,11 @@
 package toystore.deploy.cli.membership;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import toystore.deploy.change.ReplacementPlan;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -21,9 +20,7 @@ import toystore.toyctl.cluster.ShellWord;
           + " their replicas must be ready.",
       "'toyctl config pack NEW --replaces OLD' writes the files that the new host needs."
     })
-public final class ReplaceHostCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class ReplaceHostCommand extends ToyctlCommand {
   @Parameters(
       index = "0",
       paramLabel = "OLD",
@@ -34,10 +31,6 @@ public final class ReplaceHostCommand implements Callable<Integer> {
   private String newHost = "";
 
   @Mixin private final WaitOption wait = new WaitOption("all new nodes are ready", 600);
-
-  public ReplaceHostCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

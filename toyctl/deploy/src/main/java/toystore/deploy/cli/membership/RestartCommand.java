@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,8 +16,8 @@ import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.cluster.ReleaseCheck;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cli.run.StartCommand;
 import toystore.toyctl.cluster.ExitCode;
@@ -36,10 +35,8 @@ import toystore.toyctl.cluster.process.ReadyNode;
           + " each node catches up before the next one stops. If a node does not come back, the"
           + " command stops, and the other nodes continue to run."
     })
-public final class RestartCommand implements Callable<Integer> {
+public final class RestartCommand extends ToyctlCommand {
   private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
-
-  private final CommandContext context;
 
   @Parameters(
       arity = "0..*",
@@ -55,10 +52,6 @@ public final class RestartCommand implements Callable<Integer> {
   private boolean rolling;
 
   @Mixin private final WaitOption wait = new WaitOption("each node is ready", 60);
-
-  public RestartCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -8,7 +8,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,6 +19,7 @@ import toystore.runtime.authority.CertificateAuthority;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
@@ -32,7 +32,13 @@ import toystore.toyctl.cluster.ToyctlException;
       "Issues the certificates of a store.",
       "The setting security.certificates contains the directory of the certificates."
     },
-    synopsisSubcommandLabel = "(init | issue | renew | replace-authority)")
+    synopsisSubcommandLabel = "(init | issue | renew | replace-authority)",
+    subcommands = {
+      CertsCommand.InitCommand.class,
+      CertsCommand.IssueCommand.class,
+      CertsCommand.RenewCommand.class,
+      ReplaceAuthorityCommand.class
+    })
 public final class CertsCommand {
   private static final String INIT = "toyctl certs init";
   private static final String REPLACE =
@@ -165,14 +171,8 @@ public final class CertsCommand {
         "'toyctl config pack' gives the other hosts their files. Keep ca-key.pem safe: whoever has"
             + " this file can issue certificates."
       })
-  public static final class InitCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class InitCommand extends ToyctlCommand {
     @Mixin private final Validity validity = new Validity();
-
-    public InitCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -201,9 +201,7 @@ public final class CertsCommand {
         "Issues new certificates to nodes, operators or monitoring programs.",
         "A running node uses its new certificate within seconds."
       })
-  public static final class IssueCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class IssueCommand extends ToyctlCommand {
     @Parameters(
         paramLabel = "NAME",
         arity = "1..*",
@@ -228,10 +226,6 @@ public final class CertsCommand {
     private List<String> hosts = List.of();
 
     @Mixin private final Validity validity = new Validity();
-
-    public IssueCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -295,9 +289,7 @@ public final class CertsCommand {
         "Running nodes use their new certificates within seconds. Copy the files to the other hosts"
             + " of the store."
       })
-  public static final class RenewCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class RenewCommand extends ToyctlCommand {
     @Parameters(
         paramLabel = "NAME",
         arity = "0..*",
@@ -305,10 +297,6 @@ public final class CertsCommand {
     private List<String> names = List.of();
 
     @Mixin private final Validity validity = new Validity();
-
-    public RenewCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.db.log.tls.CertificateFiles;
@@ -16,7 +15,7 @@ import toystore.runtime.authority.CertificateSummary;
 import toystore.runtime.cluster.NodeSettings;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.status.StatusReader;
@@ -28,15 +27,9 @@ import toystore.toyctl.cluster.status.StatusReader;
       "Creates a new certificate authority, after a key was lost or stolen. The store keeps running.",
       "Then copy ca.pem to all hosts and clients, renew all certificates, and use --finish."
     })
-public final class ReplaceAuthorityCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class ReplaceAuthorityCommand extends ToyctlCommand {
   @Option(names = "--finish", description = "Stop trusting earlier authorities.")
   private boolean finish;
-
-  public ReplaceAuthorityCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** The JSON output. */
   record Authorities(String file, boolean finished) {}

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,8 +13,8 @@ import picocli.CommandLine.Parameters;
 import toystore.protocol.token.StoredToken;
 import toystore.runtime.authority.AccessToken;
 import toystore.runtime.authority.TokenRole;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
@@ -28,7 +27,13 @@ import toystore.toyctl.cluster.ToyctlException;
       "The order log contains their hashes, so you can run these commands on any host. All front"
           + " ends follow a change within two seconds."
     },
-    synopsisSubcommandLabel = "(create | list | replace | revoke)")
+    synopsisSubcommandLabel = "(create | list | replace | revoke)",
+    subcommands = {
+      TokenCommand.CreateCommand.class,
+      TokenCommand.ListCommand.class,
+      TokenCommand.ReplaceCommand.class,
+      TokenCommand.RevokeCommand.class
+    })
 public final class TokenCommand {
   /** The JSON output for a new token. */
   record Created(String name, String role, String secret) {}
@@ -41,9 +46,7 @@ public final class TokenCommand {
         "Clients send the secret in the header 'Authorization: Bearer SECRET'. Browsers ask for a"
             + " user name, which can be anything, and for a password, which is the secret."
       })
-  public static final class CreateCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class CreateCommand extends ToyctlCommand {
     @Parameters(paramLabel = "NAME", description = "A name by which you can revoke the token.")
     private String name = "";
 
@@ -56,10 +59,6 @@ public final class TokenCommand {
                 + " see who has bought, or also operate the"
                 + " store. The role door may only admit tickets and read products; sell may do that too.")
     private TokenRole role = TokenRole.READ;
-
-    public CreateCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -84,9 +83,7 @@ public final class TokenCommand {
         "Gives an access token a new secret, and prints it.",
         "The client keeps its name, its role and its idempotency keys."
       })
-  public static final class ReplaceCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ReplaceCommand extends ToyctlCommand {
     @Parameters(paramLabel = "NAME", description = "The name of the token.")
     private String name = "";
 
@@ -96,10 +93,6 @@ public final class TokenCommand {
         converter = DurationConverter.class,
         description = "How long the old secret stays valid, for example 0s or 30m. Default: 1h.")
     private Duration overlap = Duration.ofHours(1);
-
-    public ReplaceCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -120,12 +113,7 @@ public final class TokenCommand {
 
   /** {@code toyctl token list} */
   @Command(name = "list", description = "Lists the access tokens, without their secrets.")
-  public static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
-    public ListCommand(CommandContext context) {
-      this.context = context;
-    }
+  public static final class ListCommand extends ToyctlCommand {
 
     /**
      * The JSON output for one token.
@@ -170,15 +158,9 @@ public final class TokenCommand {
         "Makes an access token invalid, with all its secrets.",
         "Waits until no front end accepts the token. One that is cut off stops after ten seconds."
       })
-  public static final class RevokeCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class RevokeCommand extends ToyctlCommand {
     @Parameters(paramLabel = "NAME", description = "The name of the token.")
     private String name = "";
-
-    public RevokeCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** The JSON output. */
     record Revoked(String name) {}

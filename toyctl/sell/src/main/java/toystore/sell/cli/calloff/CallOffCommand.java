@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,9 +23,9 @@ import toystore.protocol.api.ProductName;
 import toystore.sell.cli.checkout.AmountGuard;
 import toystore.sell.cli.setup.PoolReader;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -43,10 +42,9 @@ import toystore.toyctl.cluster.ToyctlException;
           + " are refused, and a reservation is released with all its lines.",
       "Anybody can repeat the command, or continue in the box office. No order is refunded twice."
     })
-public final class CallOffCommand implements Callable<Integer> {
+public final class CallOffCommand extends ToyctlCommand {
   private static final String REPEAT = "repeat the command, which refunds no order twice";
 
-  private final CommandContext context;
   private final Set<String> warned = new HashSet<>();
 
   /** Whether an earlier attempt has ended the call-off. */
@@ -62,10 +60,6 @@ public final class CallOffCommand implements Callable<Integer> {
 
   @Option(names = "--yes", description = "Do not ask first.")
   private boolean yes;
-
-  public CallOffCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

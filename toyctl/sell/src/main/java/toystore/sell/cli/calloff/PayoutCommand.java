@@ -1,6 +1,5 @@
 package toystore.sell.cli.calloff;
 
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -9,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.protocol.api.Payout;
 import toystore.sell.cli.checkout.ProofOption;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -21,9 +20,7 @@ import toystore.toyctl.cluster.TextTable;
       "Shows what staff owe for an order after a refund, or records that they paid it.",
       "It also works for an archived order."
     })
-public final class PayoutCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class PayoutCommand extends ToyctlCommand {
   @Parameters(paramLabel = "NUMBER", description = "Number of the order.")
   private long number;
 
@@ -35,10 +32,6 @@ public final class PayoutCommand implements Callable<Integer> {
 
   @Mixin private final KeyOption key = new KeyOption();
   @Mixin private final ProofOption proof = new ProofOption();
-
-  public PayoutCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -2,7 +2,6 @@ package toystore.sell.cli.checkout;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,7 +11,7 @@ import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Payout;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.RefundRequest;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cli.order.RefundText;
 import toystore.toyctl.cluster.ExitCode;
@@ -28,9 +27,7 @@ import toystore.toyctl.cluster.origin.OrderOrigin;
       "For example, '41 2 --units 1,3 --restock' cancels two chosen tickets of order 41, and"
           + " '41 0 --amount 20' refunds 20.00 and leaves all tickets valid."
     })
-public final class CancelCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class CancelCommand extends ToyctlCommand {
   @Parameters(index = "0", paramLabel = "NUMBER", description = "Number of the order.")
   private long number;
 
@@ -91,10 +88,6 @@ public final class CancelCommand implements Callable<Integer> {
 
   @Mixin private final KeyOption key = new KeyOption();
   @Mixin private final ProofOption proof = new ProofOption();
-
-  public CancelCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

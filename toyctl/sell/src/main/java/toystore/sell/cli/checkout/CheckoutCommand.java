@@ -4,9 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,6 +17,7 @@ import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.InputLimits;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.CustomerOption;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
@@ -30,21 +29,17 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "checkout",
     description = "Reserves baskets, and confirms or releases them.",
-    synopsisSubcommandLabel = "(create | get | list | confirm | release | extend)")
+    synopsisSubcommandLabel = "(create | get | list | confirm | release | extend)",
+    subcommands = {
+      CheckoutCommand.CreateCommand.class,
+      CheckoutCommand.GetCommand.class,
+      CheckoutCommand.ListCommand.class,
+      CheckoutCommand.ConfirmCommand.class,
+      CheckoutCommand.ReleaseCommand.class,
+      CheckoutCommand.ExtendCommand.class
+    })
 public final class CheckoutCommand {
   private static final String REPEAT = "repeat the command";
-
-  private CheckoutCommand() {}
-
-  public static CommandLine withSubcommands(CommandContext context) {
-    return new CommandLine(new CheckoutCommand())
-        .addSubcommand(new CreateCommand(context))
-        .addSubcommand(new GetCommand(context))
-        .addSubcommand(new ListCommand(context))
-        .addSubcommand(new ConfirmCommand(context))
-        .addSubcommand(new ReleaseCommand(context))
-        .addSubcommand(new ExtendCommand(context));
-  }
 
   private static int show(
       CommandContext context,
@@ -116,9 +111,7 @@ public final class CheckoutCommand {
   @Command(
       name = "create",
       description = "Reserves all lines of a basket, or none. With --quiet, prints only the id.")
-  static final class CreateCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class CreateCommand extends ToyctlCommand {
     @Parameters(
         arity = "2..*",
         paramLabel = "NAME QUANTITY ...",
@@ -165,10 +158,6 @@ public final class CheckoutCommand {
 
     @Mixin private final KeyOption key = new KeyOption();
 
-    CreateCommand(CommandContext context) {
-      this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
       Basket basket =
@@ -186,15 +175,9 @@ public final class CheckoutCommand {
   }
 
   /** A command about one checkout. */
-  abstract static class WithId implements Callable<Integer> {
-    final CommandContext context;
-
+  abstract static class WithId extends ToyctlCommand {
     @Parameters(index = "0", paramLabel = "ID", description = "Id of the checkout.")
     String id = "";
-
-    WithId(CommandContext context) {
-      this.context = context;
-    }
   }
 
   /** {@code toyctl checkout get ID} */
@@ -207,10 +190,6 @@ public final class CheckoutCommand {
         description =
             "Wait this long for the turn of a waiting checkout, and fail unless it is then reserved or confirmed.")
     private @Nullable Duration longest;
-
-    GetCommand(CommandContext context) {
-      super(context);
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -254,10 +233,6 @@ public final class CheckoutCommand {
             "With retry, an expired checkout takes its units again if it can (default: refuse).")
     private IfExpired ifExpired = IfExpired.REFUSE;
 
-    ConfirmCommand(CommandContext context) {
-      super(context);
-    }
-
     @Override
     public Integer call() throws InterruptedException {
       return show(context, REPEAT, sales -> sales.confirm(id, ifExpired == IfExpired.RETRY));
@@ -270,9 +245,6 @@ public final class CheckoutCommand {
       description =
           "Ends a reservation, so that others can buy its units, or gives up a place in a queue.")
   static final class ReleaseCommand extends WithId {
-    ReleaseCommand(CommandContext context) {
-      super(context);
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -292,10 +264,6 @@ public final class CheckoutCommand {
 
     @Mixin private final KeyOption key = new KeyOption();
 
-    ExtendCommand(CommandContext context) {
-      super(context);
-    }
-
     @Override
     public Integer call() throws InterruptedException {
       return show(context, key.howToRepeat(), sales -> sales.extend(id, seconds, key.value()));
@@ -307,9 +275,7 @@ public final class CheckoutCommand {
       name = "list",
       description =
           "Lists the checkouts of a customer or reference, or else all reserved ones, oldest first.")
-  static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class ListCommand extends ToyctlCommand {
     @Option(names = "--customer", paramLabel = "TEXT", description = "Only those of this customer.")
     private @Nullable String customer;
 
@@ -339,10 +305,6 @@ public final class CheckoutCommand {
         names = "--full",
         description = "Include those that have not had their turn in the formats for programs too.")
     private boolean full;
-
-    ListCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {

@@ -3,7 +3,6 @@ package toystore.sell.cli.checkout;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.protocol.api.Exchange;
 import toystore.protocol.api.ExchangeRequest;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
 
@@ -23,9 +22,7 @@ import toystore.toyctl.cluster.ExitCode;
       "For example, '41 Adult 1 --units 2 --paid-by cash' gives an Adult for the second ticket of"
           + " order 41, and says what to collect or return."
     })
-public final class ExchangeCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class ExchangeCommand extends ToyctlCommand {
   @Parameters(index = "0", paramLabel = "NUMBER", description = "Number of the order.")
   private long number;
 
@@ -64,10 +61,6 @@ public final class ExchangeCommand implements Callable<Integer> {
 
   @Mixin private final KeyOption key = new KeyOption();
   @Mixin private final ProofOption proof = new ProofOption();
-
-  public ExchangeCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

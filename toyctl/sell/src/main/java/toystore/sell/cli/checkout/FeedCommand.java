@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,7 @@ import toystore.client.Sales;
 import toystore.client.StoreException;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.codec.Json;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -24,10 +23,8 @@ import toystore.toyctl.cluster.TextTable;
     name = "feed",
     description =
         "Prints every change of checkouts and orders, oldest first. Each line begins with the id of its event.")
-public final class FeedCommand implements Callable<Integer> {
+public final class FeedCommand extends ToyctlCommand {
   private static final Duration PAUSE = Duration.ofMillis(250);
-
-  private final CommandContext context;
 
   @Option(
       names = "--after",
@@ -52,10 +49,6 @@ public final class FeedCommand implements Callable<Integer> {
           "Like --full, with every kind of event: also admissions, replaced tickets, and the amounts"
               + " of refunds.")
   private boolean all;
-
-  public FeedCommand(CommandContext context) {
-    this.context = context;
-  }
 
   /** A line of CSV. The types of events have different fields, so their data is one cell. */
   record Row(String id, String type, String data) {

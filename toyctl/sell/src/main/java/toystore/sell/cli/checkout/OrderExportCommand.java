@@ -3,15 +3,14 @@ package toystore.sell.cli.checkout;
 import static toystore.toyctl.cli.order.OrderCommand.PAGE;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.productfile.CsvForm;
 import toystore.protocol.api.Order;
 import toystore.sell.cli.checkout.ExportedOrders.Row;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.OrderCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ThrowingStoreClient;
@@ -26,9 +25,7 @@ import toystore.toyctl.cluster.ThrowingStoreClient;
       "For the money of each day, use 'toyctl report --bookings'.",
       "The time limit of --timeout applies to each 1000 orders."
     })
-public final class OrderExportCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class OrderExportCommand extends ToyctlCommand {
   @Option(
       names = "--after",
       paramLabel = "NUMBER",
@@ -41,10 +38,6 @@ public final class OrderExportCommand implements Callable<Integer> {
           "Add the price, the time, the checkout, the customer, the reference, the cancelled units,"
               + " how it was paid, the exchanged order, and the revenue, refunded and net amounts.")
   private boolean full;
-
-  public OrderExportCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

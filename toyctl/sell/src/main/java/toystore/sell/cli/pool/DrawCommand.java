@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,8 +23,8 @@ import toystore.sell.cli.setup.PoolReader;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.sell.draw.DrawCheck;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
@@ -39,10 +38,8 @@ import toystore.toyctl.cluster.verify.StockReader;
       "The exit code is 7 if somebody passed a checkout that certainly fitted or stood before a draw, and 4 if the feed does not suffice to tell.",
       "It cannot show that a seed was the first one: whoever controls the store's disks can draw again."
     })
-final class DrawCommand implements Callable<Integer> {
+final class DrawCommand extends ToyctlCommand {
   private static final Duration CATALOG_WAIT = Duration.ofSeconds(4);
-
-  private final CommandContext context;
 
   @Parameters(paramLabel = "NAME", description = "Name of the pool.")
   private String name = "";
@@ -58,10 +55,6 @@ final class DrawCommand implements Callable<Integer> {
       description =
           "List the places in a form that you can publish: each id is replaced by the SHA-256 of SEED:ID.")
   private boolean listsLots;
-
-  DrawCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

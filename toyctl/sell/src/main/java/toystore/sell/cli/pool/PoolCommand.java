@@ -5,9 +5,7 @@ import static toystore.sell.cli.setup.SetupWords.with;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +23,7 @@ import toystore.sell.cli.setup.DescriptionOptions;
 import toystore.sell.cli.setup.PoolReader;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.sell.cli.setup.TimeOptions;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -37,40 +35,20 @@ import toystore.toyctl.cluster.ToyctlException;
     description =
         "Shows and changes pools: stock that products share, such as the places of a hall.",
     synopsisSubcommandLabel =
-        "(list | get | add | set | restock | adjust | count | retire | draw | call-off)")
+        "(list | get | add | set | restock | adjust | count | retire | draw | call-off)",
+    subcommands = {
+      PoolCommand.ListCommand.class,
+      PoolCommand.GetCommand.class,
+      PoolCommand.AddCommand.class,
+      PoolCommand.SetCommand.class,
+      PoolCommand.RestockPoolCommand.class,
+      PoolCommand.AdjustPoolCommand.class,
+      PoolCommand.CountPoolCommand.class,
+      PoolCommand.RetirePoolCommand.class,
+      DrawCommand.class,
+      CallOffCommand.class
+    })
 public final class PoolCommand {
-  private PoolCommand() {}
-
-  public static CommandLine withSubcommands(CommandContext context) {
-    return new CommandLine(new PoolCommand())
-        .addSubcommand(new ListCommand(context))
-        .addSubcommand(new GetCommand(context))
-        .addSubcommand(new AddCommand(context))
-        .addSubcommand(new SetCommand(context))
-        .addSubcommand(
-            forPool(new ProductChangeCommands.RestockCommand(context), "Adds units to a pool."))
-        .addSubcommand(
-            forPool(
-                new StockCommands.AdjustCommand(context),
-                "Corrects the free units of a pool. Never takes reserved or sold units."))
-        .addSubcommand(
-            forPool(
-                new StockCommands.CountCommand(context),
-                "Sets the free units of a pool, unless it has changed since you began to count."))
-        .addSubcommand(
-            forPool(
-                new ProductChangeCommands.RetireCommand(context),
-                "Retires a pool that no product on sale uses. To use it again, add it again."))
-        .addSubcommand(new DrawCommand(context))
-        .addSubcommand(new CallOffCommand(context));
-  }
-
-  private static CommandLine forPool(ChangeCommand command, String description) {
-    command.subject = ChangeCommand.Subject.POOL;
-    CommandLine line = new CommandLine(command);
-    line.getCommandSpec().usageMessage().description(description);
-    return line;
-  }
 
   private static String table(List<Pool> pools) {
     String[] header = {
@@ -114,14 +92,8 @@ public final class PoolCommand {
 
   /** {@code toyctl pool list} */
   @Command(name = "list", description = "Lists all pools, with their units, sale times and queues.")
-  static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class ListCommand extends ToyctlCommand {
     @Mixin private final WatchOption watch = new WatchOption();
-
-    ListCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws Exception {
@@ -137,15 +109,9 @@ public final class PoolCommand {
 
   /** {@code toyctl pool get NAME} */
   @Command(name = "get", description = "Shows one pool.")
-  static final class GetCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class GetCommand extends ToyctlCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the pool.")
     private String name = "";
-
-    GetCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -183,11 +149,6 @@ public final class PoolCommand {
         description = "The most turns in a minute, or 0 for any number.")
     private @Nullable Integer pace;
 
-    WithRules(CommandContext context, Subject subject) {
-      super(context);
-      this.subject = subject;
-    }
-
     Map<String, Object> withLimit(Map<String, Object> fields) {
       return with(fields, "limit", limit);
     }
@@ -217,8 +178,8 @@ public final class PoolCommand {
         description = "Units of the pool, besides those of a retired one.")
     private long quantity;
 
-    AddCommand(CommandContext context) {
-      super(context, Subject.NEW_POOL);
+    AddCommand() {
+      subject = Subject.NEW_POOL;
     }
 
     @Override
@@ -237,8 +198,8 @@ public final class PoolCommand {
       name = "set",
       description = "Sets the limit, sale times, queue, pace or description of a pool.")
   static final class SetCommand extends WithRules {
-    SetCommand(CommandContext context) {
-      super(context, Subject.POOL);
+    SetCommand() {
+      subject = Subject.POOL;
     }
 
     @Override
@@ -248,6 +209,45 @@ public final class PoolCommand {
             ExitCode.USAGE, "pool set", "no option says what to set", "toyctl pool set --help");
       }
       return withLimit(Map.of("action", "set"));
+    }
+  }
+
+  /** {@code toyctl pool restock NAME} */
+  @Command(name = "restock", description = "Adds units to a pool.")
+  static final class RestockPoolCommand extends ProductChangeCommands.RestockCommand {
+    RestockPoolCommand() {
+      subject = Subject.POOL;
+    }
+  }
+
+  /** {@code toyctl pool adjust NAME} */
+  @Command(
+      name = "adjust",
+      description = "Corrects the free units of a pool. Never takes reserved or sold units.")
+  static final class AdjustPoolCommand extends StockCommands.AdjustCommand {
+    AdjustPoolCommand() {
+      subject = Subject.POOL;
+    }
+  }
+
+  /** {@code toyctl pool count NAME} */
+  @Command(
+      name = "count",
+      description =
+          "Sets the free units of a pool, unless it has changed since you began to count.")
+  static final class CountPoolCommand extends StockCommands.CountCommand {
+    CountPoolCommand() {
+      subject = Subject.POOL;
+    }
+  }
+
+  /** {@code toyctl pool retire NAME} */
+  @Command(
+      name = "retire",
+      description = "Retires a pool that no product on sale uses. To use it again, add it again.")
+  static final class RetirePoolCommand extends ProductChangeCommands.RetireCommand {
+    RetirePoolCommand() {
+      subject = Subject.POOL;
     }
   }
 }

@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,8 @@ import toystore.sell.cli.productfile.ImportedNames;
 import toystore.sell.cli.productfile.Unbuyable;
 import toystore.sell.cli.setup.PoolReader;
 import toystore.sell.cli.setup.SetupWords;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
@@ -50,7 +49,7 @@ public final class ProductChangeCommands {
   private ProductChangeCommands() {}
 
   /** A command that makes one change. */
-  public abstract static class ChangeCommand implements Callable<Integer> {
+  public abstract static class ChangeCommand extends ToyctlCommand {
     /** What the name must mean. The API has the same actions for products and pools. */
     public enum Subject {
       PRODUCT,
@@ -58,15 +57,10 @@ public final class ProductChangeCommands {
       NEW_POOL
     }
 
-    private final CommandContext context;
-    public Subject subject = Subject.PRODUCT;
+    protected Subject subject = Subject.PRODUCT;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product or pool.")
     private String name = "";
-
-    public ChangeCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** The fields of the change in the API, without the name. */
     protected abstract Map<String, Object> fields();
@@ -240,10 +234,6 @@ public final class ProductChangeCommands {
 
     @Mixin private final StockCommands.Rules rules = new StockCommands.Rules();
 
-    public AddCommand(CommandContext context) {
-      super(context);
-    }
-
     @Override
     protected Map<String, Object> fields() {
       return rules.addTo(Map.of("action", ADD, PRICE, price, QUANTITY, quantity));
@@ -271,10 +261,6 @@ public final class ProductChangeCommands {
     @Parameters(index = "1", paramLabel = "PRICE", description = "New price, such as 15.99.")
     private BigDecimal price = BigDecimal.ZERO;
 
-    public PriceCommand(CommandContext context) {
-      super(context);
-    }
-
     @Override
     protected Map<String, Object> fields() {
       return Map.of("action", PRICE, PRICE, price);
@@ -283,13 +269,9 @@ public final class ProductChangeCommands {
 
   /** {@code toyctl product restock} */
   @Command(name = "restock", description = "Adds units to the stock of a product.")
-  public static final class RestockCommand extends ChangeCommand {
+  public static class RestockCommand extends ChangeCommand {
     @Parameters(index = "1", paramLabel = "N", description = "Number of additional units.")
     private long quantity;
-
-    public RestockCommand(CommandContext context) {
-      super(context);
-    }
 
     @Override
     protected Map<String, Object> fields() {
@@ -302,10 +284,7 @@ public final class ProductChangeCommands {
       name = "retire",
       description =
           "Ends the sale of a product. Its orders remain. To sell it again, add it again.")
-  public static final class RetireCommand extends ChangeCommand {
-    public RetireCommand(CommandContext context) {
-      super(context);
-    }
+  public static class RetireCommand extends ChangeCommand {
 
     @Override
     protected Map<String, Object> fields() {
@@ -315,11 +294,10 @@ public final class ProductChangeCommands {
 
   /** {@code toyctl product history} */
   @Command(name = "history", description = "Shows who changed which product, oldest change first.")
-  public static final class HistoryCommand implements Callable<Integer> {
+  public static final class HistoryCommand extends ToyctlCommand {
     /** Automatic restocks can make the history larger than memory, so it is printed in parts. */
     private static final int PART = 2_000;
 
-    private final CommandContext context;
     private final List<JsonNode> unprinted = new ArrayList<>();
     private final Set<String> columns = new LinkedHashSet<>();
     private boolean first = true;
@@ -337,10 +315,6 @@ public final class ProductChangeCommands {
         names = "--full",
         description = "Include automatic restocks and pools in the formats for programs too.")
     private boolean full;
-
-    public HistoryCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,8 +17,10 @@ import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.pool.Description;
+import toystore.sell.cli.productfile.ProductFileCommands;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -31,7 +32,21 @@ import toystore.toyctl.cluster.ThrowingStoreClient;
     description = "Shows and changes products.",
     synopsisSubcommandLabel =
         "(list | get | add | price | restock | set | adjust | count | retire"
-            + " | import | export | history)")
+            + " | import | export | history)",
+    subcommands = {
+      ProductCommand.ListCommand.class,
+      ProductCommand.GetCommand.class,
+      ProductChangeCommands.AddCommand.class,
+      ProductChangeCommands.PriceCommand.class,
+      ProductChangeCommands.RestockCommand.class,
+      StockCommands.SetCommand.class,
+      StockCommands.AdjustCommand.class,
+      StockCommands.CountCommand.class,
+      ProductChangeCommands.RetireCommand.class,
+      ProductFileCommands.ImportCommand.class,
+      ProductFileCommands.ExportCommand.class,
+      ProductChangeCommands.HistoryCommand.class
+    })
 public final class ProductCommand {
   /** A store whose catalog is down can still answer from its cache, but has no full view. */
   private static final Duration FULL_VIEW_WAIT = Duration.ofSeconds(3);
@@ -118,17 +133,11 @@ public final class ProductCommand {
       name = "list",
       description =
           "Lists all products. With -o wide, also their reserved units, rules and sale times.")
-  public static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ListCommand extends ToyctlCommand {
     @Mixin private final WatchOption watch = new WatchOption();
 
     @Option(names = "--full", description = FULL)
     private boolean full;
-
-    public ListCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws Exception {
@@ -150,18 +159,12 @@ public final class ProductCommand {
 
   /** {@code toyctl product get NAME} */
   @Command(name = "get", description = "Shows one product.")
-  public static final class GetCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class GetCommand extends ToyctlCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the product, such as Tux.")
     private String name = "";
 
     @Option(names = "--full", description = FULL)
     private boolean full;
-
-    public GetCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** The JSON output. */
     record Versioned(String name, Price price, long quantity, @Nullable Long version) {}

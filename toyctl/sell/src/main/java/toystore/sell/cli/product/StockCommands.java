@@ -18,7 +18,6 @@ import toystore.protocol.pool.SetupChange;
 import toystore.sell.cli.setup.DescriptionOptions;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.sell.cli.setup.TimeOptions;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -104,10 +103,6 @@ public final class StockCommands {
   public static final class SetCommand extends ProductChangeCommands.ChangeCommand {
     @Mixin private final Rules rules = new Rules();
 
-    public SetCommand(CommandContext context) {
-      super(context);
-    }
-
     @Override
     protected Map<String, Object> fields() {
       return rules.addTo(Map.of("action", "set"));
@@ -128,7 +123,7 @@ public final class StockCommands {
   @Command(
       name = "adjust",
       description = "Corrects the stock on hand. Never takes reserved or sold units.")
-  public static final class AdjustCommand extends ProductChangeCommands.ChangeCommand {
+  public static class AdjustCommand extends ProductChangeCommands.ChangeCommand {
     @Parameters(
         index = "1",
         paramLabel = "N",
@@ -136,10 +131,6 @@ public final class StockCommands {
     private long quantity;
 
     @Mixin private final Reason reason = new Reason();
-
-    public AdjustCommand(CommandContext context) {
-      super(context);
-    }
 
     @Override
     protected Map<String, Object> fields() {
@@ -152,7 +143,7 @@ public final class StockCommands {
       name = "count",
       description =
           "Sets the stock on hand, unless the product has changed since you began to count.")
-  public static final class CountCommand extends ProductChangeCommands.ChangeCommand {
+  public static class CountCommand extends ProductChangeCommands.ChangeCommand {
     @Parameters(
         index = "1",
         paramLabel = "N",
@@ -168,10 +159,6 @@ public final class StockCommands {
     private long version;
 
     @Mixin private final Reason reason = new Reason();
-
-    public CountCommand(CommandContext context) {
-      super(context);
-    }
 
     @Override
     protected Map<String, Object> fields() {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,8 +36,8 @@ import toystore.settings.BadRows;
 import toystore.settings.ConfigException;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.ColumnsOption;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
@@ -62,9 +61,7 @@ public final class ProductFileCommands {
         "The import says what changes for an event, and needs a further option before it"
             + " reopens or oversells one."
       })
-  public static final class ImportCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ImportCommand extends ToyctlCommand {
     @Parameters(paramLabel = "FILE", description = "File with products.")
     private Path file = Path.of("");
 
@@ -99,10 +96,6 @@ public final class ProductFileCommands {
             "Let an event's quantities come on top of its sold units, and let products leave a"
                 + " pool, or join one that does not count their earlier sales.")
     private boolean allowOversell;
-
-    public ImportCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /**
      * The JSON output. Only a dry run lists the changes, and only a file with pools counts them.
@@ -277,19 +270,13 @@ public final class ProductFileCommands {
   @Command(
       name = "export",
       description = "Prints all pools and products in the form that toyctl product import reads.")
-  public static final class ExportCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  public static final class ExportCommand extends ToyctlCommand {
     @Option(
         names = "--with-reserved",
         description =
             "Add the column plus_reserved with the reserved units, which an import adds to the"
                 + " quantity.")
     private boolean withReserved;
-
-    public ExportCommand(CommandContext context) {
-      this.context = context;
-    }
 
     /** A row in JSON and YAML, with the fields of the columns that the export has. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -5,7 +5,6 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,7 @@ import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -30,11 +30,9 @@ import toystore.toyctl.cluster.ToyctlException;
       "Shows the sold and the cancelled units with their money, for each day and product.",
       "A cancellation counts on its own day, with the amount that was refunded."
     })
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends ToyctlCommand {
   /** The rows that are formatted at once, which bounds the memory. */
   private static final int PART = 1_000;
-
-  private final CommandContext context;
 
   @Option(
       names = "--by",
@@ -60,10 +58,6 @@ public final class ReportCommand implements Callable<Integer> {
           "Print each sale, refund and payout instead, as comma-separated values."
               + " They add up to the report and to the takings.")
   private boolean bookings;
-
-  public ReportCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -5,14 +5,13 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.client.Sales;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.Takings;
-import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 
@@ -23,9 +22,7 @@ import toystore.toyctl.cluster.TextTable;
       "Shows the money of one day by how it was paid: cash, card, other labels, and the shop.",
       "The rows add up to that day of 'toyctl report' in the same zone."
     })
-public final class TakingsCommand implements Callable<Integer> {
-  private final CommandContext context;
-
+public final class TakingsCommand extends ToyctlCommand {
   @Option(names = "--day", paramLabel = "DATE", description = "As in 2027-01-08 (default: today).")
   private @Nullable String day;
 
@@ -34,10 +31,6 @@ public final class TakingsCommand implements Callable<Integer> {
       paramLabel = "ZONE",
       description = "The IANA time zone of the day (default: the setting zone, or else UTC).")
   private @Nullable String zone;
-
-  public TakingsCommand(CommandContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

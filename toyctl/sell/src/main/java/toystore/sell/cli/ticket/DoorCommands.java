@@ -2,7 +2,6 @@ package toystore.sell.cli.ticket;
 
 import static java.util.Objects.requireNonNullElse;
 
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,8 +12,8 @@ import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Ticket;
 import toystore.sell.cli.setup.PoolReader;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Plural;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
@@ -35,9 +34,7 @@ final class DoorCommands {
         "Lets the holder of a ticket in, once at each place.",
         "If the ticket is refused, the command says why and exits with 1."
       })
-  static final class AdmitCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class AdmitCommand extends ToyctlCommand {
     @Parameters(paramLabel = "CODE", description = TicketCommand.CODE)
     private String code = "";
 
@@ -50,10 +47,6 @@ final class DoorCommands {
     private boolean undo;
 
     @Mixin private final KeyOption key = new KeyOption();
-
-    AdmitCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -95,17 +88,11 @@ final class DoorCommands {
   @Command(
       name = "count",
       description = "Shows how many tickets are admitted at a place now, and their places.")
-  static final class CountCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class CountCommand extends ToyctlCommand {
     @Option(names = "--at", required = true, paramLabel = "PLACE", description = PLACE)
     private String at = "";
 
     @Mixin private final WatchOption watch = new WatchOption();
-
-    CountCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws Exception {

@@ -1,10 +1,8 @@
 package toystore.sell.cli.ticket;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,8 +11,8 @@ import toystore.client.Sales;
 import toystore.client.Tickets;
 import toystore.protocol.api.Ticket;
 import toystore.sell.cli.checkout.ProofOption;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -28,23 +26,19 @@ import toystore.toyctl.cluster.ToyctlException;
       "Shows, replaces and admits tickets. Each unit of an order is a ticket.",
       "Whoever has the code of a ticket can get in with it, so keep codes secret."
     },
-    synopsisSubcommandLabel = "(list | get | replace | admit | count)")
+    synopsisSubcommandLabel = "(list | get | replace | admit | count)",
+    subcommands = {
+      TicketCommand.ListCommand.class,
+      TicketCommand.GetCommand.class,
+      TicketCommand.ReplaceCommand.class,
+      DoorCommands.AdmitCommand.class,
+      DoorCommands.CountCommand.class
+    })
 public final class TicketCommand {
   /** Errors begin with this word and not with the code, because they often end up in logs. */
   static final String WHAT = "ticket";
 
   static final String CODE = "Code of the ticket. Letter case and hyphens do not matter.";
-
-  private TicketCommand() {}
-
-  public static CommandLine withSubcommands(CommandContext context) {
-    return new CommandLine(new TicketCommand())
-        .addSubcommand(new ListCommand(context))
-        .addSubcommand(new GetCommand(context))
-        .addSubcommand(new ReplaceCommand(context))
-        .addSubcommand(new DoorCommands.AdmitCommand(context))
-        .addSubcommand(new DoorCommands.CountCommand(context));
-  }
 
   private static String table(List<Ticket> tickets) {
     TextTable table =
@@ -67,9 +61,7 @@ public final class TicketCommand {
       name = "list",
       description =
           "Lists the tickets of an order or a checkout. With --quiet, prints only the codes.")
-  static final class ListCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class ListCommand extends ToyctlCommand {
     @Parameters(arity = "0..1", paramLabel = "ORDER", description = "Number of the order.")
     private @Nullable Long order;
 
@@ -78,10 +70,6 @@ public final class TicketCommand {
         paramLabel = "ID",
         description = "List the tickets of this checkout instead. Only a confirmed one has any.")
     private @Nullable String checkout;
-
-    ListCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -126,15 +114,9 @@ public final class TicketCommand {
 
   /** {@code toyctl ticket get CODE} */
   @Command(name = "get", description = "Shows the ticket that has a code, without using it.")
-  static final class GetCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class GetCommand extends ToyctlCommand {
     @Parameters(paramLabel = "CODE", description = CODE)
     private String code = "";
-
-    GetCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -152,9 +134,7 @@ public final class TicketCommand {
         "The old code no longer gets in, and the admissions stay. Whoever has the id of the"
             + " checkout can see the new code."
       })
-  static final class ReplaceCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+  static final class ReplaceCommand extends ToyctlCommand {
     @Parameters(index = "0", paramLabel = "ORDER", description = "Number of the order.")
     private long order;
 
@@ -166,10 +146,6 @@ public final class TicketCommand {
 
     @Mixin private final KeyOption key = new KeyOption();
     @Mixin private final ProofOption proof = new ProofOption();
-
-    ReplaceCommand(CommandContext context) {
-      this.context = context;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
