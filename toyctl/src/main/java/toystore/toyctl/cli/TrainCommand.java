@@ -39,11 +39,13 @@ final class TrainCommand extends ToyctlCommand {
     } else {
       AotCacheTraining.runLong(context.distribution(), Engine.BUILTIN);
       Engine engine =
-          context.configFile() == null ? Engine.BUILTIN : context.settings().replication().engine();
+          context.configFile() == null
+              ? Engine.BUILTIN
+              : context.settings().load().replication().engine();
       if (engine != Engine.BUILTIN) {
         AotCacheTraining.runLong(context.distribution(), engine);
       }
-      if (context.configFile() != null && context.settings().jvm().oneProcess()) {
+      if (context.configFile() != null && context.settings().load().jvm().oneProcess()) {
         AotCacheTraining.runShared(context.distribution(), engine);
       }
     }

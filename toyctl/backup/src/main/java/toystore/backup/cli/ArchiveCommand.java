@@ -42,12 +42,12 @@ public final class ArchiveCommand {
   }
 
   private static Archiver archiver(CommandContext context) {
-    StoreConfig config = context.settings(OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_PORTS);
     context.interruption().interruptThisThread();
     return new Archiver(
         config,
         context.dataDirectory(),
-        context.nodeClient(config),
+        context.clients().nodes(config),
         context.timeout(),
         context.output()::progress);
   }

@@ -138,7 +138,7 @@ public final class BackupCommand {
 
     private int create(BackupDirectory place) throws IOException, InterruptedException {
       long begin = System.nanoTime();
-      StoreConfig config = context.settings(OWN_PORTS);
+      StoreConfig config = context.settings().load(OWN_PORTS);
       context.interruption().interruptThisThread();
       BackupFiles files =
           stopped

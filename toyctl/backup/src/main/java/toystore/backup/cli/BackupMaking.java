@@ -87,7 +87,7 @@ final class BackupMaking {
     BackupCreator creator =
         new BackupCreator(
             source,
-            context.nodeClient(source),
+            context.clients().nodes(source),
             context.timeout(),
             BackupCreator.ORDERS_PER_FILE,
             context.output()::progress);
@@ -127,7 +127,7 @@ final class BackupMaking {
     BackupRetention retention = retention(context, place);
     return retention != null
         && place.target() instanceof FolderTarget
-        && retention.makeRoom(store, context.nodeClient(store), context.timeout());
+        && retention.makeRoom(store, context.clients().nodes(store), context.timeout());
   }
 
   void deleteOld(CommandContext context, BackupDirectory place, BackupFiles created)

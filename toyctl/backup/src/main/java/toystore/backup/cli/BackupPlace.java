@@ -70,7 +70,7 @@ public final class BackupPlace {
 
   /** Runs work, whose failure names the user's place and no temporary file. */
   public <T> T use(CommandContext context, Work<T> work) throws IOException, InterruptedException {
-    try (BackupDirectory directory = open(context, context::warnOnce)) {
+    try (BackupDirectory directory = open(context, context.output()::warnOnce)) {
       try {
         return work.run(directory);
       } catch (ToyctlException e) {

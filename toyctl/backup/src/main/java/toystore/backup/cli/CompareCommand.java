@@ -33,7 +33,7 @@ public final class CompareCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    var _ = context.settings(OWN_PORTS);
+    var _ = context.settings().load(OWN_PORTS);
     context.interruption().interruptThisThread();
     BackupState state = BackupState.read(context.dataDirectory());
     LossNote noted = state.loss();

@@ -165,7 +165,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     try (BackupDirectory place = open()) {
       if (place.isFull() && nextTidying.passed()) {
         nextTidying = Deadline.in(REMINDER);
-        var _ = making.makeRoom(context, place, context.settings());
+        var _ = making.makeRoom(context, place, context.settings().load());
       }
     } catch (IOException | RuntimeException _) {
       // The failure of the round has been reported, and the next one tries again.
@@ -178,13 +178,13 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
 
   @Override
   public StoreConfig connect() {
-    context.disconnect();
-    return context.settings(OWN_PORTS);
+    context.clients().disconnect();
+    return context.settings().load(OWN_PORTS);
   }
 
   @Override
   public NodeClient client(StoreConfig config) {
-    return context.nodeClient(config);
+    return context.clients().nodes(config);
   }
 
   @Override
@@ -208,7 +208,9 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
         context,
         place,
         BackupMaking.noted(
-            context, place, () -> making.withRoom(context, place, context.settings(), join)));
+            context,
+            place,
+            () -> making.withRoom(context, place, context.settings().load(), join)));
   }
 
   @Override

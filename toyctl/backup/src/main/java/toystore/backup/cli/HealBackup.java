@@ -105,7 +105,7 @@ final class HealBackup {
     }
     // Changes are numbered from 0, so this asks for the backup's last one.
     Boolean lacks =
-        new StockReader(config, context.nodeClient(config))
+        new StockReader(config, context.clients().nodes(config))
             .get(
                 ApiPaths.PRODUCT_CHANGES + "?view=full&limit=1&after=" + (saved - 2),
                 json -> Json.tree(json).path("data").isEmpty(),

@@ -24,6 +24,8 @@ import toystore.settings.RecoveryFiles;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.InterruptedStart;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
@@ -74,9 +76,9 @@ public final class HealCommand extends ToyctlCommand {
     boolean resumes = new RecoveryFiles(data).isHeal();
     StoreConfig config =
         resumes
-            ? context.settings(USABLE_FILE, OWN_DIRECTORY, OWN_PORTS, RECORDED_REPLICAS)
-            : context.settings(STARTABLE);
-    List<Node> nodes = context.localNodes(config, names());
+            ? context.settings().load(USABLE_FILE, OWN_DIRECTORY, OWN_PORTS, RECORDED_REPLICAS)
+            : context.settings().load(STARTABLE);
+    List<Node> nodes = NamedNodes.local(context, config, names());
     for (Node one : nodes) {
       if (one.role() == Role.FRONTEND) {
         throw new ToyctlException(
@@ -113,7 +115,7 @@ public final class HealCommand extends ToyctlCommand {
       throws IOException, InterruptedException {
     Node wanted = nodes.getFirst();
     Rescues rescues = new Rescues(config, context.dataDirectory());
-    Cluster cluster = context.cluster(config);
+    Cluster cluster = context.clients().cluster(config);
     List<String> before = quarantined(nodes);
     boolean canLose = config.nodes(wanted.role()).size() == 1;
     try {
@@ -156,7 +158,7 @@ public final class HealCommand extends ToyctlCommand {
       return ExitCode.OK;
     } catch (InterruptedException e) {
       if (cluster.continuesToRun(wanted)) {
-        throw context.interrupted(cluster, nodes, e);
+        throw InterruptedStart.error(cluster, nodes, e);
       }
       throw new ToyctlException(
           ExitCode.FAILED,

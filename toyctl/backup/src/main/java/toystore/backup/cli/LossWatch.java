@@ -93,10 +93,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
 
   /** The moments that the store does not continue, apart from those that its restore has listed. */
   public List<Moment> ends() throws IOException, InterruptedException {
-    StoreConfig config = context.settings();
+    StoreConfig config = context.settings().load();
     List<Moment> ends =
         new ArrayList<>(
-            new LeftBehind(place).byStore(config, context.nodeClient(config), context.timeout()));
+            new LeftBehind(place)
+                .byStore(config, context.clients().nodes(config), context.timeout()));
     List<OrderHead> heads = notes().listed();
     List<Moment> listed =
         ends.stream().filter(end -> heads.stream().anyMatch(end.head()::hasSameRows)).toList();
@@ -119,11 +120,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
 
   private DroppedSales sales(List<Moment> ends, Set<String> known)
       throws IOException, InterruptedException {
-    StoreConfig config = context.settings();
+    StoreConfig config = context.settings().load();
     return ends.isEmpty()
         ? DroppedSales.NONE
         : new LeftBehind(place)
-            .sales(ends, known, config, context.nodeClient(config), context.timeout());
+            .sales(ends, known, config, context.clients().nodes(config), context.timeout());
   }
 
   private void mark(List<Moment> known) throws IOException, InterruptedException {
@@ -205,7 +206,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    * The backup of the present store comes first, because the restore lists what it drops from that.
    */
   private String wayBack(Moment moment) {
-    StoreConfig config = context.settings();
+    StoreConfig config = context.settings().load();
     String from = Rescues.word(moment.name()) + " " + placeOptions();
     return config.nodes().stream().map(Node::host).distinct().count() > 1
         ? "make a backup, stop the store or its service on each host, move its data away, and run 'toyctl backup restore "

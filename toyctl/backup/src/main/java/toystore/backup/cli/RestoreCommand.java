@@ -77,10 +77,10 @@ public final class RestoreCommand extends ToyctlCommand {
     RestoreReport report;
     DroppedSales dropped = DroppedSales.NONE;
     if (catalogOnly) {
-      StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS);
+      StoreConfig config = context.settings().load(OWN_DIRECTORY, OWN_PORTS);
       BackupRestorer restorer =
           new BackupRestorer(config, context.configFile(), context.distribution());
-      NodeClient client = context.nodeClient(config);
+      NodeClient client = context.clients().nodes(config);
       files = which.choose(context, place, restorer.ownBackups(client, context.timeout())).files();
       announce(files);
       replicas = restorer.restoreCatalog(files, data, client, context.timeout());
@@ -92,7 +92,7 @@ public final class RestoreCommand extends ToyctlCommand {
       dropped = DroppedSales.byRestoring(files, place, ends);
       Path settings =
           BackupSettings.forRestore(files, context.configFile(), context.output()::warn);
-      StoreConfig config = context.newStore(settings);
+      StoreConfig config = context.settings().newStore(settings);
       report =
           RestoreReport.of(
               files.restoreEffects(),

@@ -15,9 +15,9 @@ import toystore.lab.load.BenchStreams;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.StoreClients;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -121,13 +121,13 @@ public final class BenchCommand extends ToyctlCommand {
   }
 
   private BenchReport measureRunningStore() throws IOException, InterruptedException {
-    StoreConfig config = context.settings(OWN_PORTS);
-    List<String> names = context.productNames(config);
+    StoreConfig config = context.settings().load(OWN_PORTS);
+    List<String> names = context.clients().productNames(config);
     if (names.isEmpty()) {
       throw new ToyctlException(
           ExitCode.FAILED, "bench", "the store has no products", "toyctl product list");
     }
-    return measure(CommandContext.frontEndUrls(config), names);
+    return measure(StoreClients.frontEndUrls(config), names);
   }
 
   private BenchReport measureThrowawayStore() throws IOException, InterruptedException {

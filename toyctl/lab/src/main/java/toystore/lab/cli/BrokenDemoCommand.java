@@ -74,7 +74,7 @@ public final class BrokenDemoCommand extends ToyctlCommand {
         new MissingPartDemo(missing, seed.value(), context.output()::progress)
             .run(
                 context.distribution(),
-                context.checkedConfigFile(),
+                context.settings().checkedFile(),
                 Interruption.LIMIT,
                 this::print);
     return asExpected ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;

@@ -83,11 +83,11 @@ public final class CheckCommand extends ToyctlCommand {
       throw new ToyctlException(
           ExitCode.USAGE, "--clients", "must be from 1 to 1000", "toyctl check --help");
     }
-    StoreConfig config = context.settings(OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_PORTS);
     List<String> frontEnds = config.nodes(Role.FRONTEND).stream().map(config::url).toList();
     long begun = System.nanoTime();
     WorkloadMonitor monitor = new WorkloadMonitor();
-    ThrowingStoreClient store = context.store(config);
+    ThrowingStoreClient store = context.clients().store(config);
     List<String> products = store.products(context.timeout()).stream().map(Product::name).toList();
 
     List<FullProduct> full = store.sales("check", null, context.timeout(), Sales::products);
@@ -121,7 +121,7 @@ public final class CheckCommand extends ToyctlCommand {
       checkouts = sales.finish();
     }
     PromiseReport proof =
-        PromiseReport.of(config, context.nodeClient(config), monitor, false, context.timeout())
+        PromiseReport.of(config, context.clients().nodes(config), monitor, false, context.timeout())
             .with(checkouts, null, null, null);
     Checked checked =
         new Checked(

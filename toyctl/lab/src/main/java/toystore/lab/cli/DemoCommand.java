@@ -87,7 +87,7 @@ public final class DemoCommand extends ToyctlCommand {
     Path kept = null;
     try (ThrowawayStore store =
         ThrowawayStore.start(
-            InteractiveDemo.plan().withConfigFile(context.checkedConfigFile()),
+            InteractiveDemo.plan().withConfigFile(context.settings().checkedFile()),
             context.distribution(),
             Interruption.LIMIT)) {
       // From now on, a signal ends the wait below, and the store is closed in an orderly way.

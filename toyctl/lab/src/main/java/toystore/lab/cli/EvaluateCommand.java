@@ -72,7 +72,8 @@ public final class EvaluateCommand extends ToyctlCommand {
   public Integer call() throws IOException, InterruptedException {
     Evaluation.Plan plan =
         new Evaluation.Plan(
-            ThrowawayStorePlan.minimal(seed.value()).withConfigFile(context.checkedConfigFile()),
+            ThrowawayStorePlan.minimal(seed.value())
+                .withConfigFile(context.settings().checkedFile()),
             clients,
             probabilities.stream().map(EvaluateCommand::probability).distinct().sorted().toList(),
             duration,

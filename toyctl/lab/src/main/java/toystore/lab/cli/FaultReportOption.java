@@ -37,7 +37,7 @@ final class FaultReportOption {
    */
   int run(CommandContext context, String command, ThrowawayStorePlan plan, Run run)
       throws IOException, InterruptedException {
-    ThrowawayStorePlan configured = plan.withConfigFile(context.checkedConfigFile());
+    ThrowawayStorePlan configured = plan.withConfigFile(context.settings().checkedFile());
     requireWritable(command, page);
     context.interruption().interruptThisThread();
     context.output().progress("starting a throwaway store; seed " + plan.seed());

@@ -15,10 +15,10 @@ import toystore.lab.load.LoadReport;
 import toystore.lab.load.LoadRun;
 import toystore.lab.load.LoadStatistics;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.StoreClients;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -67,15 +67,15 @@ public final class LoadCommand extends ToyctlCommand {
   @Override
   public Integer call() throws InterruptedException {
     check();
-    StoreConfig config = context.settings(OWN_PORTS);
-    List<String> names = context.productNames(config);
+    StoreConfig config = context.settings().load(OWN_PORTS);
+    List<String> names = context.clients().productNames(config);
     if (names.isEmpty()) {
       throw new ToyctlException(
           ExitCode.FAILED, "load", "the store has no products", "toyctl product list");
     }
     LoadStatistics statistics = new LoadStatistics();
     long begin = System.nanoTime();
-    List<String> errors = run(CommandContext.frontEndUrls(config), names, statistics);
+    List<String> errors = run(StoreClients.frontEndUrls(config), names, statistics);
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     LoadReport report = statistics.report(clients, seed.value(), took);
     CommandOutput output = context.output();

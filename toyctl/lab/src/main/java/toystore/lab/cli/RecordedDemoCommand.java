@@ -26,7 +26,7 @@ public final class RecordedDemoCommand extends ToyctlCommand {
     context.output().progress("starting a throwaway store");
     boolean holds =
         StoreExperiment.run(
-            RecordedExperiment.plan().withConfigFile(context.checkedConfigFile()),
+            RecordedExperiment.plan().withConfigFile(context.settings().checkedFile()),
             context.distribution(),
             Interruption.LIMIT,
             this::holds);

@@ -21,6 +21,7 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -58,9 +59,9 @@ public final class RehearseCommand extends ToyctlCommand {
   @Override
   public Integer call() {
     String query = "?seconds=" + seconds();
-    StoreConfig config = context.settings(OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_PORTS);
     List<Node> frontEnds = frontEnds(config);
-    NodeClient client = context.nodeClient(config);
+    NodeClient client = context.clients().nodes(config);
     context.interruption().interruptThisThread();
     List<RehearsalState> states = new ArrayList<>();
     List<ToyctlException> failures = new ArrayList<>();
@@ -111,7 +112,8 @@ public final class RehearseCommand extends ToyctlCommand {
   }
 
   private List<Node> frontEnds(StoreConfig config) {
-    List<Node> nodes = names.stream().distinct().map(name -> context.node(config, name)).toList();
+    List<Node> nodes =
+        names.stream().distinct().map(name -> NamedNodes.one(context, config, name)).toList();
     for (Node node : nodes) {
       if (node.role() != Role.FRONTEND) {
         throw failure(

@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ public final class CommandOutput {
   private final PrintWriter out;
   private final PrintWriter err;
   private final ProgressLine progressLine;
+  private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
   private boolean replacesScreen;
   private boolean hasPrinted;
 
@@ -299,6 +302,13 @@ public final class CommandOutput {
     message("warning", withCommands(text));
   }
 
+  /** Prints a warning unless this command has printed it. */
+  public void warnOnce(String warning) {
+    if (printedWarnings.add(warning)) {
+      warn(warning);
+    }
+  }
+
   /** Prints a command that the user can type next. */
   public void hint(String command) {
     message("hint", Hints.complete(command, options));
@@ -339,5 +349,26 @@ public final class CommandOutput {
       }
     }
     err.flush();
+  }
+
+  /**
+   * Selects JSON for error messages if the arguments request JSON. If Picocli cannot parse the
+   * arguments, the option {@code --output} has no effect yet, so this method searches the arguments
+   * for it.
+   */
+  public void requestJsonAsIn(List<String> arguments) {
+    for (int i = 0; i < arguments.size(); i++) {
+      String word = arguments.get(i);
+      String next = i + 1 < arguments.size() ? arguments.get(i + 1) : "";
+      String format =
+          word.equals("-o") || word.equals("--output")
+              ? next
+              : word.startsWith("--output=")
+                  ? word.substring("--output=".length())
+                  : word.startsWith("-o") ? word.substring(2).replaceFirst("^=", "") : "";
+      if (format.equalsIgnoreCase(OutputFormat.JSON.name())) {
+        options.output = OutputFormat.JSON;
+      }
+    }
   }
 }

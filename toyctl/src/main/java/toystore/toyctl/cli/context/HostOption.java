@@ -52,6 +52,6 @@ public final class HostOption {
   /** The nodes with these names, or all nodes of this host if there are no names. */
   public List<Node> nodes(CommandContext context, StoreConfig config, List<String> names)
       throws InterruptedException {
-    return names.isEmpty() ? nodes(config) : context.localNodes(config, names);
+    return names.isEmpty() ? nodes(config) : NamedNodes.local(context, config, names);
   }
 }

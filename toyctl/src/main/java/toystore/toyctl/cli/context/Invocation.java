@@ -1,6 +1,7 @@
 package toystore.toyctl.cli.context;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import toystore.toyctl.cluster.process.Distribution;
@@ -19,5 +20,18 @@ public record Invocation(
     Interruption interruption) {
   public Invocation {
     arguments = List.copyOf(arguments);
+  }
+
+  /** The command of the user with one word replaced by the word that the user probably meant. */
+  public String corrected(String wrong, String right) {
+    return Hints.corrected(arguments, wrong, right);
+  }
+
+  /** The command of the user with one more option. */
+  public String withOption(String option) {
+    List<String> words = new ArrayList<>(arguments);
+    // After --, every word is an operand.
+    words.add(words.contains("--") ? words.indexOf("--") : words.size(), option);
+    return Hints.line(words);
   }
 }

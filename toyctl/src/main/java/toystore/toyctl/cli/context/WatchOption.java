@@ -20,7 +20,7 @@ public final class WatchOption {
     while (true) {
       context.output().beginScreen();
       int exitCode = command.call();
-      context.disconnect();
+      context.clients().disconnect();
       context.output().endProgress();
       if (!context.output().isRead() || quit.pressedWithin(INTERVAL)) {
         return exitCode;

@@ -31,7 +31,7 @@ public final class ConfigCommand {
     @Override
     public Integer call() {
       List<StoreConfig.Setting> settings =
-          context.explainSettings().stream()
+          context.settings().explain().stream()
               .filter(setting -> !changed || !setting.source().equals("default"))
               .toList();
       context.output().rows(StoreConfig.Setting.class, settings, () -> table(settings).render());
@@ -74,8 +74,8 @@ public final class ConfigCommand {
       // Invalid settings end this command with an error that names the setting.
       StoreConfig config =
           file == null
-              ? context.settings(USABLE_FILE)
-              : context.warnAbout(StoreConfig.loadOnly(file));
+              ? context.settings().load(USABLE_FILE)
+              : context.settings().warnAbout(StoreConfig.loadOnly(file));
       List<String> conflicts = SettingsChecks.conflicts(config);
       context.output().outcome(new Validation(conflicts), () -> "the settings are valid");
       conflicts.forEach(context.output()::warn);

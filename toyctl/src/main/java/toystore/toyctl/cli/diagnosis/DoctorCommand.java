@@ -38,7 +38,7 @@ public final class DoctorCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.settings(CERTIFICATE);
+    StoreConfig config = context.settings().load(CERTIFICATE);
     List<Finding> findings = new ArrayList<>(new HostChecks(config, context.dataDirectory()).run());
     StatusReader.Inspection inspection =
         new StatusReader(config, context.dataDirectory()).inspect(List.of(), List.of());
@@ -116,7 +116,7 @@ public final class DoctorCommand extends ToyctlCommand {
   private Finding settings(List<String> differences) {
     try {
       List<String> warnings =
-          new ArrayList<>(SettingsChecks.conflicts(context.settings(USABLE_FILE)));
+          new ArrayList<>(SettingsChecks.conflicts(context.settings().load(USABLE_FILE)));
       warnings.addAll(differences);
       return finding("settings", warnings, "no settings contradict each other");
     } catch (ConfigException e) {

@@ -50,7 +50,7 @@ public final class EventsCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     List<String> nodes =
-        NodePorts.local(context.settings().nodes()).stream().map(Node::name).toList();
+        NodePorts.local(context.settings().load().nodes()).stream().map(Node::name).toList();
     List<String> names = new ArrayList<>(nodes);
     names.add(RunFiles.SUPERVISOR);
     LogSelection.Selector<StoreEvent> selector =

@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
@@ -46,7 +47,7 @@ public final class LogsCommand extends ToyctlCommand {
   public Integer call() throws IOException, InterruptedException {
     List<String> names = nodes.isEmpty() ? allWithLog() : List.copyOf(new LinkedHashSet<>(nodes));
     List<String> listed = names.stream().filter(name -> !name.equals(RunFiles.SUPERVISOR)).toList();
-    List<Node> _ = context.localNodes(context.settings(), listed);
+    List<Node> _ = NamedNodes.local(context, context.settings().load(), listed);
     if (!selection.follows()) {
       names.forEach(this::requireLog);
     }
@@ -66,7 +67,7 @@ public final class LogsCommand extends ToyctlCommand {
   private List<String> allWithLog() {
     Path data = context.dataDirectory();
     List<String> names =
-        context.settings().nodes().stream()
+        context.settings().load().nodes().stream()
             .filter(node -> selection.follows() || Files.exists(NodeLog.path(data, node.name())))
             .filter(NodePorts::isLocal)
             .map(Node::name)

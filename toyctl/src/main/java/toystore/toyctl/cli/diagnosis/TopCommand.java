@@ -54,7 +54,7 @@ public final class TopCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = context.settings(CERTIFICATE);
+    StoreConfig config = context.settings().load(CERTIFICATE);
     StatusReader reader = new StatusReader(config, context.dataDirectory());
     Map<String, Sample> before = new HashMap<>();
     QuitKey quit = new QuitKey(context.output());

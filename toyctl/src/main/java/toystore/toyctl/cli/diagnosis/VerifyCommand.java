@@ -22,8 +22,8 @@ public final class VerifyCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.settings(OWN_PORTS);
-    Verifier verifier = new Verifier(config, context.nodeClient(config), context.timeout());
+    StoreConfig config = context.settings().load(OWN_PORTS);
+    Verifier verifier = new Verifier(config, context.clients().nodes(config), context.timeout());
     VerifyReport report = verifier.verify();
     context.output().data(report, report::text);
     verifier.findings().forEach(finding -> context.output().warn("verify: " + finding));

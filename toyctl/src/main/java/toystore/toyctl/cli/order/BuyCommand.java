@@ -40,21 +40,26 @@ public final class BuyCommand extends ToyctlCommand {
   @Override
   public Integer call() throws InterruptedException {
     String idempotencyKey = key.value();
-    StoreConfig config = context.settings(OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_PORTS);
     context.interruption().interruptThisThread();
     String buyer = customer.value();
     StoreClient.Purchase bought =
         buyer != null
-            ? context.sales(
-                "buy", key.howToRepeat(), sales -> sales.buy(name, quantity, buyer, idempotencyKey))
+            ? context
+                .clients()
+                .sales(
+                    "buy",
+                    key.howToRepeat(),
+                    sales -> sales.buy(name, quantity, buyer, idempotencyKey))
             : context
+                .clients()
                 .store(config)
                 .buy(
                     name,
                     quantity,
                     idempotencyKey,
                     Deadline.in(context.timeout()),
-                    () -> context.isFrontEndRunning(config));
+                    () -> context.clients().isFrontEndRunning(config));
     context
         .output()
         .data(

@@ -95,12 +95,15 @@ public final class OrderCommand {
     public Integer call() throws InterruptedException {
       if (cancellations) {
         List<Refund> all =
-            context.sales("order " + number, null, sales -> sales.tickets().refunds(number));
+            context
+                .clients()
+                .sales("order " + number, null, sales -> sales.tickets().refunds(number));
         context.output().rows(Refund.class, all, () -> RefundText.table(all));
         return ExitCode.OK;
       }
       if (context.output().isWide()) {
-        FullOrder full = context.sales("order " + number, null, sales -> sales.order(number));
+        FullOrder full =
+            context.clients().sales("order " + number, null, sales -> sales.order(number));
         TextTable table =
             new TextTable(
                     "NUMBER",
@@ -125,7 +128,7 @@ public final class OrderCommand {
         context.output().data(full, table::render);
         return ExitCode.OK;
       }
-      Order order = context.store().order(number, context.timeout());
+      Order order = context.clients().store().order(number, context.timeout());
       context.output().data(order, () -> table(List.of(order)).render());
       return ExitCode.OK;
     }
@@ -148,12 +151,12 @@ public final class OrderCommand {
     @Override
     public Integer call() throws InterruptedException {
       Deadline deadline = Deadline.in(context.timeout());
-      StoreConfig config = context.settings(OWN_PORTS);
-      OrderOriginReader reader = new OrderOriginReader(config, context.nodeClient(config));
+      StoreConfig config = context.settings().load(OWN_PORTS);
+      OrderOriginReader reader = new OrderOriginReader(config, context.clients().nodes(config));
       Optional<OrderOrigin> origin = number < 0 ? Optional.empty() : reader.read(number, deadline);
       if (origin.isEmpty()) {
         // This read fails with the reason, unless the order was placed a moment ago.
-        Order _ = context.store(config).order(number, deadline.timeLimit());
+        Order _ = context.clients().store(config).order(number, deadline.timeLimit());
         origin = reader.read(number, deadline);
       }
       OrderOrigin found =
@@ -164,7 +167,7 @@ public final class OrderCommand {
                       "order " + number,
                       "the order exists, but no order replica answers this command",
                       "toyctl status"));
-      ThrowingStoreClient store = context.store(config);
+      ThrowingStoreClient store = context.clients().store(config);
       OrderOrigin sold =
           requireNonNullElse(store.ifKnown(context.timeout(), found::withSale), found);
       // A store from before tickets can tell the sale, but no amounts.
@@ -220,7 +223,7 @@ public final class OrderCommand {
       }
       List<Order> orders = new ArrayList<>();
       Deadline deadline = Deadline.in(context.timeout());
-      ThrowingStoreClient store = context.store();
+      ThrowingStoreClient store = context.clients().store();
       warnOfRestores(context, store, after);
       Long last = after;
       // The command requests one additional order, to learn whether more orders follow.

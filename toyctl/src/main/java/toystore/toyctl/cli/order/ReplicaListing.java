@@ -12,6 +12,7 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
@@ -28,10 +29,10 @@ record ReplicaListing(CommandContext context, long after, int limit) {
   private static final String ALL = "all";
 
   int print(String replica) throws InterruptedException {
-    StoreConfig config = context.settings(OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_PORTS);
     ReplicaOrdersReader reader =
         new ReplicaOrdersReader(
-            context.nodeClient(config),
+            context.clients().nodes(config),
             context.dataDirectory(),
             context::distribution,
             context.timeout());
@@ -39,7 +40,7 @@ record ReplicaListing(CommandContext context, long after, int limit) {
     context.interruption().interruptThisThread();
     return replica.equals(ALL)
         ? printAll(reader, config.nodes(Role.ORDER).reversed())
-        : printOne(reader, context.node(config, replica));
+        : printOne(reader, NamedNodes.one(context, config, replica));
   }
 
   private int printOne(ReplicaOrdersReader reader, Node node) throws InterruptedException {
@@ -48,7 +49,7 @@ record ReplicaListing(CommandContext context, long after, int limit) {
           ExitCode.USAGE,
           "--replica",
           node.name() + " is not an order replica, so it has no orders",
-          context.corrected(node.name(), ALL));
+          context.invocation().corrected(node.name(), ALL));
     }
     ReplicaOrders found = reader.read(node, after, limit);
     List<Order> orders = found.orders().page().stream().map(LoggedOrder::order).toList();

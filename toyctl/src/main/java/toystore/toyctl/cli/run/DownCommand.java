@@ -46,7 +46,7 @@ public final class DownCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = context.settings(OWN_DIRECTORY);
+    StoreConfig config = context.settings().load(OWN_DIRECTORY);
     if (wipe
         && !yes
         && !context
@@ -57,7 +57,7 @@ public final class DownCommand extends ToyctlCommand {
       throw new ToyctlException(
           ExitCode.FAILED, "down", "nothing was stopped or deleted", "toyctl down");
     }
-    Cluster cluster = context.cluster(config);
+    Cluster cluster = context.clients().cluster(config);
     Deadline deadline = Deadline.in(context.timeout());
     StopResult nodes = force ? cluster.stopAllOrKill(context.timeout()) : cluster.stopAll(deadline);
     List<String> stopped = new ArrayList<>(nodes.stopped());

@@ -12,6 +12,7 @@ import toystore.client.Deadline;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
@@ -44,16 +45,16 @@ public final class RunCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = context.settings(STARTABLE);
-    Node node = context.localNodes(config, List.of(name)).getFirst();
+    StoreConfig config = context.settings().load(STARTABLE);
+    Node node = NamedNodes.local(context, config, List.of(name)).getFirst();
     if (products.areGiven() && node.role() != Role.CATALOG) {
       throw new ToyctlException(
           ExitCode.USAGE,
           node.name(),
           "only the catalog reads the first products, so give --catalog or --empty to that node",
-          context.corrected(name, config.nodes(Role.CATALOG).getFirst().name()));
+          context.invocation().corrected(name, config.nodes(Role.CATALOG).getFirst().name()));
     }
-    Cluster cluster = context.cluster(config);
+    Cluster cluster = context.clients().cluster(config);
     context.interruption().awaitEndOfCommand();
     AttachedNode running =
         cluster.attach(node, products.prepare(context, cluster), Deadline.in(context.timeout()));

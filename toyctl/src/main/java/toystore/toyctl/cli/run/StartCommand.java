@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.HostOption;
+import toystore.toyctl.cli.context.InterruptedStart;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
@@ -50,15 +51,15 @@ public final class StartCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.settings(STARTABLE);
+    StoreConfig config = context.settings().load(STARTABLE);
     List<Node> wanted = host.nodes(context, config, nodes);
-    Cluster cluster = context.cluster(config);
+    Cluster cluster = context.clients().cluster(config);
     context.interruption().interruptThisThread();
     try {
       Nodes started = new Nodes(cluster.startPartOfStore(wanted, wait.deadline()));
       context.output().outcome(started, started::text);
     } catch (InterruptedException e) {
-      throw context.interrupted(cluster, wanted, e);
+      throw InterruptedStart.error(cluster, wanted, e);
     }
     return ExitCode.OK;
   }

@@ -29,7 +29,7 @@ public final class StatusCommand extends ToyctlCommand {
   }
 
   private int show() throws InterruptedException {
-    StoreConfig config = context.settings(OWN_DIRECTORY);
+    StoreConfig config = context.settings().load(OWN_DIRECTORY);
     List<MonitoringService> monitoring =
         AddOn.installed().stream()
             .flatMap(addOn -> addOn.runningMonitoring(context).stream())

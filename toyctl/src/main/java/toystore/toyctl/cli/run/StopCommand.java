@@ -44,9 +44,10 @@ public final class StopCommand extends ToyctlCommand {
       throw new ToyctlException(
           ExitCode.USAGE, "--kill", "the names of the nodes are missing", "toyctl status");
     }
-    StoreConfig config = context.settings(OWN_DIRECTORY);
+    StoreConfig config = context.settings().load(OWN_DIRECTORY);
     List<String> names = host.nodes(context, config, nodes).stream().map(Node::name).toList();
-    StopResult stopped = context.cluster(config).stop(names, kill, Deadline.in(context.timeout()));
+    StopResult stopped =
+        context.clients().cluster(config).stop(names, kill, Deadline.in(context.timeout()));
     stopped.requireGone(kill);
     StoppedNodes all =
         new StoppedNodes(

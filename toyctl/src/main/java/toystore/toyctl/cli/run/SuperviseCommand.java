@@ -57,16 +57,19 @@ public final class SuperviseCommand extends ToyctlCommand {
   }
 
   private void supervise() throws IOException, InterruptedException {
-    LogFileSettings logs = context.settings(CERTIFICATE).logs();
+    LogFileSettings logs = context.settings().load(CERTIFICATE).logs();
     OutputRotation.start(logs);
     Path products = catalog.file(context.dataDirectory());
     if (start) {
-      StoreConfig config = context.settings(STARTABLE, RECORDED_REPLICAS);
-      context.cluster(config).becomeSupervisor(host.nodes(config), products, context.timeout());
+      StoreConfig config = context.settings().load(STARTABLE, RECORDED_REPLICAS);
+      context
+          .clients()
+          .cluster(config)
+          .becomeSupervisor(host.nodes(config), products, context.timeout());
     }
     new Supervisor(
             context.dataDirectory(),
-            () -> context.cluster(context.settings(STARTABLE, RECORDED_REPLICAS)),
+            () -> context.clients().cluster(context.settings().load(STARTABLE, RECORDED_REPLICAS)),
             products,
             logs,
             line -> context.output().say(LogTime.text(Instant.now()) + " INFO supervisor " + line))

@@ -22,8 +22,9 @@ import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
-import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
+import toystore.toyctl.cli.context.InterruptedStart;
+import toystore.toyctl.cli.context.StoreClients;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cli.extension.AddOn;
@@ -87,9 +88,9 @@ public final class UpCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = withRequestedFrontEnds(context.settings(STARTABLE));
+    StoreConfig config = withRequestedFrontEnds(context.settings().load(STARTABLE));
     List<Node> local = host.nodes(config);
-    Cluster cluster = context.cluster(config);
+    Cluster cluster = context.clients().cluster(config);
     Path products = firstProducts.prepare(context, cluster);
     createCaches(config, !cluster.hasCatalog());
     List<AddOn> addOns = AddOn.installed();
@@ -109,7 +110,7 @@ public final class UpCommand extends ToyctlCommand {
       }
       report(config, local, started, ready, took, supervisor, observers);
     } catch (InterruptedException e) {
-      throw context.interrupted(cluster, local, e);
+      throw InterruptedStart.error(cluster, local, e);
     }
     EarlierBuild.warnings(context.distribution(), context.dataDirectory())
         .forEach(context.output()::warn);
@@ -234,6 +235,6 @@ public final class UpCommand extends ToyctlCommand {
   }
 
   private static List<String> urls(StoreConfig config) {
-    return CommandContext.frontEndUrls(config);
+    return StoreClients.frontEndUrls(config);
   }
 }

@@ -45,7 +45,7 @@ final class CheckedExecution implements IExecutionStrategy {
     try {
       return new RunLast().execute(result);
     } finally {
-      context.disconnect();
+      context.clients().disconnect();
       context.output().endProgress();
     }
   }

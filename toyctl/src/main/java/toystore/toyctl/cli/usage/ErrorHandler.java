@@ -34,7 +34,7 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
 
   @Override
   public int handleParseException(ParameterException e, String[] arguments) {
-    context.requestJsonAsIn(List.of(arguments));
+    context.output().requestJsonAsIn(List.of(arguments));
     context.output().error(UsageError.of(e, List.of(arguments)));
     return ExitCode.USAGE;
   }

@@ -140,7 +140,7 @@ public final class ServiceCommand {
       BackupShare bucket = bucket();
       Path backups = place == null || bucket != null ? null : LocalPath.of("--backups", place);
       requireBackupDirectory(backups);
-      StoreConfig config = context.settings();
+      StoreConfig config = context.settings().load();
       // The program find, which changes the owner of the files, does not follow symbolic links.
       Path data = Files.createDirectories(context.dataDirectory()).toRealPath();
       List<String> options = new ArrayList<>(List.of("--data", data.toString()));

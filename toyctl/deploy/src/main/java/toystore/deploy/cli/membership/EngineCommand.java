@@ -73,7 +73,7 @@ public final class EngineCommand {
             "TOYSTORE_REPLICATION_ENGINE=" + EngineChange.name(to) + " toyctl up");
       }
       Engine from = recorded.engine();
-      StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS).withEngine(from);
+      StoreConfig config = context.settings().load(OWN_DIRECTORY, OWN_PORTS).withEngine(from);
       ClusterFile.checkReplicas(data, config, context.configFile() != null);
       Engine unfinished = EngineChange.read(data);
       if (unfinished == null && from == to) {
@@ -81,7 +81,7 @@ public final class EngineCommand {
         return ExitCode.OK;
       }
       context.interruption().interruptThisThread();
-      convert(config, from, unfinished, context.nodeClient(config));
+      convert(config, from, unfinished, context.clients().nodes(config));
       return ExitCode.OK;
     }
 
@@ -149,7 +149,7 @@ public final class EngineCommand {
 
     /** A setting for the old engine would make the next start fail. */
     private void warnAboutSettings() {
-      Engine set = context.settings(OWN_PORTS).replication().engine();
+      Engine set = context.settings().load(OWN_PORTS).replication().engine();
       if (set != to) {
         context
             .output()

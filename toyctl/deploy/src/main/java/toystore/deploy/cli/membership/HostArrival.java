@@ -39,10 +39,10 @@ record HostArrival(CommandContext context, String host, String command, String p
    */
   NewHost run(Function<StoreConfig, ReplacementPlan> planner, WaitOption wait)
       throws IOException, InterruptedException {
-    StoreConfig known = context.settings(STARTABLE, RECORDED_REPLICAS);
+    StoreConfig known = context.settings().load(STARTABLE, RECORDED_REPLICAS);
     context.interruption().interruptThisThread();
     try {
-      NodeClient client = context.nodeClient(known);
+      NodeClient client = context.clients().nodes(known);
       StoreConfig config = new NodeChangesClient(known, client).fetch();
       ReplacementPlan plan = planner.apply(config);
       plan.newNodes().forEach(node -> requireStartable(config, node));
@@ -51,7 +51,7 @@ record HostArrival(CommandContext context, String host, String command, String p
               plan,
               context.dataDirectory(),
               client,
-              context::cluster,
+              context.clients()::cluster,
               context.output()::progress)
           .run(wait.deadline());
       return new NewHost(host, plan.newNodes().stream().map(Node::name).toList());

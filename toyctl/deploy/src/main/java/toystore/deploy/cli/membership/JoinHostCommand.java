@@ -40,7 +40,7 @@ public final class JoinHostCommand extends ToyctlCommand {
             .run(config -> ReplacementPlan.joining(config, host), wait);
     context.output().outcome(joined, joined::text);
     MemberCommand.warnIfEven(
-        context, context.settings().nodes(Role.ORDER).stream().map(Node::name).toList());
+        context, context.settings().load().nodes(Role.ORDER).stream().map(Node::name).toList());
     return ExitCode.OK;
   }
 }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
 import toystore.deploy.change.LeadershipChange;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
@@ -43,11 +44,12 @@ public final class LeaderCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      StoreConfig config = context.settings(OWN_PORTS);
-      Node wanted = context.node(config, node);
+      StoreConfig config = context.settings().load(OWN_PORTS);
+      Node wanted = NamedNodes.one(context, config, node);
       context.interruption().interruptThisThread();
       boolean changed =
-          new LeadershipChange(config, context.nodeClient(config)).moveTo(wanted, wait.deadline());
+          new LeadershipChange(config, context.clients().nodes(config))
+              .moveTo(wanted, wait.deadline());
       context
           .output()
           .outcome(

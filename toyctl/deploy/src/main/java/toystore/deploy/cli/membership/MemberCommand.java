@@ -22,6 +22,7 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
@@ -73,7 +74,7 @@ public final class MemberCommand {
 
   /** The settings of a store whose members can change. */
   private static StoreConfig changeable(CommandContext context) throws InterruptedException {
-    StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_DIRECTORY, OWN_PORTS);
     ClusterFile.requireNoEngineChange(context.dataDirectory());
     // A new host of a store has no data directory yet.
     if (ClusterFile.read(context.dataDirectory()) == null && !hasOtherHosts(config)) {
@@ -94,8 +95,8 @@ public final class MemberCommand {
     return new ReplicaChange(
         config,
         context.dataDirectory(),
-        context.nodeClient(config),
-        context.cluster(config),
+        context.clients().nodes(config),
+        context.clients().cluster(config),
         context.output()::progress);
   }
 
@@ -131,9 +132,9 @@ public final class MemberCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      StoreConfig config = context.settings(OWN_PORTS);
+      StoreConfig config = context.settings().load(OWN_PORTS);
       List<GroupMember> members =
-          new GroupMemberReader(config, context.nodeClient(config))
+          new GroupMemberReader(config, context.clients().nodes(config))
               .read(catalog ? Role.CATALOG : Role.ORDER);
       context.output().data(members, () -> table(members));
       return ExitCode.OK;
@@ -190,7 +191,7 @@ public final class MemberCommand {
         context.output().outcome(remote, remote::text);
         return ExitCode.OK;
       }
-      if (new GroupMemberReader(config, context.nodeClient(config))
+      if (new GroupMemberReader(config, context.clients().nodes(config))
           .read(added.role()).stream()
               .anyMatch(
                   member -> member.node().equals(name) && Boolean.TRUE.equals(member.votes()))) {
@@ -210,7 +211,7 @@ public final class MemberCommand {
     /** The settings with the present replicas and the new one, whichever others the file lists. */
     private StoreConfig withCatalogReplica(StoreConfig config, Node added)
         throws InterruptedException {
-      var _ = context.localNodes(config, List.of(name));
+      var _ = NamedNodes.local(context, config, List.of(name));
       if (config.nodes(Role.CATALOG).size() == 1) {
         throw new ToyctlException(
             ExitCode.USAGE,
@@ -221,10 +222,10 @@ public final class MemberCommand {
       RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
       StoreConfig known = recorded == null ? config : recorded.withRecordedReplicas(config);
       StoreConfig changed =
-          new NodeChangesClient(known, context.nodeClient(known))
+          new NodeChangesClient(known, context.clients().nodes(known))
               .fetch()
               .withChanges(NodeChanges.adding(added));
-      var _ = context.node(changed, name);
+      var _ = NamedNodes.one(context, changed, name);
       return changed;
     }
 
@@ -326,7 +327,7 @@ public final class MemberCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
       StoreConfig config = changeable(context);
-      Node removed = context.node(config, name);
+      Node removed = NamedNodes.one(context, config, name);
       requireReplica(removed);
       context.interruption().interruptThisThread();
       try {

@@ -25,6 +25,7 @@ import toystore.settings.NodeChanges;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -79,14 +80,15 @@ public final class RecoverCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path data = context.dataDirectory();
-    StoreConfig config = context.settings(USABLE_FILE, OWN_DIRECTORY, OWN_PORTS, RECORDED_REPLICAS);
+    StoreConfig config =
+        context.settings().load(USABLE_FILE, OWN_DIRECTORY, OWN_PORTS, RECORDED_REPLICAS);
     ClusterFile.requireNoEngineChange(data);
     if (LastHost.isLeftBehind(config, data)) {
       throw new ToyctlException(
           ExitCode.USAGE, "this host", NodeChanges.LEFT_BEHIND, "toyctl backup create --stopped");
     }
     LastHost host = new LastHost(config, data);
-    var _ = context.localNodes(config, host.replicas().stream().map(Node::name).toList());
+    var _ = NamedNodes.local(context, config, host.replicas().stream().map(Node::name).toList());
     try {
       RecoveryFiles files = new RecoveryFiles(data);
       boolean interrupted = files.hasPlan() && !files.isHeal();
@@ -117,7 +119,7 @@ public final class RecoverCommand extends ToyctlCommand {
   private LastHost.Result recover(StoreConfig config, LastHost host)
       throws IOException, InterruptedException {
     Path data = context.dataDirectory();
-    NodeClient client = context.nodeClient(config);
+    NodeClient client = context.clients().nodes(config);
     host.requireAlone(client);
     if (!yes) {
       confirm(host);
@@ -127,6 +129,7 @@ public final class RecoverCommand extends ToyctlCommand {
     RunFiles runs = new RunFiles(data);
     // Without a majority the nodes finish no request, and a kill loses nothing.
     context
+        .clients()
         .cluster(config)
         .stop(runs.nodes(), true, Deadline.in(context.timeout()))
         .requireGone(true);
@@ -174,7 +177,7 @@ public final class RecoverCommand extends ToyctlCommand {
     if (report != null) {
       report.print(context.output());
     }
-    var _ = context.cluster(config).start(config.nodes(), Deadline.in(START_TIME));
+    var _ = context.clients().cluster(config).start(config.nodes(), Deadline.in(START_TIME));
     NodeChanges changes = config.topology().changes();
     Recovered recovered =
         new Recovered(

@@ -16,6 +16,8 @@ import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.cluster.ReleaseCheck;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.InterruptedStart;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
@@ -62,22 +64,24 @@ public final class RestartCommand extends ToyctlCommand {
           "name the nodes, or restart all nodes with --rolling",
           "toyctl restart --rolling");
     }
-    StoreConfig config = context.settings(STARTABLE);
+    StoreConfig config = context.settings().load(STARTABLE);
     List<Node> wanted =
-        nodes.isEmpty() ? NodePorts.local(config.nodes()) : context.localNodes(config, nodes);
+        nodes.isEmpty()
+            ? NodePorts.local(config.nodes())
+            : NamedNodes.local(context, config, nodes);
     refuseOlderNodes(config);
-    Cluster cluster = context.cluster(config);
+    Cluster cluster = context.clients().cluster(config);
     List<ReadyNode> ready;
     context.interruption().interruptThisThread();
     try {
       ready =
           rolling
               ? new RollingRestart(
-                      config, context.nodeClient(config), cluster, context.output()::progress)
+                      config, context.clients().nodes(config), cluster, context.output()::progress)
                   .run(wanted, context.timeout(), wait.limit())
               : restart(cluster, wanted);
     } catch (InterruptedException e) {
-      throw context.interrupted(cluster, wanted, e);
+      throw InterruptedStart.error(cluster, wanted, e);
     }
     StartCommand.Nodes started = new StartCommand.Nodes(ready);
     // A rolling restart has already printed a line for each node.

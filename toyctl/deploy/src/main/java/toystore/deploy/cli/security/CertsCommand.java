@@ -19,6 +19,7 @@ import toystore.runtime.authority.CertificateAuthority;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.NamedNodes;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -75,7 +76,7 @@ public final class CertsCommand {
     public Issuer(CommandContext context, Validity validity) {
       this.context = context;
       this.validity = validity.duration();
-      this.config = context.settings();
+      this.config = context.settings().load();
       if (!config.security().encrypted()) {
         throw new ToyctlException(
             ExitCode.USAGE,
@@ -103,7 +104,7 @@ public final class CertsCommand {
 
     public Issuer requireAuthority() {
       if (!authority.canIssue()) {
-        context.requireCertificatesInPlace(config);
+        context.settings().requireCertificatesInPlace(config);
         throw new ToyctlException(
             ExitCode.USAGE,
             "certificate authority",
@@ -246,7 +247,7 @@ public final class CertsCommand {
     private Node node(StoreConfig config, String name) {
       Node added = config.topology().newReplica(name);
       boolean listed = config.nodes().stream().anyMatch(node -> node.name().equals(name));
-      return added == null || listed ? context.node(config, name) : added;
+      return added == null || listed ? NamedNodes.one(context, config, name) : added;
     }
 
     /** The role of an owner that is not a node, or null for a node. */

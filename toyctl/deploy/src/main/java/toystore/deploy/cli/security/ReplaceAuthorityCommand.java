@@ -39,7 +39,7 @@ public final class ReplaceAuthorityCommand extends ToyctlCommand {
     CertsCommand.Issuer issuer = new CertsCommand.Issuer(context, new CertsCommand.Validity());
     Path file = issuer.files.authority();
     if (!issuer.authority.exists()) {
-      context.requireCertificatesInPlace(issuer.config);
+      context.settings().requireCertificatesInPlace(issuer.config);
       throw new ToyctlException(
           ExitCode.USAGE, file.toString(), "there is no authority to replace", "toyctl certs init");
     }
@@ -70,7 +70,7 @@ public final class ReplaceAuthorityCommand extends ToyctlCommand {
         outdated.add(name);
       }
     }
-    StoreConfig config = context.settings(OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_PORTS);
     Map<Node, NodeSettings> running =
         new StatusReader(config, context.dataDirectory()).inspect(List.of(), List.of()).running();
     for (Node node : config.nodes()) {

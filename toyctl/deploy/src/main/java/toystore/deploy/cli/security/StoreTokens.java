@@ -44,7 +44,7 @@ final class StoreTokens {
 
   StoreTokens(CommandContext context) {
     this.context = context;
-    this.config = context.settings(OWN_PORTS);
+    this.config = context.settings().load(OWN_PORTS);
     if (!config.security().encrypted()) {
       throw new ToyctlException(
           ExitCode.USAGE,
@@ -56,7 +56,8 @@ final class StoreTokens {
     this.file =
         new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens());
     this.log =
-        new TokenLogClient(context.nodeClient(config), config.nodes(Role.ORDER), context.timeout());
+        new TokenLogClient(
+            context.clients().nodes(config), config.nodes(Role.ORDER), context.timeout());
     this.started = ClusterFile.read(context.dataDirectory()) != null;
   }
 
@@ -228,7 +229,7 @@ final class StoreTokens {
   }
 
   private void awaitLocalFrontEnds() throws InterruptedException {
-    if (log.awaitsTakeover() || context.isFrontEndRunning(config)) {
+    if (log.awaitsTakeover() || context.clients().isFrontEndRunning(config)) {
       Thread.sleep(FILE_CHECK);
     }
   }

@@ -65,8 +65,8 @@ public final class CallOffCommand extends ToyctlCommand {
   public Integer call() throws IOException, InterruptedException {
     name = ProductName.canonical(name);
     String partial = choices.partialOption();
-    StoreConfig config = context.settings(OWN_PORTS);
-    ThrowingStoreClient store = context.store(config);
+    StoreConfig config = context.settings().load(OWN_PORTS);
+    ThrowingStoreClient store = context.clients().store(config);
     String what = PoolReader.what(name);
     Duration timeout = context.timeout();
 
@@ -161,7 +161,7 @@ public final class CallOffCommand extends ToyctlCommand {
 
   /** No refund can be undone, so the question is never skipped for lack of a terminal. */
   private void confirm(String effects) throws IOException, InterruptedException {
-    String withoutQuestion = context.withOption("--yes");
+    String withoutQuestion = context.invocation().withOption("--yes");
     if (!context.output().canAsk()) {
       throw new ToyctlException(
           ExitCode.USAGE,

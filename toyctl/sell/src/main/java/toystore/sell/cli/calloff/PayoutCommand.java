@@ -40,13 +40,16 @@ public final class PayoutCommand extends ToyctlCommand {
     if (label != null) {
       ProofOption.Meant meant = proof.ofDebt(context, number, key);
       Payout made =
-          context.sales(
-              what,
-              meant.howToRepeat(),
-              sales -> sales.tickets().payOut(number, meant.proof(), label, key.value()));
+          context
+              .clients()
+              .sales(
+                  what,
+                  meant.howToRepeat(),
+                  sales -> sales.tickets().payOut(number, meant.proof(), label, key.value()));
       context.output().outcome(made, () -> what + ": " + text(made));
     } else {
-      Payout.Account account = context.sales(what, null, sales -> sales.tickets().payouts(number));
+      Payout.Account account =
+          context.clients().sales(what, null, sales -> sales.tickets().payouts(number));
       String earlier =
           account.payouts().stream()
               .map(made -> "\n" + text(made) + " at " + made.time())

@@ -116,7 +116,7 @@ public final class CancelCommand extends ToyctlCommand {
 
   private <T> @Nullable T ifKnown(ThrowingStoreClient.SalesCall<T> read)
       throws InterruptedException {
-    return context.store().ifKnown(context.timeout(), read);
+    return context.clients().store().ifKnown(context.timeout(), read);
   }
 
   /** The option with which the shop must not simply pay the price, or null. */
@@ -128,10 +128,13 @@ public final class CancelCommand extends ToyctlCommand {
 
   private void cancel(ProofOption.Meant meant) throws InterruptedException {
     Cancellation made =
-        context.sales(
-            "order " + number,
-            meant.howToRepeat(),
-            sales -> sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
+        context
+            .clients()
+            .sales(
+                "order " + number,
+                meant.howToRepeat(),
+                sales ->
+                    sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
     context
         .output()
         .outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
@@ -153,13 +156,15 @@ public final class CancelCommand extends ToyctlCommand {
     String what = "order " + number;
     if (optionForMoney() != null) {
       var _ =
-          context.sales(
-              what,
-              null,
-              sales -> {
-                AmountGuard.check(sales, optionForMoney());
-                return true;
-              });
+          context
+              .clients()
+              .sales(
+                  what,
+                  null,
+                  sales -> {
+                    AmountGuard.check(sales, optionForMoney());
+                    return true;
+                  });
     }
     RefundRequest request =
         new RefundRequest(
@@ -173,10 +178,12 @@ public final class CancelCommand extends ToyctlCommand {
             once,
             paidBy);
     Refund made =
-        context.sales(
-            what,
-            meant.howToRepeat(),
-            sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
+        context
+            .clients()
+            .sales(
+                what,
+                meant.howToRepeat(),
+                sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
     context.output().outcome(made, () -> what + ": " + RefundText.inWords(made));
     warnOfDebt(made.owed());
   }

@@ -46,7 +46,7 @@ public final class CheckoutCommand {
       @Nullable String howToRepeat,
       ThrowingStoreClient.SalesCall<Checkout> call)
       throws InterruptedException {
-    return show(context, context.sales("checkout", howToRepeat, call));
+    return show(context, context.clients().sales("checkout", howToRepeat, call));
   }
 
   private static int show(CommandContext context, Checkout checkout) {
@@ -197,7 +197,8 @@ public final class CheckoutCommand {
       if (limit == null) {
         return show(context, null, sales -> sales.checkout(id));
       }
-      Checkout checkout = context.sales("checkout", null, sales -> sales.awaitTurn(id, limit));
+      Checkout checkout =
+          context.clients().sales("checkout", null, sales -> sales.awaitTurn(id, limit));
       return switch (checkout.state()) {
         case RESERVED, CONFIRMED -> show(context, checkout);
         case WAITING ->
@@ -323,7 +324,7 @@ public final class CheckoutCommand {
             "needs --customer or --reference",
             "toyctl feed   # has the changes of all checkouts");
       }
-      Sales.Page<Checkout> found = context.sales("checkout", null, this::read);
+      Sales.Page<Checkout> found = context.clients().sales("checkout", null, this::read);
       context.output().rows(Checkout.class, found.items(), () -> table(found.items()));
       if (found.next() != null) {
         context

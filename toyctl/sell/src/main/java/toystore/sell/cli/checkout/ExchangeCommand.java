@@ -70,10 +70,12 @@ public final class ExchangeCommand extends ToyctlCommand {
     String what = "order " + number;
     ProofOption.Meant meant = proof.of(context, number, key);
     Exchange made =
-        context.sales(
-            what,
-            meant.howToRepeat(),
-            sales -> sales.tickets().exchange(number, meant.proof(), request, key.value()));
+        context
+            .clients()
+            .sales(
+                what,
+                meant.howToRepeat(),
+                sales -> sales.tickets().exchange(number, meant.proof(), request, key.value()));
     context.output().outcome(made, () -> what + ": " + inWords(made));
     return ExitCode.OK;
   }

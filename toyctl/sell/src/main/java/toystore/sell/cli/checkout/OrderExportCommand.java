@@ -41,7 +41,7 @@ public final class OrderExportCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    ThrowingStoreClient store = context.store();
+    ThrowingStoreClient store = context.clients().store();
     OrderCommand.warnOfRestores(context, store, after);
     return store.sales(
         "order export",

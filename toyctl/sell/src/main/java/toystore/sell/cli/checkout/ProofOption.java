@@ -47,7 +47,7 @@ public final class ProofOption {
     if (given != null) {
       return new Meant(given, howToRepeat);
     }
-    T found = context.store().ifKnown(context.timeout(), read);
+    T found = context.clients().store().ifKnown(context.timeout(), read);
     String proof = found == null ? null : proofIn.apply(found);
     return new Meant(proof, howToRepeat + (proof == null ? "" : " --proof " + proof));
   }

@@ -62,7 +62,7 @@ final class DrawCommand extends ToyctlCommand {
       throw new ToyctlException(
           ExitCode.USAGE, "--lots", "cannot be combined with --places", "toyctl pool draw --help");
     }
-    DrawCheck check = context.sales(PoolReader.what(name), null, this::check);
+    DrawCheck check = context.clients().sales(PoolReader.what(name), null, this::check);
     if (listsLots) {
       check.hideIds();
     }
@@ -138,9 +138,9 @@ final class DrawCommand extends ToyctlCommand {
   /** The pools of each product. Only the catalog knows those of retired products. */
   private Map<String, List<PoolUse>> uses(Sales sales) throws InterruptedException {
     Map<String, List<PoolUse>> uses = new HashMap<>();
-    StoreConfig config = context.settings(OWN_PORTS);
+    StoreConfig config = context.settings().load(OWN_PORTS);
     Stock.Report all =
-        new StockReader(config, context.nodeClient(config)).read(Deadline.in(CATALOG_WAIT));
+        new StockReader(config, context.clients().nodes(config)).read(Deadline.in(CATALOG_WAIT));
     if (all == null) {
       sales.products().forEach(product -> uses.put(product.name(), SetupWords.uses(product)));
       context.output().warn("no catalog answers this host, so retired products are left out");

@@ -101,7 +101,7 @@ public final class PoolCommand {
     }
 
     private int list() throws InterruptedException {
-      List<Pool> pools = context.sales("pool", null, Sales::pools);
+      List<Pool> pools = context.clients().sales("pool", null, Sales::pools);
       context.output().rows(Pool.class, pools, () -> table(pools));
       return ExitCode.OK;
     }

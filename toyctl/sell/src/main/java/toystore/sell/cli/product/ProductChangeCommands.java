@@ -89,7 +89,7 @@ public final class ProductChangeCommands {
       for (PoolUse use : ItemSetup.uses(setup)) {
         var _ = PoolReader.read(context, use.name());
       }
-      ThrowingStoreClient store = context.store();
+      ThrowingStoreClient store = context.clients().store();
       ProductChanges.State product = send(store, fields);
       context.output().outcome(product, () -> text(product));
       if (!setup.equals(SetupChange.NONE)) {
@@ -318,7 +318,7 @@ public final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      ThrowingStoreClient store = context.store();
+      ThrowingStoreClient store = context.clients().store();
       boolean fullView = full || context.output().isVerbose();
       if (context.output().isCsv()) {
         // The header names the fields of all rows, so the history is read twice.

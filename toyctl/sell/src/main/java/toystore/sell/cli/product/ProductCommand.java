@@ -70,7 +70,9 @@ public final class ProductCommand {
   private static @Nullable List<FullProduct> forPeople(
       CommandContext context, ThrowingStoreClient.SalesCall<List<FullProduct>> read)
       throws InterruptedException {
-    return context.output().isVerbose() ? context.store().ifKnown(FULL_VIEW_WAIT, read) : null;
+    return context.output().isVerbose()
+        ? context.clients().store().ifKnown(FULL_VIEW_WAIT, read)
+        : null;
   }
 
   private static @Nullable String uses(FullProduct product) {
@@ -146,11 +148,11 @@ public final class ProductCommand {
 
     private int list() throws InterruptedException {
       if (full || context.output().isWide()) {
-        List<FullProduct> all = context.sales("product", null, Sales::products);
+        List<FullProduct> all = context.clients().sales("product", null, Sales::products);
         context.output().rows(FullProduct.class, all, () -> wide(all));
         return ExitCode.OK;
       }
-      List<Product> products = context.store().products(context.timeout());
+      List<Product> products = context.clients().store().products(context.timeout());
       List<FullProduct> details = forPeople(context, Sales::products);
       context.output().rows(Product.class, products, () -> table(products, details));
       return ExitCode.OK;
@@ -172,11 +174,12 @@ public final class ProductCommand {
     @Override
     public Integer call() throws InterruptedException {
       if (full || context.output().isWide()) {
-        FullProduct all = context.sales("product", null, sales -> sales.product(name));
+        FullProduct all = context.clients().sales("product", null, sales -> sales.product(name));
         context.output().data(all, () -> wide(List.of(all)));
         return ExitCode.OK;
       }
-      StoreClient.ProductWithVersion found = context.store().product(name, context.timeout());
+      StoreClient.ProductWithVersion found =
+          context.clients().store().product(name, context.timeout());
       Product product = found.product();
       List<FullProduct> details = forPeople(context, sales -> List.of(sales.product(name)));
       context

@@ -137,7 +137,7 @@ public final class ProductFileCommands {
       }
       ProductCsv.Content content = new ProductFileReader(options).imported(file, context.output());
       context.interruption().interruptThisThread();
-      StoreConfig config = context.settings(OWN_PORTS);
+      StoreConfig config = context.settings().load(OWN_PORTS);
       ImportPlan plan = plan(content, config);
       requireConsent(plan.effects().objections());
       // An import that stops in the middle needs its warnings too.
@@ -145,7 +145,7 @@ public final class ProductFileCommands {
       plan.offered().forEach(way -> context.output().hint(again(way) + " --dry-run"));
       plan.effects().consequences().forEach(context.output()::progress);
       if (!dryRun) {
-        send(context.store(config), plan.requests(config.http().maxBodyBytes()));
+        send(context.clients().store(config), plan.requests(config.http().maxBodyBytes()));
       }
       report(plan, content.items().stream().anyMatch(Item::pool));
       return ExitCode.OK;
@@ -330,7 +330,7 @@ public final class ProductFileCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      ThrowingStoreClient store = context.store();
+      ThrowingStoreClient store = context.clients().store();
       List<FullProduct> full =
           store.sales("product export", null, context.timeout(), Sales::products);
       export(pools(store, full), full);

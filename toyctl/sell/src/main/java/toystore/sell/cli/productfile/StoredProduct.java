@@ -168,7 +168,7 @@ record StoredProduct(
       CommandContext context, StoreConfig config, List<Item> items, Quantities quantities)
       throws InterruptedException {
     boolean setsQuantities = quantities != Quantities.KEPT;
-    ThrowingStoreClient store = context.store(config);
+    ThrowingStoreClient store = context.clients().store(config);
     Map<String, StoredProduct> all = new LinkedHashMap<>();
     boolean hasSetup = items.stream().anyMatch(item -> item.pool() || item.setup() != null);
     List<FullProduct> full =
@@ -184,7 +184,7 @@ record StoredProduct(
       return all;
     }
     // Front ends show neither retired products nor the reservations of the last moment.
-    NodeClient client = context.nodeClient(config);
+    NodeClient client = context.clients().nodes(config);
     StockReader catalog = new StockReader(config, client);
     boolean setsTotals = quantities == Quantities.TOTAL;
     Stock.Report report =

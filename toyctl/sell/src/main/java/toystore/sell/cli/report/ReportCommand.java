@@ -62,7 +62,7 @@ public final class ReportCommand extends ToyctlCommand {
   @Override
   public Integer call() throws InterruptedException {
     SalesQuery query = parsed(context, "report", this::query);
-    List<SalesRow> rows = context.sales("report", null, sales -> read(sales, query));
+    List<SalesRow> rows = context.clients().sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
     CommandOutput output = context.output();
     if (bookings) {
@@ -70,7 +70,7 @@ public final class ReportCommand extends ToyctlCommand {
       if (zone == null) {
         output.warn("the days are those of UTC; --zone selects another time zone");
       }
-      return context.sales("report", null, new BookingExport(query, rows, output)::run);
+      return context.clients().sales("report", null, new BookingExport(query, rows, output)::run);
     }
     if (output.isForPeople()) {
       output.data(rows, () -> table(rows, byDay) + "\n" + zoneInWords(query));
@@ -139,7 +139,7 @@ public final class ReportCommand extends ToyctlCommand {
           "--" + e.problem().message(),
           wrong == null || right == null
               ? "toyctl " + command + " --help"
-              : context.corrected(wrong, right),
+              : context.invocation().corrected(wrong, right),
           e);
     }
   }

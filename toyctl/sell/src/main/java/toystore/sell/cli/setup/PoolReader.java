@@ -16,7 +16,7 @@ public final class PoolReader {
 
   /** Reads a pool, or says which one the user may have meant. */
   public static Pool read(CommandContext context, String name) throws InterruptedException {
-    return context.sales(what(name), null, sales -> read(sales, name));
+    return context.clients().sales(what(name), null, sales -> read(sales, name));
   }
 
   public static Pool read(Sales sales, String name) throws InterruptedException {

@@ -80,7 +80,7 @@ public final class TicketCommand {
             "give either the number of an order or --checkout",
             "toyctl ticket list --help");
       }
-      return context.sales(WHAT, null, sales -> print(sales.tickets()));
+      return context.clients().sales(WHAT, null, sales -> print(sales.tickets()));
     }
 
     /** Prints page by page, because an order can have a million tickets. */
@@ -120,7 +120,7 @@ public final class TicketCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      Ticket ticket = context.sales(WHAT, null, sales -> sales.tickets().ticket(code));
+      Ticket ticket = context.clients().sales(WHAT, null, sales -> sales.tickets().ticket(code));
       context.output().data(ticket, () -> table(List.of(ticket)));
       return ExitCode.OK;
     }
@@ -151,10 +151,12 @@ public final class TicketCommand {
     public Integer call() throws InterruptedException {
       ProofOption.Meant meant = proof.of(context, order, key);
       Ticket ticket =
-          context.sales(
-              WHAT,
-              meant.howToRepeat(),
-              sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
+          context
+              .clients()
+              .sales(
+                  WHAT,
+                  meant.howToRepeat(),
+                  sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
       CommandOutput output = context.output();
       output.data(ticket, () -> output.isQuiet() ? ticket.code() : table(List.of(ticket)));
       return ExitCode.OK;

@@ -1,0 +1,140 @@
+package toystore.toyctl.cli.context;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import toystore.client.ApiHttpClient;
+import toystore.client.StoreClient;
+import toystore.protocol.api.Product;
+import toystore.runtime.cluster.ProbeResult;
+import toystore.settings.Role;
+import toystore.settings.StoreConfig;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.doctor.CertificateChecks;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.NodeLauncher;
+
+/** Creates the clients with which a command reaches its store. They share their connections. */
+public final class StoreClients {
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(2);
+
+  private final GlobalOptions options;
+  private final Invocation invocation;
+  private final CommandOutput output;
+  private final CommandSettings settings;
+  private @Nullable ApiHttpClient http;
+
+  StoreClients(
+      GlobalOptions options,
+      Invocation invocation,
+      CommandOutput output,
+      CommandSettings settings) {
+    this.options = options;
+    this.invocation = invocation;
+    this.output = output;
+    this.settings = settings;
+  }
+
+  /** The one HTTP client of this command. */
+  private synchronized ApiHttpClient http() {
+    if (http == null) {
+      http = new ApiHttpClient();
+    }
+    return http;
+  }
+
+  /** Closes the connections of all clients that this object has returned so far. */
+  public synchronized void disconnect() {
+    if (http != null) {
+      http.close();
+      http = null;
+    }
+  }
+
+  public NodeClient nodes(StoreConfig config) {
+    return new NodeClient(http(), config);
+  }
+
+  public Cluster cluster(StoreConfig config) {
+    return new Cluster(
+        config,
+        options.data,
+        () ->
+            new NodeLauncher(invocation.distribution().get(), config, options.config, options.data),
+        nodes(config),
+        notice -> {
+          if (!output.isQuiet()) {
+            output.warn(notice);
+          }
+        });
+  }
+
+  /** A client of the store in the data directory. */
+  public ThrowingStoreClient store() throws InterruptedException {
+    return store(settings.load(SettingsCheck.OWN_PORTS));
+  }
+
+  /**
+   * Creates a client that prefers the first front end that answers, and uses the other front ends
+   * if the preferred one fails.
+   */
+  public ThrowingStoreClient store(StoreConfig config) throws InterruptedException {
+    Optional<String> problem = CertificateChecks.ownProblem(config);
+    if (problem.isPresent()) {
+      throw new ToyctlException(
+          ExitCode.FAILED, "nothing was sent", problem.get(), "toyctl certs renew");
+    }
+    List<Node> all = frontEnds(config);
+    return new ThrowingStoreClient(
+        new StoreClient(http(), frontEndUrls(config), firstToAnswer(config, all)),
+        () -> nodes(config).whyNobodyCanBuy(VERDICT_TIMEOUT));
+  }
+
+  private int firstToAnswer(StoreConfig config, List<Node> frontEnds) throws InterruptedException {
+    NodeClient client = nodes(config);
+    for (int i = 0; i < frontEnds.size() && frontEnds.size() > 1; i++) {
+      if (client.probe(frontEnds.get(i), PROBE_TIMEOUT) instanceof ProbeResult.Answered) {
+        return i;
+      }
+    }
+    return 0;
+  }
+
+  /** The front ends, sorted from the lowest id to the highest. */
+  private static List<Node> frontEnds(StoreConfig config) {
+    return config.nodes(Role.FRONTEND).reversed();
+  }
+
+  /** The addresses of the front ends, sorted from the lowest id to the highest. */
+  public static List<String> frontEndUrls(StoreConfig config) {
+    return frontEnds(config).stream().map(config::url).toList();
+  }
+
+  /** Whether at least one front end has a live process, and can therefore still become ready. */
+  public boolean isFrontEndRunning(StoreConfig config) {
+    RunFiles runs = new RunFiles(options.data);
+    return frontEnds(config).stream().anyMatch(node -> runs.process(node.name()).isPresent());
+  }
+
+  /** The names of all products that the running store sells. */
+  public List<String> productNames(StoreConfig config) throws InterruptedException {
+    return store(config).products(options.timeout).stream().map(Product::name).toList();
+  }
+
+  /** See {@link ThrowingStoreClient#sales}. */
+  public <T> T sales(
+      String what, @Nullable String howToRepeat, ThrowingStoreClient.SalesCall<T> call)
+      throws InterruptedException {
+    if (howToRepeat != null) {
+      invocation.interruption().interruptThisThread();
+    }
+    return store().sales(what, howToRepeat, options.timeout, call);
+  }
+}
