@@ -32,7 +32,7 @@ final class TrainCommand extends ToyctlCommand {
     context.interruption().interruptThisThread();
     if (isShort) {
       if (context.distribution().aotCaches().areCurrent()) {
-        context.output().say("the start-up caches are current");
+        output.say("the start-up caches are current");
         return ExitCode.OK;
       }
       AotCacheTraining.runShort(context.distribution());
@@ -49,7 +49,7 @@ final class TrainCommand extends ToyctlCommand {
         AotCacheTraining.runShared(context.distribution(), engine);
       }
     }
-    context.output().say("created the start-up caches");
+    output.say("created the start-up caches");
     return ExitCode.OK;
   }
 

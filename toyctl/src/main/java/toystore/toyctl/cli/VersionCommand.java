@@ -30,7 +30,7 @@ final class VersionCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException {
     Version version = version();
-    context.output().data(version, version::text);
+    output.data(version, version::text);
     return ExitCode.OK;
   }
 

@@ -79,11 +79,9 @@ public final class ArchiveCommand {
             ExitCode.USAGE, "--keep", "must be at least 1", "toyctl archive create --help");
       }
       Archiver archiver = archiver(context);
-      context
-          .output()
-          .warn("archived orders have no tickets: their codes no longer get anybody in");
+      output.warn("archived orders have no tickets: their codes no longer get anybody in");
       Archiver.Result result = archiver.create(directory.open(context), keep);
-      context.output().outcome(result, () -> text(result));
+      output.outcome(result, () -> text(result));
       return ExitCode.OK;
     }
 
@@ -116,7 +114,7 @@ public final class ArchiveCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
       Archiver.Result result = archiver(context).check(directory.open(context));
-      context.output().outcome(result, () -> text(result));
+      output.outcome(result, () -> text(result));
       return ExitCode.OK;
     }
 

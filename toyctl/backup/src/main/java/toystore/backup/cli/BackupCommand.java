@@ -122,8 +122,8 @@ public final class BackupCommand {
               config,
               context.dataDirectory(),
               context.distribution(),
-              context.output()::progress,
-              context.output()::warn)
+              output::progress,
+              output::warn)
           .use(
               place.path(),
               context.timeout(),
@@ -146,28 +146,24 @@ public final class BackupCommand {
               : BackupMaking.noted(
                   context, place, () -> making.create(context, place, config, config));
       Backup backup = Backup.of(place, files);
-      context
-          .output()
-          .outcome(
-              backup,
-              () ->
-                  "created the backup "
-                      + backup.directory()
-                      + " with "
-                      + backup.content()
-                      + " in "
-                      + secondsSince(begin));
+      output.outcome(
+          backup,
+          () ->
+              "created the backup "
+                  + backup.directory()
+                  + " with "
+                  + backup.content()
+                  + " in "
+                  + secondsSince(begin));
       if (!stopped) {
-        var _ = new LossWatch(context, place, true).warn(context.output()::warn);
+        var _ = new LossWatch(context, place, true).warn(output::warn);
       }
       making.deleteOld(context, place, files);
       if (config.security().encrypted()) {
-        context
-            .output()
-            .progress(
-                "the backup has no keys; keep a copy of "
-                    + config.security().certificates()
-                    + " elsewhere, above all of ca-key.pem and ca.pem");
+        output.progress(
+            "the backup has no keys; keep a copy of "
+                + config.security().certificates()
+                + " elsewhere, above all of ca-key.pem and ca.pem");
       }
       return ExitCode.OK;
     }
@@ -191,7 +187,7 @@ public final class BackupCommand {
       for (BackupFiles backup : place.all()) {
         backups.add(Backup.of(place, new Pieces(place, backup).newest()));
       }
-      if (backups.isEmpty() && context.output().isForPeople()) {
+      if (backups.isEmpty() && output.isForPeople()) {
         place.warnings().accept(place.path() + " has no backups; --dir names another directory");
       }
       TextTable table =
@@ -217,7 +213,7 @@ public final class BackupCommand {
             backup.newest(),
             backup.newestOrders());
       }
-      context.output().rows(Backup.class, backups, table::render);
+      output.rows(Backup.class, backups, table::render);
       return ExitCode.OK;
     }
   }
@@ -248,7 +244,7 @@ public final class BackupCommand {
     private int check(BackupDirectory place) throws IOException, InterruptedException {
       // A mistyped directory, or a look at an old backup, must neither raise nor end an alert.
       if (which.isNewest() && notes(context).uses(place.target().address())) {
-        BackupNotes notes = BackupNotes.ofCheck(context.dataDirectory(), context.output()::warn);
+        BackupNotes notes = BackupNotes.ofCheck(context.dataDirectory(), output::warn);
         notes.succeeded(
             place,
             notes.attempt(
@@ -267,17 +263,15 @@ public final class BackupCommand {
           new BackupCheck(context.distribution(), context.timeout())
               .check(files, directory.temporary());
       Backup backup = Backup.of(place, files);
-      context
-          .output()
-          .outcome(
-              new Checked(backup, report),
-              () ->
-                  "the backup "
-                      + BackupHistory.describe(files)
-                      + " is correct: a store with "
-                      + backup.content()
-                      + " was restored and verified in "
-                      + secondsSince(begin));
+      output.outcome(
+          new Checked(backup, report),
+          () ->
+              "the backup "
+                  + BackupHistory.describe(files)
+                  + " is correct: a store with "
+                  + backup.content()
+                  + " was restored and verified in "
+                  + secondsSince(begin));
       return files;
     }
   }

@@ -44,11 +44,9 @@ public final class CompareCommand extends ToyctlCommand {
     } catch (IOException | ToyctlException e) {
       // A bucket that was deleted, or whose key was revoked, looks like one that is out of reach.
       if (accept && noted != null) {
-        context
-            .output()
-            .warn(
-                "the warning stays; if you have given up the place of its backups, delete "
-                    + LossNote.file(context.dataDirectory()));
+        output.warn(
+            "the warning stays; if you have given up the place of its backups, delete "
+                + LossNote.file(context.dataDirectory()));
       }
       throw e;
     }
@@ -78,20 +76,18 @@ public final class CompareCommand extends ToyctlCommand {
     LossWatch.Found found = watch.list(watch.ends());
     LossNote loss = watch.note(found);
     String gone = "the backups with the missing sales are no longer in " + place.path();
-    context
-        .output()
-        .rows(
-            MoneyRows.Row.class,
-            found.list().sales().rows(),
-            () ->
-                loss == null
-                    ? "the store lacks no sale of its backups"
-                    : found.ends().isEmpty() ? "" : found.list().table(Integer.MAX_VALUE));
+    output.rows(
+        MoneyRows.Row.class,
+        found.list().sales().rows(),
+        () ->
+            loss == null
+                ? "the store lacks no sale of its backups"
+                : found.ends().isEmpty() ? "" : found.list().table(Integer.MAX_VALUE));
     if (loss == null) {
       return ExitCode.OK;
     }
     if (!accept) {
-      context.output().warn(loss.sentence());
+      output.warn(loss.sentence());
       if (found.ends().isEmpty()) {
         place.warnings().accept(gone);
       }
@@ -107,18 +103,14 @@ public final class CompareCommand extends ToyctlCommand {
       return ExitCode.OK;
     }
     found.list().warnings().forEach(place.warnings());
-    context
-        .output()
-        .warn(
-            "the store continues without "
-                + found.list().summary()
-                + ", and gives their order numbers to other buyers");
-    context
-        .output()
-        .warn(
-            "unless a follower runs, save this history now with 'toyctl backup create "
-                + watch.placeOptions()
-                + "'");
+    output.warn(
+        "the store continues without "
+            + found.list().summary()
+            + ", and gives their order numbers to other buyers");
+    output.warn(
+        "unless a follower runs, save this history now with 'toyctl backup create "
+            + watch.placeOptions()
+            + "'");
     return ExitCode.OK;
   }
 }

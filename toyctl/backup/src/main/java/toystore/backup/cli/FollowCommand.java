@@ -72,7 +72,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     // What is wrong from the start is a mistake, and no outage to sit out.
     var _ = connect();
     String place = directory.use(context, this::usable);
-    context.output().endProgress();
+    output.endProgress();
     context.interruption().interruptThisThread();
     try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
         BackupUpdater updater =
@@ -140,7 +140,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     try {
       long orders = copy.run().head().orders();
       if (before.failure() != null) {
-        context.output().progress("the copy is up to date again");
+        output.progress("the copy is up to date again");
         warned.clear();
       }
       after = new CopyNote(before.place(), every.toMillis(), begunMs, orders, null);
@@ -219,7 +219,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     if (!BackupDirectory.name(moment.backup()).equals(notes().lastIn(place.target().address()))) {
       notes().succeeded(place, moment.backup());
     }
-    context.output().progress("following the store in " + place.shown(moment.backup().directory()));
+    output.progress("following the store in " + place.shown(moment.backup().directory()));
   }
 
   @Override
@@ -231,7 +231,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   public void warn(String text) {
     warned.values().removeIf(Deadline::passed);
     if (warned.putIfAbsent(text, Deadline.in(REMINDER)) == null) {
-      context.output().warn(text);
+      output.warn(text);
     }
   }
 }

@@ -123,12 +123,10 @@ public final class HealCommand extends ToyctlCommand {
         cluster.stopForHeal(nodes, wait.deadline());
       }
       if (canLose) {
-        context
-            .output()
-            .warn(
-                "no other replica has the data of "
-                    + wanted.name()
-                    + ", so its last changes may be lost");
+        output.warn(
+            "no other replica has the data of "
+                + wanted.name()
+                + ", so its last changes may be lost");
       }
 
       List<ReadyNode> healed =
@@ -138,13 +136,11 @@ public final class HealCommand extends ToyctlCommand {
       List<String> renamed =
           quarantined(nodes).stream().filter(file -> !before.contains(file)).toList();
       if (!renamed.isEmpty()) {
-        context.output().warn("the replaced files were kept as " + String.join(", ", renamed));
+        output.warn("the replaced files were kept as " + String.join(", ", renamed));
       }
-      context
-          .output()
-          .outcome(
-              new StartCommand.Nodes(healed),
-              () -> String.join("\n", healed.stream().map(ReadyNode::text).toList()));
+      output.outcome(
+          new StartCommand.Nodes(healed),
+          () -> String.join("\n", healed.stream().map(ReadyNode::text).toList()));
       if (canLose) {
         var _ = cluster.start(beside(wanted, config), wait.deadline());
         if (backup != null) {
@@ -153,7 +149,7 @@ public final class HealCommand extends ToyctlCommand {
         return FinalVerification.run(context, config);
       }
       if (!beside(wanted, config).stream().allMatch(cluster::continuesToRun)) {
-        context.output().hint("toyctl up");
+        output.hint("toyctl up");
       }
       return ExitCode.OK;
     } catch (InterruptedException e) {
@@ -199,12 +195,11 @@ public final class HealCommand extends ToyctlCommand {
           host.heal(
               new NodeLauncher(context.distribution(), config, context.configFile(), data),
               backup == null ? null : backup.directory(),
-              context.output()::progress);
+              output::progress);
     }
-    result.warnings().forEach(context.output()::warn);
+    result.warnings().forEach(output::warn);
     long orders = result.sales().orders();
-    RestoreReport.of(result.effects(), orders, config, "after the last intact entry")
-        .print(context.output());
+    RestoreReport.of(result.effects(), orders, config, "after the last intact entry").print(output);
     ReadyNode ready =
         cluster.start(beside(wanted, config), wait.deadline()).stream()
             .filter(one -> one.node().equals(wanted.name()))

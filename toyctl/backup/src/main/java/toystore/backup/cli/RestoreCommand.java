@@ -90,8 +90,7 @@ public final class RestoreCommand extends ToyctlCommand {
       announce(files);
       List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
       dropped = DroppedSales.byRestoring(files, place, ends);
-      Path settings =
-          BackupSettings.forRestore(files, context.configFile(), context.output()::warn);
+      Path settings = BackupSettings.forRestore(files, context.configFile(), output::warn);
       StoreConfig config = context.settings().newStore(settings);
       report =
           RestoreReport.of(
@@ -102,69 +101,57 @@ public final class RestoreCommand extends ToyctlCommand {
       replicas = new BackupRestorer(config, settings, context.distribution()).restore(files, data);
       BackupCommand.notes(context).succeeded(place, files);
       Instant lastSale = BackupHistory.lastSale(files);
-      context
-          .output()
-          .warn(
-              "the store has no sales"
-                  + (lastSale == null ? "" : " after " + lastSale)
-                  + "; compare later payments with the orders");
+      output.warn(
+          "the store has no sales"
+              + (lastSale == null ? "" : " after " + lastSale)
+              + "; compare later payments with the orders");
       tell(new LossList(context, dropped), ends, place, data);
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {
-        context
-            .output()
-            .warn(
-                "the store has the hosts of that moment, "
-                    + String.join(", ", hosts)
-                    + "; if you have replaced a host since, run 'toyctl down --wipe', and restore with a --config that has the present nodes");
+        output.warn(
+            "the store has the hosts of that moment, "
+                + String.join(", ", hosts)
+                + "; if you have replaced a host since, run 'toyctl down --wipe', and restore with a --config that has the present nodes");
       }
     }
-    report.print(context.output());
+    report.print(output);
     Backup backup = Backup.of(place, files);
-    context
-        .output()
-        .outcome(
-            new Restored(
-                backup,
-                data.toString(),
-                replicas,
-                report.closed(),
-                report.tokens(),
-                report.waiting(),
-                dropped.rows()),
-            () ->
-                "restored "
-                    + (catalogOnly ? "the catalog with " : backup.orders() + " orders and ")
-                    + backup.products()
-                    + " products from "
-                    + backup.name()
-                    + " to "
-                    + data
-                    + " in "
-                    + BackupCommand.secondsSince(begin)
-                    + "; 'toyctl up && toyctl verify' starts and checks the store");
+    output.outcome(
+        new Restored(
+            backup,
+            data.toString(),
+            replicas,
+            report.closed(),
+            report.tokens(),
+            report.waiting(),
+            dropped.rows()),
+        () ->
+            "restored "
+                + (catalogOnly ? "the catalog with " : backup.orders() + " orders and ")
+                + backup.products()
+                + " products from "
+                + backup.name()
+                + " to "
+                + data
+                + " in "
+                + BackupCommand.secondsSince(begin)
+                + "; 'toyctl up && toyctl verify' starts and checks the store");
     return ExitCode.OK;
   }
 
   /** Lists what the restore drops, and notes that the operator has got this list. */
   private void tell(LossList list, List<Moment> ends, BackupDirectory place, Path data) {
     if (!list.sales().isEmpty()) {
-      context
-          .output()
-          .warn(
-              "the restore drops "
-                  + list.summary()
-                  + list.save(data.resolve(DataWipe.DROPPED_SALES)));
+      output.warn(
+          "the restore drops " + list.summary() + list.save(data.resolve(DataWipe.DROPPED_SALES)));
       list.warnings().forEach(place.warnings());
       Moment last = LossList.last(ends);
-      context
-          .output()
-          .warn(
-              "the list ends at "
-                  + list.sales().completeUntil(last.state().timeMs())
-                  + ", with "
-                  + last.name()
-                  + "; later sales are in no backup");
+      output.warn(
+          "the list ends at "
+              + list.sales().completeUntil(last.state().timeMs())
+              + ", with "
+              + last.name()
+              + "; later sales are in no backup");
     }
     long untilMs = which.untilMs().orElse(Long.MIN_VALUE);
     long early =
@@ -172,16 +159,14 @@ public final class RestoreCommand extends ToyctlCommand {
             .filter(row -> Instant.parse(row.time()).toEpochMilli() <= untilMs)
             .count();
     if (early > 0) {
-      context
-          .output()
-          .warn(
-              "the list has "
-                  + Plural.of(early, "line", "lines")
-                  + " from before --at, because the backups have no moment with just these. To keep them,"
-                  + " restore a later moment, and undo its changes of products by hand");
+      output.warn(
+          "the list has "
+              + Plural.of(early, "line", "lines")
+              + " from before --at, because the backups have no moment with just these. To keep them,"
+              + " restore a later moment, and undo its changes of products by hand");
     }
-    if (!list.sales().rows().isEmpty() && context.output().isVerbose()) {
-      context.output().data(list.sales().rows(), list::table);
+    if (!list.sales().rows().isEmpty() && output.isVerbose()) {
+      output.data(list.sales().rows(), list::table);
     }
     if (!ends.isEmpty()) {
       BackupCommand.notes(context).noteListed(ends, list.sales());
@@ -189,11 +174,9 @@ public final class RestoreCommand extends ToyctlCommand {
   }
 
   private void announce(BackupFiles files) {
-    context.output().progress("restoring " + BackupHistory.describe(files));
+    output.progress("restoring " + BackupHistory.describe(files));
     if (files.manifest().format() == 1) {
-      context
-          .output()
-          .warn("this backup lacks the keys of product changes, so a repeated one happens again");
+      output.warn("this backup lacks the keys of product changes, so a repeated one happens again");
     }
   }
 }

@@ -91,9 +91,9 @@ public final class BenchCommand extends ToyctlCommand {
   public Integer call() throws IOException, InterruptedException {
     check();
     BenchReport report = running ? measureRunningStore() : measureThrowawayStore();
-    context.output().data(report, report::text);
+    output.data(report, report::text);
     if (report.failed() > 0) {
-      context.output().warn("bench: " + report.failed() + " requests failed: " + report.answers());
+      output.warn("bench: " + report.failed() + " requests failed: " + report.answers());
     }
     return report.failed() > 0 ? ExitCode.FAILED : ExitCode.OK;
   }
@@ -131,7 +131,7 @@ public final class BenchCommand extends ToyctlCommand {
   }
 
   private BenchReport measureThrowawayStore() throws IOException, InterruptedException {
-    context.output().progress("starting a throwaway store");
+    output.progress("starting a throwaway store");
     List<String> names = ThrowawayStorePlan.SHIPPED_PRODUCTS;
     ThrowawayStorePlan plan =
         ThrowawayStorePlan.minimal(0)
@@ -149,15 +149,13 @@ public final class BenchCommand extends ToyctlCommand {
     try (BenchStreams open = BenchStreams.open(frontEnds, streams)) {
       BenchReport report = measureRequests(frontEnds, names);
       if (streams > 0) {
-        context
-            .output()
-            .progress(
-                open.stillOpen()
-                    + " of "
-                    + streams
-                    + " streams stayed open and received "
-                    + open.receivedBytes() / 1_000
-                    + " kB in total");
+        output.progress(
+            open.stillOpen()
+                + " of "
+                + streams
+                + " streams stayed open and received "
+                + open.receivedBytes() / 1_000
+                + " kB in total");
       }
       return report;
     }
@@ -169,14 +167,14 @@ public final class BenchCommand extends ToyctlCommand {
     interruption.awaitEndOfCommand();
     BenchRun bench = new BenchRun(frontEnds, names, what, clients, rate, context.timeout());
     if (warmUp.isPositive()) {
-      context.output().progress("warming up for " + warmUp.toMillis() / 1000.0 + " s");
+      output.progress("warming up for " + warmUp.toMillis() / 1000.0 + " s");
       var _ = bench.run(warmUp, interruption::isRequested);
       if (interruption.isRequested()) {
         throw new ToyctlException(
             ExitCode.FAILED, "bench", "interrupted before the measurement began", null);
       }
     }
-    context.output().progress("measuring for " + duration.toMillis() / 1000.0 + " s");
+    output.progress("measuring for " + duration.toMillis() / 1000.0 + " s");
     return bench.run(duration, interruption::isRequested);
   }
 }

@@ -64,14 +64,12 @@ public final class BrokenDemoCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     context.interruption().interruptThisThread();
-    context.output().progress("starting a throwaway store; seed " + seed.value());
+    output.progress("starting a throwaway store; seed " + seed.value());
     if (missing != MissingPart.NOTHING) {
-      context
-          .output()
-          .warn("WARNING: this store has no " + missing.inWords() + ": " + missing.effect());
+      output.warn("WARNING: this store has no " + missing.inWords() + ": " + missing.effect());
     }
     boolean asExpected =
-        new MissingPartDemo(missing, seed.value(), context.output()::progress)
+        new MissingPartDemo(missing, seed.value(), output::progress)
             .run(
                 context.distribution(),
                 context.settings().checkedFile(),
@@ -81,6 +79,6 @@ public final class BrokenDemoCommand extends ToyctlCommand {
   }
 
   private void print(MissingPartReport report) {
-    context.output().data(report, report::text);
+    output.data(report, report::text);
   }
 }

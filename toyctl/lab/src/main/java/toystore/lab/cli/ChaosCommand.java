@@ -101,7 +101,6 @@ public final class ChaosCommand extends ToyctlCommand {
         context,
         "chaos",
         plan,
-        store ->
-            ChaosRun.run(store, length, kinds, clients, seed.value(), context.output()::progress));
+        store -> ChaosRun.run(store, length, kinds, clients, seed.value(), output::progress));
   }
 }

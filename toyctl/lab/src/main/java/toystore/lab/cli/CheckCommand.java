@@ -102,16 +102,14 @@ public final class CheckCommand extends ToyctlCommand {
         CheckoutChecker sales = new CheckoutChecker(frontEnds, monitor.violations())) {
       Interruption interruption = context.interruption();
       interruption.awaitEndOfCommand();
-      context
-          .output()
-          .describeProgress(
-              () ->
-                  monitor.ledger().acknowledged()
-                      + " orders, "
-                      + monitor.reads().sum()
-                      + " reads, "
-                      + monitor.violations().count()
-                      + " violations");
+      output.describeProgress(
+          () ->
+              monitor.ledger().acknowledged()
+                  + " orders, "
+                  + monitor.reads().sum()
+                  + " reads, "
+                  + monitor.violations().count()
+                  + " violations");
       workload.start(withoutLimit.isEmpty() ? 0 : clients);
       sales.startRandom(clients, products, seed.value());
       interruption.sleep(duration);
@@ -134,8 +132,8 @@ public final class CheckCommand extends ToyctlCommand {
             monitor.unavailable().sum(),
             monitor.unanswered().sum(),
             proof);
-    context.output().data(checked, checked::text);
-    proof.findings().forEach(finding -> context.output().warn("check: " + finding));
+    output.data(checked, checked::text);
+    proof.findings().forEach(finding -> output.warn("check: " + finding));
     return proof.holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
   }
 }

@@ -83,7 +83,7 @@ public final class DemoCommand extends ToyctlCommand {
     }
     Interruption interruption = context.interruption();
     interruption.interruptThisThread();
-    context.output().progress("starting a throwaway store");
+    output.progress("starting a throwaway store");
     Path kept = null;
     try (ThrowawayStore store =
         ThrowawayStore.start(
@@ -97,7 +97,7 @@ public final class DemoCommand extends ToyctlCommand {
       }
     }
     if (kept != null) {
-      context.output().hint("toyctl up --data " + ShellWord.quoted(kept.toString()));
+      output.hint("toyctl up --data " + ShellWord.quoted(kept.toString()));
     }
     return ExitCode.OK;
   }
@@ -106,12 +106,10 @@ public final class DemoCommand extends ToyctlCommand {
   private boolean run(ThrowawayStore store, Interruption interruption)
       throws IOException, InterruptedException {
     try (InteractiveDemo demo = new InteractiveDemo(store, port, rate, keep)) {
-      context
-          .output()
-          .data(
-              new Addresses(demo.url(), demo.consoleUrl()),
-              () -> "store    " + demo.url() + "\nconsole  " + demo.consoleUrl());
-      context.output().say("press Ctrl-C to end the demo");
+      output.data(
+          new Addresses(demo.url(), demo.consoleUrl()),
+          () -> "store    " + demo.url() + "\nconsole  " + demo.consoleUrl());
+      output.say("press Ctrl-C to end the demo");
       interruption.sleep(duration == null ? FOREVER : duration);
       return demo.kept();
     }
@@ -155,9 +153,7 @@ public final class DemoCommand extends ToyctlCommand {
           context,
           "demo crash",
           ThrowawayStorePlan.minimal(seed.value()),
-          store ->
-              CrashDemo.run(
-                  store, target, times, clients, seed.value(), context.output()::progress));
+          store -> CrashDemo.run(store, target, times, clients, seed.value(), output::progress));
     }
 
     private void check() {

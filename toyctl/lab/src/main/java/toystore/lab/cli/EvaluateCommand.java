@@ -83,13 +83,12 @@ public final class EvaluateCommand extends ToyctlCommand {
     FaultReportOption.requireWritable("evaluate", report);
     context.interruption().interruptThisThread();
     EvaluationReport result =
-        Evaluation.run(
-            plan, context.distribution(), Interruption.LIMIT, context.output()::progress);
+        Evaluation.run(plan, context.distribution(), Interruption.LIMIT, output::progress);
     ReportPage.write(report, result, result.page());
     Files.writeString(ReportPage.sibling(report, ".csv"), result.csv(), UTF_8);
-    context.output().data(result, result::text);
-    result.findings().forEach(finding -> context.output().warn("evaluate: " + finding));
-    context.output().say("the report is in " + report);
+    output.data(result, result::text);
+    result.findings().forEach(finding -> output.warn("evaluate: " + finding));
+    output.say("the report is in " + report);
     return result.holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
   }
 

@@ -22,7 +22,6 @@ import toystore.lab.grade.GradePage;
 import toystore.lab.grade.GradeReport;
 import toystore.lab.grade.GradeStage;
 import toystore.lab.grade.Grader;
-import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.ToyctlCommand;
@@ -89,7 +88,6 @@ public final class GradeCommand extends ToyctlCommand {
       throw new ToyctlException(ExitCode.USAGE, "--wait", "must be from 1s to 23h", HELP);
     }
     FaultReportOption.requireWritable("grade", page);
-    CommandOutput output = context.output();
     requireWritableTable();
     // Even a run that is killed must not leave an earlier run's page.
     if (page != null && Files.isRegularFile(page)) {

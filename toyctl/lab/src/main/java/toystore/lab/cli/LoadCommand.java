@@ -15,7 +15,6 @@ import toystore.lab.load.LoadReport;
 import toystore.lab.load.LoadRun;
 import toystore.lab.load.LoadStatistics;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.StoreClients;
@@ -78,7 +77,6 @@ public final class LoadCommand extends ToyctlCommand {
     List<String> errors = run(StoreClients.frontEndUrls(config), names, statistics);
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     LoadReport report = statistics.report(clients, seed.value(), took);
-    CommandOutput output = context.output();
     output.data(report, report::text);
     if (!report.clean()) {
       errors.stream().limit(MAX_ERRORS_SHOWN).forEach(error -> output.warn("load: " + error));
@@ -112,13 +110,13 @@ public final class LoadCommand extends ToyctlCommand {
     Interruption interruption = context.interruption();
     interruption.awaitEndOfCommand();
     BooleanSupplier limit = limit();
-    context.output().describeProgress(statistics::text);
+    output.describeProgress(statistics::text);
     return new LoadRun(frontEnds, names, clients, buyProbability, seed.value(), context.timeout())
         .run(
             statistics,
             () -> !interruption.isRequested() && limit.getAsBoolean(),
             () -> !interruption.isRequested(),
-            trace ? context.output()::progress : _ -> {});
+            trace ? output::progress : _ -> {});
   }
 
   private BooleanSupplier limit() {

@@ -23,7 +23,7 @@ public final class RecordedDemoCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     context.interruption().interruptThisThread();
-    context.output().progress("starting a throwaway store");
+    output.progress("starting a throwaway store");
     boolean holds =
         StoreExperiment.run(
             RecordedExperiment.plan().withConfigFile(context.settings().checkedFile()),
@@ -34,9 +34,9 @@ public final class RecordedDemoCommand extends ToyctlCommand {
   }
 
   private boolean holds(ThrowawayStore store) throws IOException, InterruptedException {
-    RecordedReport report = RecordedExperiment.run(store, context.output()::progress);
-    context.output().data(report, () -> "\n" + report.text());
-    report.findings().forEach(finding -> context.output().warn("demo: " + finding));
+    RecordedReport report = RecordedExperiment.run(store, output::progress);
+    output.data(report, () -> "\n" + report.text());
+    report.findings().forEach(finding -> output.warn("demo: " + finding));
     return report.holds();
   }
 }

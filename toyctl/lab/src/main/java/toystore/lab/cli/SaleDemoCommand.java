@@ -39,6 +39,6 @@ public final class SaleDemoCommand extends ToyctlCommand {
         context,
         "demo sale",
         ThrowawayStorePlan.minimal(seed.value()),
-        store -> SaleDemo.run(store, buyers, seed.value(), context.output()::progress));
+        store -> SaleDemo.run(store, buyers, seed.value(), output::progress));
   }
 }

@@ -78,8 +78,8 @@ public final class SimulateCommand extends ToyctlCommand {
             world.count(Event.CRASH),
             world.committedCount(),
             report.toString());
-    context.output().data(summary, summary::text);
-    context.output().say("the page is in " + report);
+    output.data(summary, summary::text);
+    output.say("the page is in " + report);
     return ExitCode.OK;
   }
 

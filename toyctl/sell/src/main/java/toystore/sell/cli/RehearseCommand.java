@@ -136,9 +136,9 @@ public final class RehearseCommand extends ToyctlCommand {
       }
       if (!announced && state.phase().hasCopies()) {
         announced = true;
-        context.output().progress(node.name() + " rehearses");
+        output.progress(node.name() + " rehearses");
       }
-      context.output().describeProgress(state::sentence);
+      output.describeProgress(state::sentence);
       deadline.pause(POLL);
       state = ask(client, node, null);
     }
@@ -169,12 +169,12 @@ public final class RehearseCommand extends ToyctlCommand {
 
   /** People read of a failure only in the error. */
   private void print(List<RehearsalState> states) {
-    if (context.output().isForPeople()) {
+    if (output.isForPeople()) {
       states.stream()
           .filter(state -> stop || state.phase() == Phase.FINISHED)
-          .forEach(state -> context.output().say(state.sentence()));
+          .forEach(state -> output.say(state.sentence()));
     } else {
-      context.output().data(states, () -> "");
+      output.data(states, () -> "");
     }
   }
 

@@ -34,7 +34,7 @@ public final class ConfigCommand {
           context.settings().explain().stream()
               .filter(setting -> !changed || !setting.source().equals("default"))
               .toList();
-      context.output().rows(StoreConfig.Setting.class, settings, () -> table(settings).render());
+      output.rows(StoreConfig.Setting.class, settings, () -> table(settings).render());
       return ExitCode.OK;
     }
 
@@ -77,8 +77,8 @@ public final class ConfigCommand {
               ? context.settings().load(USABLE_FILE)
               : context.settings().warnAbout(StoreConfig.loadOnly(file));
       List<String> conflicts = SettingsChecks.conflicts(config);
-      context.output().outcome(new Validation(conflicts), () -> "the settings are valid");
-      conflicts.forEach(context.output()::warn);
+      output.outcome(new Validation(conflicts), () -> "the settings are valid");
+      conflicts.forEach(output::warn);
       return ExitCode.OK;
     }
   }

@@ -68,7 +68,7 @@ public final class DoctorCommand extends ToyctlCommand {
               Finding.Result.OK,
               "those of this host and of all nodes that answer last three more weeks"));
     }
-    context.output().diagnosis(findings, () -> table(findings).render());
+    output.diagnosis(findings, () -> table(findings).render());
     return findings.stream().anyMatch(finding -> finding.result() == Finding.Result.PROBLEM)
         ? ExitCode.FAILED
         : ExitCode.OK;

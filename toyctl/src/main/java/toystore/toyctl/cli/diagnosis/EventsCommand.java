@@ -77,8 +77,8 @@ public final class EventsCommand extends ToyctlCommand {
   }
 
   private void tellOfLeftOut(String text) {
-    context.output().warn(text);
-    context.output().hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
+    output.warn(text);
+    output.hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
   }
 
   private @Nullable StoreEvent nextUnloggedCrash(List<String> nodes) {

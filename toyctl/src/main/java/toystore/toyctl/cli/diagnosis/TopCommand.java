@@ -57,18 +57,18 @@ public final class TopCommand extends ToyctlCommand {
     StoreConfig config = context.settings().load(CERTIFICATE);
     StatusReader reader = new StatusReader(config, context.dataDirectory());
     Map<String, Sample> before = new HashMap<>();
-    QuitKey quit = new QuitKey(context.output());
+    QuitKey quit = new QuitKey(output);
     var _ = measure(reader.read(), before);
     do {
-      context.output().endProgress();
+      output.endProgress();
       if (quit.pressedWithin(INTERVAL)) {
         break;
       }
       StatusReport report = reader.read();
       List<Load> loads = measure(report, before);
-      context.output().beginScreen();
-      context.output().data(loads, () -> text(report, loads));
-    } while (context.output().isTerminal() && context.output().isRead());
+      output.beginScreen();
+      output.data(loads, () -> text(report, loads));
+    } while (output.isTerminal() && output.isRead());
     return ExitCode.OK;
   }
 

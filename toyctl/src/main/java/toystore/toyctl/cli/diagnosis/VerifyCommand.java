@@ -25,28 +25,22 @@ public final class VerifyCommand extends ToyctlCommand {
     StoreConfig config = context.settings().load(OWN_PORTS);
     Verifier verifier = new Verifier(config, context.clients().nodes(config), context.timeout());
     VerifyReport report = verifier.verify();
-    context.output().data(report, report::text);
-    verifier.findings().forEach(finding -> context.output().warn("verify: " + finding));
+    output.data(report, report::text);
+    verifier.findings().forEach(finding -> output.warn("verify: " + finding));
     if (verifier.stoppedWaiting()) {
-      context
-          .output()
-          .warn(
-              "verify: stopped waiting at the time limit (--timeout) and checked the catalog's"
-                  + " last answer, in which stock was still held");
+      output.warn(
+          "verify: stopped waiting at the time limit (--timeout) and checked the catalog's"
+              + " last answer, in which stock was still held");
     }
     List<Node> catalogs = config.nodes(Role.CATALOG);
     if (report.result() == VerifyReport.Result.DIVERGED
         && catalogs.size() == 1
         && report.replicas().stream().allMatch(one -> one.result() == VerifyReport.Result.EQUAL)) {
-      context
-          .output()
-          .warn(
-              "the orders are intact, so a restore of the catalog corrects the stock; it loses the changes of products after the backup");
-      context
-          .output()
-          .hint(new Rescues(config, context.dataDirectory()).restore(catalogs.getFirst()));
+      output.warn(
+          "the orders are intact, so a restore of the catalog corrects the stock; it loses the changes of products after the backup");
+      output.hint(new Rescues(config, context.dataDirectory()).restore(catalogs.getFirst()));
     } else if (report.result() != VerifyReport.Result.EQUAL) {
-      context.output().hint("toyctl status");
+      output.hint("toyctl status");
     }
     return report.result().exitCode();
   }

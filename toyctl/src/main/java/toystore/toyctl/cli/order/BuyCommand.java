@@ -60,27 +60,25 @@ public final class BuyCommand extends ToyctlCommand {
                     idempotencyKey,
                     Deadline.in(context.timeout()),
                     () -> context.clients().isFrontEndRunning(config));
-    context
-        .output()
-        .data(
-            new Bought(
-                bought.orderNumber(),
-                name,
-                quantity,
-                bought.productVersion(),
-                bought.replayed(),
-                idempotencyKey,
-                bought.proof()),
-            () ->
-                context.output().isQuiet()
-                    ? Long.toString(bought.orderNumber())
-                    : "order "
-                        + bought.orderNumber()
-                        + ": "
-                        + quantity
-                        + " "
-                        + name
-                        + (bought.replayed() ? " (already bought with this key)" : ""));
+    output.data(
+        new Bought(
+            bought.orderNumber(),
+            name,
+            quantity,
+            bought.productVersion(),
+            bought.replayed(),
+            idempotencyKey,
+            bought.proof()),
+        () ->
+            output.isQuiet()
+                ? Long.toString(bought.orderNumber())
+                : "order "
+                    + bought.orderNumber()
+                    + ": "
+                    + quantity
+                    + " "
+                    + name
+                    + (bought.replayed() ? " (already bought with this key)" : ""));
     return ExitCode.OK;
   }
 }

@@ -98,10 +98,10 @@ public final class OrderCommand {
             context
                 .clients()
                 .sales("order " + number, null, sales -> sales.tickets().refunds(number));
-        context.output().rows(Refund.class, all, () -> RefundText.table(all));
+        output.rows(Refund.class, all, () -> RefundText.table(all));
         return ExitCode.OK;
       }
-      if (context.output().isWide()) {
+      if (output.isWide()) {
         FullOrder full =
             context.clients().sales("order " + number, null, sales -> sales.order(number));
         TextTable table =
@@ -125,11 +125,11 @@ public final class OrderCommand {
                     full.reference(),
                     full.cancelled(),
                     full.proof());
-        context.output().data(full, table::render);
+        output.data(full, table::render);
         return ExitCode.OK;
       }
       Order order = context.clients().store().order(number, context.timeout());
-      context.output().data(order, () -> table(List.of(order)).render());
+      output.data(order, () -> table(List.of(order)).render());
       return ExitCode.OK;
     }
   }
@@ -175,7 +175,7 @@ public final class OrderCommand {
           sold.sale() == null
               ? sold
               : requireNonNullElse(store.ifKnown(context.timeout(), sold::withRefunds), sold);
-      context.output().data(whole, () -> whole.text(ZoneId.systemDefault()));
+      output.data(whole, () -> whole.text(ZoneId.systemDefault()));
       return ExitCode.OK;
     }
   }
@@ -237,7 +237,7 @@ public final class OrderCommand {
         last = page.getLast().number();
       }
       List<Order> listed = orders.subList(0, Math.min(limit, orders.size()));
-      context.output().rows(Order.class, listed, () -> table(listed).render());
+      output.rows(Order.class, listed, () -> table(listed).render());
       if (listed.size() < orders.size()) {
         tellOfMore(context, "toyctl order list", listed.getLast().number(), limit);
       }

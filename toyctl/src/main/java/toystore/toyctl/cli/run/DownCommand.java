@@ -49,11 +49,9 @@ public final class DownCommand extends ToyctlCommand {
     StoreConfig config = context.settings().load(OWN_DIRECTORY);
     if (wipe
         && !yes
-        && !context
-            .output()
-            .confirm(
-                "Delete all data of the store in " + context.dataDirectory() + "?",
-                "toyctl down --wipe --yes")) {
+        && !output.confirm(
+            "Delete all data of the store in " + context.dataDirectory() + "?",
+            "toyctl down --wipe --yes")) {
       throw new ToyctlException(
           ExitCode.FAILED, "down", "nothing was stopped or deleted", "toyctl down");
     }
@@ -70,13 +68,11 @@ public final class DownCommand extends ToyctlCommand {
       wipe(cluster, config);
     }
     String idle = stopped.isEmpty() ? nothingStopped(cluster) : "";
-    context
-        .output()
-        .outcome(
-            new Down(stopped, wipe),
-            () ->
-                (stopped.isEmpty() ? idle : "stopped " + String.join(", ", stopped))
-                    + (wipe ? "; deleted the store's data in " + context.dataDirectory() : ""));
+    output.outcome(
+        new Down(stopped, wipe),
+        () ->
+            (stopped.isEmpty() ? idle : "stopped " + String.join(", ", stopped))
+                + (wipe ? "; deleted the store's data in " + context.dataDirectory() : ""));
     return ExitCode.OK;
   }
 

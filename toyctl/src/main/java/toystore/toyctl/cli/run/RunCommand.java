@@ -58,7 +58,7 @@ public final class RunCommand extends ToyctlCommand {
     context.interruption().awaitEndOfCommand();
     AttachedNode running =
         cluster.attach(node, products.prepare(context, cluster), Deadline.in(context.timeout()));
-    context.output().endProgress();
+    output.endProgress();
     MergedLog log = MergedLog.following(context.dataDirectory(), node.name(), running.logStart());
     try {
       while (running.isAlive() && !context.interruption().isRequested() && print(log)) {
@@ -75,7 +75,7 @@ public final class RunCommand extends ToyctlCommand {
   /** Prints the new lines. Returns false if nobody reads them any more. */
   private boolean print(MergedLog log) throws IOException {
     for (LogLine line = log.next(); line != null; line = log.next()) {
-      if (!context.output().elements(List.of(line), isFirstLine, line::text)) {
+      if (!output.elements(List.of(line), isFirstLine, line::text)) {
         return false;
       }
       isFirstLine = false;

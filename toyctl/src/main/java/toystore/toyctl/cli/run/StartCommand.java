@@ -57,7 +57,7 @@ public final class StartCommand extends ToyctlCommand {
     context.interruption().interruptThisThread();
     try {
       Nodes started = new Nodes(cluster.startPartOfStore(wanted, wait.deadline()));
-      context.output().outcome(started, started::text);
+      output.outcome(started, started::text);
     } catch (InterruptedException e) {
       throw InterruptedStart.error(cluster, wanted, e);
     }

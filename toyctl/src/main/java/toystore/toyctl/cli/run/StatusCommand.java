@@ -37,35 +37,29 @@ public final class StatusCommand extends ToyctlCommand {
     List<String> builds = EarlierBuild.warnings(context.distribution(), context.dataDirectory());
     StatusReport report =
         new StatusReader(config, context.dataDirectory()).inspect(builds, monitoring).report();
-    context
-        .output()
-        .diagnosis(
-            report,
-            () ->
-                report.cluster().verdict().sentence()
-                    + "\n\n"
-                    + report.table(context.output().isWide()).render()
-                    + "\n\n"
-                    + report.healthInWords()
-                    + (report.leader() == null
-                        ? ""
-                        : "; " + report.leader() + " leads in term " + report.term())
-                    + (report.catalogLeader() == null
-                        ? ""
-                        : "; " + report.catalogLeader() + " leads the catalog")
-                    + (report.supervisor() == null
-                        ? ""
-                        : "; supervised, pid " + report.supervisor())
-                    + report.busyNodes()
-                    + report.rehearsalLines()
-                    + report.reasons()
-                    + report.delayedTransfers()
-                    + report.wrongClocks()
-                    + report.backupLines()
-                    + report.warnings().stream()
-                        .map(line -> "\n" + line)
-                        .collect(Collectors.joining())
-                    + report.observers());
+    output.diagnosis(
+        report,
+        () ->
+            report.cluster().verdict().sentence()
+                + "\n\n"
+                + report.table(output.isWide()).render()
+                + "\n\n"
+                + report.healthInWords()
+                + (report.leader() == null
+                    ? ""
+                    : "; " + report.leader() + " leads in term " + report.term())
+                + (report.catalogLeader() == null
+                    ? ""
+                    : "; " + report.catalogLeader() + " leads the catalog")
+                + (report.supervisor() == null ? "" : "; supervised, pid " + report.supervisor())
+                + report.busyNodes()
+                + report.rehearsalLines()
+                + report.reasons()
+                + report.delayedTransfers()
+                + report.wrongClocks()
+                + report.backupLines()
+                + report.warnings().stream().map(line -> "\n" + line).collect(Collectors.joining())
+                + report.observers());
     return report.health().exitCode();
   }
 }

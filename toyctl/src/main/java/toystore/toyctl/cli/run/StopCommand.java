@@ -53,7 +53,7 @@ public final class StopCommand extends ToyctlCommand {
         new StoppedNodes(
             stopped.stopped(),
             names.stream().filter(name -> !stopped.stopped().contains(name)).toList());
-    context.output().outcome(all, () -> text(all));
+    output.outcome(all, () -> text(all));
     return ExitCode.OK;
   }
 

@@ -72,7 +72,7 @@ public final class SuperviseCommand extends ToyctlCommand {
             () -> context.clients().cluster(context.settings().load(STARTABLE, RECORDED_REPLICAS)),
             products,
             logs,
-            line -> context.output().say(LogTime.text(Instant.now()) + " INFO supervisor " + line))
+            line -> output.say(LogTime.text(Instant.now()) + " INFO supervisor " + line))
         .run(ProcessHandle.current().pid());
   }
 }

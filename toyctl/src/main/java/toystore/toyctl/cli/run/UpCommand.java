@@ -112,8 +112,7 @@ public final class UpCommand extends ToyctlCommand {
     } catch (InterruptedException e) {
       throw InterruptedStart.error(cluster, local, e);
     }
-    EarlierBuild.warnings(context.distribution(), context.dataDirectory())
-        .forEach(context.output()::warn);
+    EarlierBuild.warnings(context.distribution(), context.dataDirectory()).forEach(output::warn);
     for (AddOn addOn : addOns) {
       addOn.afterUp(context);
     }
@@ -129,21 +128,16 @@ public final class UpCommand extends ToyctlCommand {
         || !context.distribution().lacksAotCaches(engine)) {
       return;
     }
-    context
-        .output()
-        .progress(
-            "creating the start-up cache of the engine "
-                + EngineChange.name(engine)
-                + ", which takes a minute or two and happens only once");
+    output.progress(
+        "creating the start-up cache of the engine "
+            + EngineChange.name(engine)
+            + ", which takes a minute or two and happens only once");
     context.interruption().interruptThisThread();
     try {
       AotCacheTraining.runLong(context.distribution(), engine);
     } catch (IOException | ToyctlException e) {
-      context
-          .output()
-          .warn(
-              "there is no start-up cache, so the store starts more slowly: "
-                  + ErrorText.reason(e));
+      output.warn(
+          "there is no start-up cache, so the store starts more slowly: " + ErrorText.reason(e));
     }
   }
 
@@ -205,27 +199,25 @@ public final class UpCommand extends ToyctlCommand {
             took.toMillis() / 1e3,
             supervisor,
             observers);
-    context
-        .output()
-        .outcome(
-            up,
-            () ->
-                (names.isEmpty()
-                        ? "all nodes were already running"
-                        // String.format would take long, because it loads locale data.
-                        : "started " + String.join(", ", names) + " in " + tenths(took) + " s")
-                    + (leader == null ? "" : "; " + leader + " leads")
-                    + "; the store is available at "
-                    + String.join(", ", urls(config))
-                    + (supervisor == null ? "" : "; supervised, pid " + supervisor)
-                    + "\nits console is at "
-                    + up.url()
-                    + "/console, and its box office at "
-                    + up.url()
-                    + "/office"
-                    + observers.stream()
-                        .map(service -> "\n" + service.line())
-                        .collect(Collectors.joining()));
+    output.outcome(
+        up,
+        () ->
+            (names.isEmpty()
+                    ? "all nodes were already running"
+                    // String.format would take long, because it loads locale data.
+                    : "started " + String.join(", ", names) + " in " + tenths(took) + " s")
+                + (leader == null ? "" : "; " + leader + " leads")
+                + "; the store is available at "
+                + String.join(", ", urls(config))
+                + (supervisor == null ? "" : "; supervised, pid " + supervisor)
+                + "\nits console is at "
+                + up.url()
+                + "/console, and its box office at "
+                + up.url()
+                + "/office"
+                + observers.stream()
+                    .map(service -> "\n" + service.line())
+                    .collect(Collectors.joining()));
   }
 
   /** Seconds with one decimal, for example {@code 2.4}. */

@@ -135,7 +135,7 @@ public final class ConfigInitCommand extends ToyctlCommand {
       Files.delete(path);
       throw e;
     }
-    ProxyChecks.obstacles(config.security()).forEach(context.output()::warn);
+    ProxyChecks.obstacles(config.security()).forEach(output::warn);
     NewSettings written =
         new NewSettings(path.toString(), config.nodes().stream().map(Node::name).toList());
     String refills =
@@ -144,13 +144,10 @@ public final class ConfigInitCommand extends ToyctlCommand {
             : "\nsold-out products refill themselves to "
                 + config.catalog().restockTo()
                 + " units; --restock never, or catalog.restock-to: 0, turns this off";
-    context
-        .output()
-        .outcome(
-            written,
-            () -> "wrote " + file + " with " + written.nodes().size() + " nodes" + refills);
+    output.outcome(
+        written, () -> "wrote " + file + " with " + written.nodes().size() + " nodes" + refills);
     String next = hosts == null ? " up" : " certs init";
-    context.output().hint("toyctl --config " + ShellWord.quoted(file.toString()) + next);
+    output.hint("toyctl --config " + ShellWord.quoted(file.toString()) + next);
     return ExitCode.OK;
   }
 

@@ -91,10 +91,9 @@ public final class ConfigPackCommand extends ToyctlCommand {
       packed.add(one);
       table.row(host, String.join(", ", one.nodes()), one.file());
     }
-    context.output().data(packed, table::render);
-    context
-        .output()
-        .hint("(umask 022; tar -xf FILE -C /)   # on its host; then delete it, since it has keys");
+    output.data(packed, table::render);
+    output.hint(
+        "(umask 022; tar -xf FILE -C /)   # on its host; then delete it, since it has keys");
     return ExitCode.OK;
   }
 

@@ -164,9 +164,7 @@ public final class ServiceCommand {
       BackupShare before = unit.backupsOf(data);
       BackupShare target = bucket == null ? share(before, backups) : bucket;
       if (backups != null && Files.getFileStore(backups).equals(Files.getFileStore(data))) {
-        context
-            .output()
-            .warn(backups + " is on the disk of the store, so both would be lost together");
+        output.warn(backups + " is on the disk of the store, so both would be lost together");
       }
       boolean renews =
           config.security().encrypted()
@@ -187,7 +185,7 @@ public final class ServiceCommand {
                   empty)
               .files());
       if (target != null) {
-        BackupNotes notes = BackupNotes.ofCreate(data, context.output()::warn);
+        BackupNotes notes = BackupNotes.ofCreate(data, output::warn);
         if (place != null) {
           notes.expect(target.place());
         }
@@ -197,22 +195,20 @@ public final class ServiceCommand {
         // An updater that never starts must be missed.
         notes.note(notes.copy(target.place()));
       }
-      context
-          .output()
-          .outcome(
-              new UnitFile(unit.file().toString()),
-              () ->
-                  "wrote "
-                      + unit.file()
-                      + (target == null
-                          ? ""
-                          : "\nthe service makes a backup in "
-                              + target.place()
-                              + " every day, adds to it every second, and checks it every week")
-                      + (renews
-                          ? "\nthe service renews the certificates on this host every week"
-                          : ""));
-      context.output().hint("systemctl daemon-reload && systemctl enable --now toystore");
+      output.outcome(
+          new UnitFile(unit.file().toString()),
+          () ->
+              "wrote "
+                  + unit.file()
+                  + (target == null
+                      ? ""
+                      : "\nthe service makes a backup in "
+                          + target.place()
+                          + " every day, adds to it every second, and checks it every week")
+                  + (renews
+                      ? "\nthe service renews the certificates on this host every week"
+                      : ""));
+      output.hint("systemctl daemon-reload && systemctl enable --now toystore");
       return ExitCode.OK;
     }
 
@@ -232,7 +228,7 @@ public final class ServiceCommand {
               null);
         }
       }
-      ProxyChecks.obstacles(security).forEach(context.output()::warn);
+      ProxyChecks.obstacles(security).forEach(output::warn);
       return directory;
     }
 
@@ -250,10 +246,7 @@ public final class ServiceCommand {
       }
       try (BackupDirectory bucket =
           BackupDirectory.at(
-              place,
-              credentials,
-              Path.of(System.getProperty("java.io.tmpdir")),
-              context.output()::warn)) {
+              place, credentials, Path.of(System.getProperty("java.io.tmpdir")), output::warn)) {
         bucket.requireWritable();
         return new BackupShare(
             bucket.target().address(), Path.of("/"), credentials.toAbsolutePath().normalize());
@@ -274,16 +267,14 @@ public final class ServiceCommand {
     private void permitFirstStart(Path data) throws IOException {
       StartObstacles obstacles = new StartObstacles(data);
       Optional<String> missing = obstacles.missingStore();
-      missing.ifPresent(context.output()::warn);
+      missing.ifPresent(output::warn);
       if (missing.isPresent() && !unit.serves(data)) {
         obstacles.permitNewStore();
-        context
-            .output()
-            .warn(
-                "the service will create a new store there, "
-                    + (empty
-                        ? "without any product"
-                        : "with the example toys; --empty leaves them out"));
+        output.warn(
+            "the service will create a new store there, "
+                + (empty
+                    ? "without any product"
+                    : "with the example toys; --empty leaves them out"));
       }
     }
 
@@ -301,14 +292,12 @@ public final class ServiceCommand {
         closed.read(settings);
       }
       if (!closed.list().isEmpty()) {
-        context
-            .output()
-            .warn(
-                "the permissions of "
-                    + closed.list()
-                    + " keep the user "
-                    + user
-                    + " from files of the service; move these files, or allow it with chmod o+rX");
+        output.warn(
+            "the permissions of "
+                + closed.list()
+                + " keep the user "
+                + user
+                + " from files of the service; move these files, or allow it with chmod o+rX");
       }
     }
 
@@ -366,13 +355,11 @@ public final class ServiceCommand {
       unit.warnOfOtherStore(context);
       unit.replace(Map.of());
       boolean deleted = Files.deleteIfExists(file);
-      context
-          .output()
-          .outcome(
-              new UnitFile(file.toString()),
-              () -> deleted ? "deleted " + file : file + " does not exist");
+      output.outcome(
+          new UnitFile(file.toString()),
+          () -> deleted ? "deleted " + file : file + " does not exist");
       if (deleted) {
-        context.output().hint("systemctl daemon-reload");
+        output.hint("systemctl daemon-reload");
       }
       return ExitCode.OK;
     }

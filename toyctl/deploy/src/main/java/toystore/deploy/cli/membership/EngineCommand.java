@@ -101,7 +101,7 @@ public final class EngineCommand {
               context.distribution(),
               client,
               context.timeout(),
-              context.output()::progress);
+              output::progress);
       // After an interruption, the replicas cannot start before the change is complete.
       if (!skipVerify && unfinished == null) {
         converter.verify(replicas, from);
@@ -144,19 +144,17 @@ public final class EngineCommand {
     }
 
     private void report(Converted result, String what) {
-      context.output().outcome(result, () -> what + " the engine " + result.to());
+      output.outcome(result, () -> what + " the engine " + result.to());
     }
 
     /** A setting for the old engine would make the next start fail. */
     private void warnAboutSettings() {
       Engine set = context.settings().load(OWN_PORTS).replication().engine();
       if (set != to) {
-        context
-            .output()
-            .warn(
-                "the settings still contain replication.engine: "
-                    + name(set)
-                    + "; remove this setting before the next start");
+        output.warn(
+            "the settings still contain replication.engine: "
+                + name(set)
+                + "; remove this setting before the next start");
       }
     }
 

@@ -38,7 +38,7 @@ public final class JoinHostCommand extends ToyctlCommand {
                 "toyctl member join " + word,
                 "toyctl config pack " + word + " --joins")
             .run(config -> ReplacementPlan.joining(config, host), wait);
-    context.output().outcome(joined, joined::text);
+    output.outcome(joined, joined::text);
     MemberCommand.warnIfEven(
         context, context.settings().load().nodes(Role.ORDER).stream().map(Node::name).toList());
     return ExitCode.OK;

@@ -50,11 +50,9 @@ public final class LeaderCommand {
       boolean changed =
           new LeadershipChange(config, context.clients().nodes(config))
               .moveTo(wanted, wait.deadline());
-      context
-          .output()
-          .outcome(
-              new Transferred(wanted.name(), changed),
-              () -> wanted.name() + (changed ? " leads now" : " already leads"));
+      output.outcome(
+          new Transferred(wanted.name(), changed),
+          () -> wanted.name() + (changed ? " leads now" : " already leads"));
       return ExitCode.OK;
     }
   }

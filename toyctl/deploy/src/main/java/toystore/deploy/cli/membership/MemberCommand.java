@@ -136,7 +136,7 @@ public final class MemberCommand {
       List<GroupMember> members =
           new GroupMemberReader(config, context.clients().nodes(config))
               .read(catalog ? Role.CATALOG : Role.ORDER);
-      context.output().data(members, () -> table(members));
+      output.data(members, () -> table(members));
       return ExitCode.OK;
     }
 
@@ -188,7 +188,7 @@ public final class MemberCommand {
           change(context, config).recordOnThisHost(added, wait.deadline());
         }
         RemoteReplica remote = new RemoteReplica(name, added.host());
-        context.output().outcome(remote, remote::text);
+        output.outcome(remote, remote::text);
         return ExitCode.OK;
       }
       if (new GroupMemberReader(config, context.clients().nodes(config))
@@ -200,7 +200,7 @@ public final class MemberCommand {
       }
       try {
         Members members = new Members(change(context, config).add(added, wait.deadline()));
-        context.output().outcome(members, () -> members.text(name + " is a member", added.role()));
+        output.outcome(members, () -> members.text(name + " is a member", added.role()));
         warnIfEven(context, members.members());
       } catch (InterruptedException e) {
         throw interrupted("add", added, e);
@@ -333,14 +333,10 @@ public final class MemberCommand {
       try {
         Members members = new Members(change(context, config).remove(removed, wait.deadline()));
         String done = NodePorts.isLocal(removed) ? " is removed and stopped" : " is removed";
-        context
-            .output()
-            .outcome(members, () -> members.text(removed.name() + done, removed.role()));
+        output.outcome(members, () -> members.text(removed.name() + done, removed.role()));
         if (hasOtherHosts(config) && !ReplicaChange.reachesAllHosts(config, removed)) {
-          context
-              .output()
-              .warn(
-                  "on each host, run this command and delete " + name + " from the settings file");
+          output.warn(
+              "on each host, run this command and delete " + name + " from the settings file");
         }
         warnIfEven(context, members.members());
         warnIfListed(removed);
@@ -356,9 +352,7 @@ public final class MemberCommand {
           && StoreConfig.load(file, ClusterFile.read(context.dataDirectory()))
               .nodes()
               .contains(removed)) {
-        context
-            .output()
-            .warn("delete " + removed.name() + " from the list of nodes in " + file + " too");
+        output.warn("delete " + removed.name() + " from the list of nodes in " + file + " too");
       }
     }
   }

@@ -137,9 +137,8 @@ public final class RecoverCommand extends ToyctlCommand {
       NodePorts.requireFree(config, host.replicas());
       NodeLauncher launcher =
           new NodeLauncher(context.distribution(), config, context.configFile(), data);
-      LastHost.Result result =
-          host.recover(launcher, RecoveryFiles.Task.STORE, context.output()::progress);
-      result.warnings().forEach(context.output()::warn);
+      LastHost.Result result = host.recover(launcher, RecoveryFiles.Task.STORE, output::progress);
+      result.warnings().forEach(output::warn);
       return result;
     }
   }
@@ -151,14 +150,14 @@ public final class RecoverCommand extends ToyctlCommand {
         "Orders, payments, cancellations, admissions, replacements of tickets, changes of products and revocations of tokens that this host has not received are lost, even if they were acknowledged; if it was down or cut off, that is everything since then. Their order numbers are given again, such codes of tickets work again, and reserved checkouts are closed. "
             + (hosts.isEmpty() ? "The other replicas" : String.join(" and ", hosts))
             + " can never return with their data";
-    if (!context.output().canAsk()) {
+    if (!output.canAsk()) {
       throw new ToyctlException(
           ExitCode.USAGE,
           "no confirmation",
           "there is no terminal to ask, and nothing was changed. " + loss,
           WITHOUT_QUESTION);
     }
-    if (!context.output().confirm(loss + ".\nMake this host the whole store?", WITHOUT_QUESTION)) {
+    if (!output.confirm(loss + ".\nMake this host the whole store?", WITHOUT_QUESTION)) {
       throw new ToyctlException(
           ExitCode.FAILED, "recover", "nothing was stopped or changed", "toyctl status");
     }
@@ -175,7 +174,7 @@ public final class RecoverCommand extends ToyctlCommand {
                 config,
                 "since this host was last in touch");
     if (report != null) {
-      report.print(context.output());
+      report.print(output);
     }
     var _ = context.clients().cluster(config).start(config.nodes(), Deadline.in(START_TIME));
     NodeChanges changes = config.topology().changes();
@@ -193,14 +192,12 @@ public final class RecoverCommand extends ToyctlCommand {
             report == null ? null : report.closed(),
             report == null ? null : report.tokens(),
             report == null ? null : report.waiting());
-    context.output().outcome(recovered, recovered::text);
+    output.outcome(recovered, recovered::text);
     int exitCode = FinalVerification.run(context, config);
-    context
-        .output()
-        .hint(
-            "toyctl config pack NEW --replaces "
-                + ShellWord.quoted(changes.lostNodes().getLast().host())
-                + "   # one host tolerates no failure");
+    output.hint(
+        "toyctl config pack NEW --replaces "
+            + ShellWord.quoted(changes.lostNodes().getLast().host())
+            + "   # one host tolerates no failure");
     return exitCode;
   }
 }

@@ -43,7 +43,7 @@ public final class ReplaceHostCommand extends ToyctlCommand {
                 "toyctl member replace " + old + " " + added,
                 "toyctl config pack " + added + " --replaces " + old)
             .run(config -> new ReplacementPlan(config, oldHost, newHost), wait);
-    context.output().outcome(host, () -> oldHost + " has left the store; " + host.text());
+    output.outcome(host, () -> oldHost + " has left the store; " + host.text());
     return ExitCode.OK;
   }
 }

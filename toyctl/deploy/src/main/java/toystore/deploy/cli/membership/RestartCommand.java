@@ -77,7 +77,7 @@ public final class RestartCommand extends ToyctlCommand {
       ready =
           rolling
               ? new RollingRestart(
-                      config, context.clients().nodes(config), cluster, context.output()::progress)
+                      config, context.clients().nodes(config), cluster, output::progress)
                   .run(wanted, context.timeout(), wait.limit())
               : restart(cluster, wanted);
     } catch (InterruptedException e) {
@@ -86,7 +86,7 @@ public final class RestartCommand extends ToyctlCommand {
     StartCommand.Nodes started = new StartCommand.Nodes(ready);
     // A rolling restart has already printed a line for each node.
     String names = ready.stream().map(ReadyNode::node).collect(Collectors.joining(", "));
-    context.output().outcome(started, () -> rolling ? "restarted " + names : started.text());
+    output.outcome(started, () -> rolling ? "restarted " + names : started.text());
     return ExitCode.OK;
   }
 
@@ -105,8 +105,7 @@ public final class RestartCommand extends ToyctlCommand {
       throws IOException, InterruptedException {
     List<ReadyNode> ready = new ArrayList<>();
     for (List<Node> unit : cluster.restartUnits(wanted)) {
-      ready.addAll(
-          cluster.restart(unit, context.timeout(), wait.limit(), context.output()::progress));
+      ready.addAll(cluster.restart(unit, context.timeout(), wait.limit(), output::progress));
     }
     return ready;
   }

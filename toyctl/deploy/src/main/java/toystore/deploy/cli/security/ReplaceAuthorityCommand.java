@@ -50,13 +50,11 @@ public final class ReplaceAuthorityCommand extends ToyctlCommand {
       issuer.authority.createSuccessor();
     }
     String trusted = finish ? "only the new authority" : "a new authority beside the old one";
-    context
-        .output()
-        .outcome(
-            new Authorities(file.toString(), finish),
-            () -> file + " has " + trusted + "; now copy it to all hosts and clients");
+    output.outcome(
+        new Authorities(file.toString(), finish),
+        () -> file + " has " + trusted + "; now copy it to all hosts and clients");
     if (!finish) {
-      context.output().hint("toyctl certs renew   # when all have the file");
+      output.hint("toyctl certs renew   # when all have the file");
     }
     return ExitCode.OK;
   }
@@ -77,7 +75,7 @@ public final class ReplaceAuthorityCommand extends ToyctlCommand {
       NodeSettings settings = running.get(node);
       CertificateSummary presented = settings == null ? null : settings.certificate();
       if (presented == null) {
-        context.output().warn(node.name() + " does not answer; make sure that it has its new file");
+        output.warn(node.name() + " does not answer; make sure that it has its new file");
       } else if (!presented.issuer().equals(successor)) {
         outdated.add(node.name());
       }

@@ -71,7 +71,7 @@ public final class TokenCommand {
       }
       StoreTokens tokens = new StoreTokens(context);
       String secret = tokens.create(name, role);
-      context.output().data(new Created(name, role.word(), secret), () -> secret);
+      output.data(new Created(name, role.word(), secret), () -> secret);
       return ExitCode.OK;
     }
   }
@@ -102,10 +102,10 @@ public final class TokenCommand {
           name,
           secret,
           overlap,
-          role -> context.output().data(new Created(name, role.word(), secret), () -> secret));
-      if (overlap.isPositive() && !context.output().isQuiet()) {
+          role -> output.data(new Created(name, role.word(), secret), () -> secret));
+      if (overlap.isPositive() && !output.isQuiet()) {
         Instant until = Instant.now().plus(overlap).truncatedTo(ChronoUnit.SECONDS);
-        context.output().warn("earlier secrets can stay valid until " + until + "; see --overlap");
+        output.warn("earlier secrets can stay valid until " + until + "; see --overlap");
       }
       return ExitCode.OK;
     }
@@ -137,7 +137,7 @@ public final class TokenCommand {
     public Integer call() throws IOException, InterruptedException {
       StoreTokens tokens = new StoreTokens(context);
       List<Row> rows = tokens.list().stream().map(Row::of).toList();
-      context.output().rows(Row.class, rows, () -> render(rows));
+      output.rows(Row.class, rows, () -> render(rows));
       return ExitCode.OK;
     }
 
@@ -169,9 +169,7 @@ public final class TokenCommand {
     public Integer call() throws IOException, InterruptedException {
       StoreTokens tokens = new StoreTokens(context);
       tokens.revoke(name);
-      context
-          .output()
-          .outcome(new Revoked(name), () -> "the token " + name + " is no longer valid");
+      output.outcome(new Revoked(name), () -> "the token " + name + " is no longer valid");
       return ExitCode.OK;
     }
   }

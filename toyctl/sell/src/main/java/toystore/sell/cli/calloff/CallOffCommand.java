@@ -23,7 +23,6 @@ import toystore.protocol.api.ProductName;
 import toystore.sell.cli.checkout.AmountGuard;
 import toystore.sell.cli.setup.PoolReader;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
@@ -98,7 +97,7 @@ public final class CallOffCommand extends ToyctlCommand {
     Pool pool = PoolReader.readUnlessRetired(sales, name);
     wasDone = pool != null && pool.calledOff() == CallOffState.DONE;
     AmountGuard.check(sales, partial);
-    context.output().describeProgress(() -> "searching the orders of the pool");
+    output.describeProgress(() -> "searching the orders of the pool");
     CallOff preview;
     do {
       preview = sales.callOff(name, choices.request(true));
@@ -111,12 +110,11 @@ public final class CallOffCommand extends ToyctlCommand {
     answer.warnings().stream()
         .filter(warned::add)
         .map(sentence -> "warning: " + TextTable.printable(sentence))
-        .forEach(context.output()::warn);
+        .forEach(output::warn);
   }
 
   /** Shows the preview. Returns false after a dry run, and fails unless the seller agrees. */
   private boolean approve(CalledOff preview) throws IOException, InterruptedException {
-    CommandOutput output = context.output();
     String open =
         preview.products().stream()
             .filter(row -> row.choice() == null)
@@ -162,14 +160,14 @@ public final class CallOffCommand extends ToyctlCommand {
   /** No refund can be undone, so the question is never skipped for lack of a terminal. */
   private void confirm(String effects) throws IOException, InterruptedException {
     String withoutQuestion = context.invocation().withOption("--yes");
-    if (!context.output().canAsk()) {
+    if (!output.canAsk()) {
       throw new ToyctlException(
           ExitCode.USAGE,
           "no confirmation",
           "there is no terminal to ask, and nothing was changed. The command " + effects,
           withoutQuestion);
     }
-    if (!context.output().confirm("This " + effects + ".\nCall it off?", withoutQuestion)) {
+    if (!output.confirm("This " + effects + ".\nCall it off?", withoutQuestion)) {
       throw new ToyctlException(
           ExitCode.FAILED, PoolReader.what(name), "nothing was changed", "toyctl pool list");
     }
@@ -177,7 +175,6 @@ public final class CallOffCommand extends ToyctlCommand {
 
   /** Repeats the request until it is done, or has only waited for held units for too long. */
   private CallOff run(Sales sales, CallOff preview, Duration patience) throws InterruptedException {
-    CommandOutput output = context.output();
     output.describeProgress(() -> "calling off the " + PoolReader.what(name));
     long expected = CalledOff.since(preview, preview, wasDone).orders();
     Deadline stalled = Deadline.in(patience);
@@ -215,7 +212,6 @@ public final class CallOffCommand extends ToyctlCommand {
   }
 
   private void report(CalledOff result) {
-    CommandOutput output = context.output();
     output.outcome(
         result,
         () ->

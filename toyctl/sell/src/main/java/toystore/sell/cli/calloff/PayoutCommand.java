@@ -46,7 +46,7 @@ public final class PayoutCommand extends ToyctlCommand {
                   what,
                   meant.howToRepeat(),
                   sales -> sales.tickets().payOut(number, meant.proof(), label, key.value()));
-      context.output().outcome(made, () -> what + ": " + text(made));
+      output.outcome(made, () -> what + ": " + text(made));
     } else {
       Payout.Account account =
           context.clients().sales(what, null, sales -> sales.tickets().payouts(number));
@@ -54,7 +54,7 @@ public final class PayoutCommand extends ToyctlCommand {
           account.payouts().stream()
               .map(made -> "\n" + text(made) + " at " + made.time())
               .collect(Collectors.joining());
-      context.output().data(account, () -> what + " is owed " + account.owed() + earlier);
+      output.data(account, () -> what + " is owed " + account.owed() + earlier);
     }
     return ExitCode.OK;
   }

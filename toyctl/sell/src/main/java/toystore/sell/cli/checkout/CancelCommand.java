@@ -109,7 +109,7 @@ public final class CancelCommand extends ToyctlCommand {
     }
     String warning = values == null ? null : ifKnown(sales -> values.text(sales.tickets()));
     if (warning != null && !warning.isEmpty()) {
-      context.output().warn(warning);
+      output.warn(warning);
     }
     return ExitCode.OK;
   }
@@ -135,20 +135,16 @@ public final class CancelCommand extends ToyctlCommand {
                 meant.howToRepeat(),
                 sales ->
                     sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
-    context
-        .output()
-        .outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
+    output.outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
     Payout.Account debt = ifKnown(sales -> sales.tickets().payouts(number));
     warnOfDebt(debt == null ? null : debt.owed());
   }
 
   private void warnOfDebt(@Nullable BigDecimal owed) {
     if (owed != null && owed.signum() > 0) {
-      context
-          .output()
-          .warn(
-              "the shop pays back only what it took; staff owe this buyer %s, and 'toyctl order payout %d --paid-by cash' records that it was paid"
-                  .formatted(owed, number));
+      output.warn(
+          "the shop pays back only what it took; staff owe this buyer %s, and 'toyctl order payout %d --paid-by cash' records that it was paid"
+              .formatted(owed, number));
     }
   }
 
@@ -184,7 +180,7 @@ public final class CancelCommand extends ToyctlCommand {
                 what,
                 meant.howToRepeat(),
                 sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
-    context.output().outcome(made, () -> what + ": " + RefundText.inWords(made));
+    output.outcome(made, () -> what + ": " + RefundText.inWords(made));
     warnOfDebt(made.owed());
   }
 }

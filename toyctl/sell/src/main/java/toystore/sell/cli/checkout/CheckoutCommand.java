@@ -325,21 +325,19 @@ public final class CheckoutCommand {
             "toyctl feed   # has the changes of all checkouts");
       }
       Sales.Page<Checkout> found = context.clients().sales("checkout", null, this::read);
-      context.output().rows(Checkout.class, found.items(), () -> table(found.items()));
+      output.rows(Checkout.class, found.items(), () -> table(found.items()));
       if (found.next() != null) {
-        context
-            .output()
-            .warn(
-                "the list stops after "
-                    + limit
-                    + " checkouts; it continues with --after "
-                    + found.next());
+        output.warn(
+            "the list stops after "
+                + limit
+                + " checkouts; it continues with --after "
+                + found.next());
       }
       return ExitCode.OK;
     }
 
     private Sales.Page<Checkout> read(Sales sales) throws InterruptedException {
-      if (!full && context.output().isVerbose()) {
+      if (!full && output.isVerbose()) {
         try {
           return read(sales, true);
         } catch (StoreException e) {

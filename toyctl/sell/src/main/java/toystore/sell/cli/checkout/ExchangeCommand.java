@@ -76,7 +76,7 @@ public final class ExchangeCommand extends ToyctlCommand {
                 what,
                 meant.howToRepeat(),
                 sales -> sales.tickets().exchange(number, meant.proof(), request, key.value()));
-    context.output().outcome(made, () -> what + ": " + inWords(made));
+    output.outcome(made, () -> what + ": " + inWords(made));
     return ExitCode.OK;
   }
 

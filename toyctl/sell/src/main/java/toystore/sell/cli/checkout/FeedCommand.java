@@ -72,7 +72,7 @@ public final class FeedCommand extends ToyctlCommand {
   @Override
   public Integer call() throws InterruptedException {
     full |= all;
-    context.output().endProgress();
+    output.endProgress();
     return context.clients().sales("feed", null, this::print);
   }
 
@@ -80,7 +80,7 @@ public final class FeedCommand extends ToyctlCommand {
     String place = "now".equals(after) ? sales.endOfFeed() : after;
     List<FeedEvent> events = page(sales, place);
     if (events.isEmpty() && !follow) {
-      context.output().noElements(full ? FullRow.class : Row.class, false);
+      output.noElements(full ? FullRow.class : Row.class, false);
     }
     for (boolean first = true; follow || !events.isEmpty(); events = next(sales, place)) {
       if (events.isEmpty()) {
@@ -90,14 +90,10 @@ public final class FeedCommand extends ToyctlCommand {
       List<FullRow> rows = events.stream().map(FullRow::of).toList();
       Supplier<String> text =
           () -> rows.stream().map(FullRow::text).collect(Collectors.joining("\n"));
-      if (!context
-          .output()
-          .elements(
-              !context.output().isCsv()
-                  ? events
-                  : full ? rows : events.stream().map(Row::of).toList(),
-              first,
-              text)) {
+      if (!output.elements(
+          !output.isCsv() ? events : full ? rows : events.stream().map(Row::of).toList(),
+          first,
+          text)) {
         break;
       }
       first = false;
@@ -124,7 +120,7 @@ public final class FeedCommand extends ToyctlCommand {
           throw e;
         }
         if (!warned) {
-          context.output().warn("waiting for the store: " + ErrorText.reason(e.failure()));
+          output.warn("waiting for the store: " + ErrorText.reason(e.failure()));
         }
         Thread.sleep(PAUSE);
       }

@@ -47,7 +47,7 @@ public final class OrderExportCommand extends ToyctlCommand {
         "order export",
         null,
         context.timeout(),
-        sales -> print(store, new ExportedOrders(sales, context.output()::warn)));
+        sales -> print(store, new ExportedOrders(sales, output::warn)));
   }
 
   private int print(ThrowingStoreClient store, ExportedOrders rows) throws InterruptedException {
@@ -58,19 +58,17 @@ public final class OrderExportCommand extends ToyctlCommand {
       page = full ? rows.page(last, PAGE) : store.orders(last, PAGE, context.timeout());
       if (page.isEmpty()) {
         if (first) {
-          context.output().noElements(full ? Row.class : Order.class, true);
+          output.noElements(full ? Row.class : Order.class, true);
         }
         break;
       }
       if (last == null && number(page.getFirst()) > 0) {
-        context.output().warn("the orders before " + number(page.getFirst()) + " are archived");
+        output.warn("the orders before " + number(page.getFirst()) + " are archived");
       }
       last = number(page.getLast());
       List<?> orders = page;
       boolean header = first;
-      if (!context
-          .output()
-          .elements(orders, header, () -> DataText.csv(orders, header, CsvForm.COMMAS))) {
+      if (!output.elements(orders, header, () -> DataText.csv(orders, header, CsvForm.COMMAS))) {
         break;
       }
       first = false;

@@ -23,7 +23,6 @@ import toystore.sell.cli.setup.PoolReader;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.sell.draw.DrawCheck;
 import toystore.settings.StoreConfig;
-import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -67,7 +66,6 @@ final class DrawCommand extends ToyctlCommand {
       check.hideIds();
     }
     DrawCheck.Report report = check.report();
-    CommandOutput output = context.output();
     if (listsLots) {
       List<DrawCheck.Lot> lots = check.lots();
       output.rows(DrawCheck.Lot.class, lots, () -> DrawText.ofLots(lots, report));
@@ -143,7 +141,7 @@ final class DrawCommand extends ToyctlCommand {
         new StockReader(config, context.clients().nodes(config)).read(Deadline.in(CATALOG_WAIT));
     if (all == null) {
       sales.products().forEach(product -> uses.put(product.name(), SetupWords.uses(product)));
-      context.output().warn("no catalog answers this host, so retired products are left out");
+      output.warn("no catalog answers this host, so retired products are left out");
     } else {
       all.stock().forEach(product -> uses.put(product.name(), product.saleSetup().uses()));
     }

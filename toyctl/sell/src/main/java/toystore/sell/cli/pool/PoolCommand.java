@@ -102,7 +102,7 @@ public final class PoolCommand {
 
     private int list() throws InterruptedException {
       List<Pool> pools = context.clients().sales("pool", null, Sales::pools);
-      context.output().rows(Pool.class, pools, () -> table(pools));
+      output.rows(Pool.class, pools, () -> table(pools));
       return ExitCode.OK;
     }
   }
@@ -116,7 +116,7 @@ public final class PoolCommand {
     @Override
     public Integer call() throws InterruptedException {
       Pool pool = PoolReader.read(context, name);
-      context.output().data(pool, () -> table(List.of(pool)));
+      output.data(pool, () -> table(List.of(pool)));
       return ExitCode.OK;
     }
   }

@@ -91,21 +91,21 @@ public final class ProductChangeCommands {
       }
       ThrowingStoreClient store = context.clients().store();
       ProductChanges.State product = send(store, fields);
-      context.output().outcome(product, () -> text(product));
+      output.outcome(product, () -> text(product));
       if (!setup.equals(SetupChange.NONE)) {
-        context.output().progress(String.join(", ", SetupWords.words(setup)));
+        output.progress(String.join(", ", SetupWords.words(setup)));
       }
-      warnings(product).forEach(context.output()::warn);
-      unbuyable(store, product, fields).forEach(context.output()::warn);
+      warnings(product).forEach(output::warn);
+      unbuyable(store, product, fields).forEach(output::warn);
       if (before != null && moves(before, setup.described().startsAtMs())) {
         warnOfAdmitted(store, before.name());
       }
       FullProduct full =
-          setsRules() && context.output().isVerbose()
+          setsRules() && output.isVerbose()
               ? store.ifKnown(context.timeout(), sales -> sales.product(name))
               : null;
       if (full != null) {
-        context.output().say(StockCommands.Rules.inWords(full));
+        output.say(StockCommands.Rules.inWords(full));
       }
       return ExitCode.OK;
     }
@@ -123,13 +123,10 @@ public final class ProductChangeCommands {
       AdmissionCount count =
           store.ifKnown(context.timeout(), sales -> sales.tickets().admitted(evening));
       if (count != null && count.tickets() > 0) {
-        context
-            .output()
-            .warn(
-                "the door has already admitted %s, and refuses an admitted ticket at the new time too; undo each admission at the door, or with 'toyctl ticket admit CODE --undo --at %s'"
-                    .formatted(
-                        Plural.of(count.tickets(), "ticket", "tickets"),
-                        ShellWord.quoted(evening)));
+        output.warn(
+            "the door has already admitted %s, and refuses an admitted ticket at the new time too; undo each admission at the door, or with 'toyctl ticket admit CODE --undo --at %s'"
+                .formatted(
+                    Plural.of(count.tickets(), "ticket", "tickets"), ShellWord.quoted(evening)));
       }
     }
 
@@ -319,15 +316,15 @@ public final class ProductChangeCommands {
     @Override
     public Integer call() throws InterruptedException {
       ThrowingStoreClient store = context.clients().store();
-      boolean fullView = full || context.output().isVerbose();
-      if (context.output().isCsv()) {
+      boolean fullView = full || output.isVerbose();
+      if (output.isCsv()) {
         // The header names the fields of all rows, so the history is read twice.
         end = -1;
         store.productChanges(fullView, context.timeout(), this::addColumns);
       }
       store.productChanges(fullView, context.timeout(), this::add);
       if (unprinted.isEmpty()) {
-        context.output().rows(ProductChanges.Listed.class, List.of(), table(List.of())::render);
+        output.rows(ProductChanges.Listed.class, List.of(), table(List.of())::render);
       } else {
         print(true);
       }
@@ -363,9 +360,9 @@ public final class ProductChangeCommands {
     private boolean print(boolean last) {
       List<JsonNode> changes = List.copyOf(unprinted);
       unprinted.clear();
-      context.output().part(columns, changes, first, last, () -> table(changes).render());
+      output.part(columns, changes, first, last, () -> table(changes).render());
       first = false;
-      return context.output().isRead();
+      return output.isRead();
     }
 
     private static TextTable table(List<JsonNode> changes) {

@@ -147,14 +147,14 @@ public final class ProductCommand {
     }
 
     private int list() throws InterruptedException {
-      if (full || context.output().isWide()) {
+      if (full || output.isWide()) {
         List<FullProduct> all = context.clients().sales("product", null, Sales::products);
-        context.output().rows(FullProduct.class, all, () -> wide(all));
+        output.rows(FullProduct.class, all, () -> wide(all));
         return ExitCode.OK;
       }
       List<Product> products = context.clients().store().products(context.timeout());
       List<FullProduct> details = forPeople(context, Sales::products);
-      context.output().rows(Product.class, products, () -> table(products, details));
+      output.rows(Product.class, products, () -> table(products, details));
       return ExitCode.OK;
     }
   }
@@ -173,20 +173,18 @@ public final class ProductCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      if (full || context.output().isWide()) {
+      if (full || output.isWide()) {
         FullProduct all = context.clients().sales("product", null, sales -> sales.product(name));
-        context.output().data(all, () -> wide(List.of(all)));
+        output.data(all, () -> wide(List.of(all)));
         return ExitCode.OK;
       }
       StoreClient.ProductWithVersion found =
           context.clients().store().product(name, context.timeout());
       Product product = found.product();
       List<FullProduct> details = forPeople(context, sales -> List.of(sales.product(name)));
-      context
-          .output()
-          .data(
-              new Versioned(product.name(), product.price(), product.quantity(), found.version()),
-              () -> table(List.of(product), details));
+      output.data(
+          new Versioned(product.name(), product.price(), product.quantity(), found.version()),
+          () -> table(List.of(product), details));
       return ExitCode.OK;
     }
   }

@@ -135,15 +135,15 @@ public final class ProductFileCommands {
             "cannot be combined with --set-quantities",
             "toyctl product import --help");
       }
-      ProductCsv.Content content = new ProductFileReader(options).imported(file, context.output());
+      ProductCsv.Content content = new ProductFileReader(options).imported(file, output);
       context.interruption().interruptThisThread();
       StoreConfig config = context.settings().load(OWN_PORTS);
       ImportPlan plan = plan(content, config);
       requireConsent(plan.effects().objections());
       // An import that stops in the middle needs its warnings too.
-      plan.warnings().forEach(context.output()::warn);
-      plan.offered().forEach(way -> context.output().hint(again(way) + " --dry-run"));
-      plan.effects().consequences().forEach(context.output()::progress);
+      plan.warnings().forEach(output::warn);
+      plan.offered().forEach(way -> output.hint(again(way) + " --dry-run"));
+      plan.effects().consequences().forEach(output::progress);
       if (!dryRun) {
         send(context.clients().store(config), plan.requests(config.http().maxBodyBytes()));
       }
@@ -173,7 +173,7 @@ public final class ProductFileCommands {
         }
         String.valueOf(e.getMessage())
             .lines()
-            .forEach(row -> context.output().warn("refused without --dry-run: " + row));
+            .forEach(row -> output.warn("refused without --dry-run: " + row));
       }
     }
 
@@ -233,8 +233,8 @@ public final class ProductFileCommands {
           ? new Difference(
               d.name(),
               d.change(),
-              context.output().csvForm().decimal(d.from()),
-              context.output().csvForm().decimal(d.to()))
+              output.csvForm().decimal(d.from()),
+              output.csvForm().decimal(d.to()))
           : d;
     }
 
@@ -253,15 +253,11 @@ public final class ProductFileCommands {
       if (dryRun) {
         TextTable table = new TextTable("NAME", "CHANGE", "FROM", "TO");
         plan.differences().forEach(d -> table.row(d.name(), d.change(), d.from(), d.to()));
-        context
-            .output()
-            .data(
-                context.output().isCsv()
-                    ? plan.differences().stream().map(this::forCsv).toList()
-                    : imported,
-                () -> table.render() + "\nwithout --dry-run: " + imported.text());
+        output.data(
+            output.isCsv() ? plan.differences().stream().map(this::forCsv).toList() : imported,
+            () -> table.render() + "\nwithout --dry-run: " + imported.text());
       } else {
-        context.output().outcome(imported, imported::text);
+        output.outcome(imported, imported::text);
       }
     }
   }
@@ -345,7 +341,7 @@ public final class ProductFileCommands {
       // A catalog that does not know the store's feature level cannot list pools.
       List<Pool> pools = store.ifKnown(context.timeout(), Sales::pools);
       if (pools == null) {
-        context.output().warn("the store has not told its pools; no product uses one");
+        output.warn("the store has not told its pools; no product uses one");
       }
       return requireNonNullElse(pools, List.of());
     }
@@ -385,14 +381,11 @@ public final class ProductFileCommands {
               "has " + units + " reserved");
         }
       }
-      context
-          .output()
-          .dataOrCsv(
-              data,
-              ProductCsv.text(items, withReserved ? reserved : null, context.output().csvForm()));
+      output.dataOrCsv(
+          data, ProductCsv.text(items, withReserved ? reserved : null, output.csvForm()));
       for (String warning : warnings.lines()) {
-        context.output().warn(warning);
-        context.output().hint("toyctl product export --with-reserved");
+        output.warn(warning);
+        output.hint("toyctl product export --with-reserved");
       }
     }
   }

@@ -16,7 +16,6 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -64,7 +63,6 @@ public final class ReportCommand extends ToyctlCommand {
     SalesQuery query = parsed(context, "report", this::query);
     List<SalesRow> rows = context.clients().sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
-    CommandOutput output = context.output();
     if (bookings) {
       // Without --output, a line of progress would become a part of the file.
       if (zone == null) {

@@ -50,18 +50,16 @@ public final class TakingsCommand extends ToyctlCommand {
           requireNonNullElse(row.paidBy(), "(shop)"), row.revenue(), row.refunded(), row.net());
     }
     String when = "The day is " + date + " in " + query.parameters().get("zone") + ".";
-    if (context.output().isCsv()) {
-      context.output().progress(when);
+    if (output.isCsv()) {
+      output.progress(when);
     }
     // CSV has the column paid_by also on a day without labels.
-    context
-        .output()
-        .part(
-            List.of("paid_by", "revenue", "refunded", "net"),
-            rows,
-            true,
-            true,
-            () -> table.render() + "\n" + when);
+    output.part(
+        List.of("paid_by", "revenue", "refunded", "net"),
+        rows,
+        true,
+        true,
+        () -> table.render() + "\n" + when);
     return ExitCode.OK;
   }
 }

@@ -61,15 +61,13 @@ final class DoorCommands {
                           ? sales.tickets().undo(code, at, key.value())
                           : sales.tickets().admit(code, at, key.value()));
       String place = ProductName.canonical(at);
-      context.output().outcome(ticket, () -> text(ticket, place));
+      output.outcome(ticket, () -> text(ticket, place));
       // A repeated key gets the ticket as it is now.
       if (ticket.admissions().stream().anyMatch(made -> made.at().equals(place)) == undo) {
-        context
-            .output()
-            .warn(
-                "this key was used before, and the "
-                    + (undo ? "ticket was admitted again" : "admission was undone")
-                    + " since");
+        output.warn(
+            "this key was used before, and the "
+                + (undo ? "ticket was admitted again" : "admission was undone")
+                + " since");
       }
       return ExitCode.OK;
     }
@@ -105,7 +103,7 @@ final class DoorCommands {
       AdmissionCount count = context.clients().sales(TicketCommand.WHAT, null, this::read);
       TextTable table =
           new TextTable("AT", "TICKETS", "PLACES").row(count.at(), count.tickets(), count.places());
-      context.output().data(count, table::render);
+      output.data(count, table::render);
       return ExitCode.OK;
     }
 

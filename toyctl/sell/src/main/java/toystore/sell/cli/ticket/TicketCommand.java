@@ -11,7 +11,6 @@ import toystore.client.Sales;
 import toystore.client.Tickets;
 import toystore.protocol.api.Ticket;
 import toystore.sell.cli.checkout.ProofOption;
-import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
@@ -85,7 +84,6 @@ public final class TicketCommand {
 
     /** Prints page by page, because an order can have a million tickets. */
     private int print(Tickets tickets) throws InterruptedException {
-      CommandOutput output = context.output();
       Sales.Page<Ticket> page = read(tickets, null);
       if (page.items().isEmpty() && !(output.isQuiet() && output.isForPeople())) {
         output.rows(Ticket.class, List.of(), () -> table(List.of()));
@@ -106,7 +104,7 @@ public final class TicketCommand {
     }
 
     private String text(List<Ticket> rows) {
-      return context.output().isQuiet()
+      return output.isQuiet()
           ? rows.stream().map(Ticket::code).collect(Collectors.joining("\n"))
           : table(rows);
     }
@@ -121,7 +119,7 @@ public final class TicketCommand {
     @Override
     public Integer call() throws InterruptedException {
       Ticket ticket = context.clients().sales(WHAT, null, sales -> sales.tickets().ticket(code));
-      context.output().data(ticket, () -> table(List.of(ticket)));
+      output.data(ticket, () -> table(List.of(ticket)));
       return ExitCode.OK;
     }
   }
@@ -157,7 +155,6 @@ public final class TicketCommand {
                   WHAT,
                   meant.howToRepeat(),
                   sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
-      CommandOutput output = context.output();
       output.data(ticket, () -> output.isQuiet() ? ticket.code() : table(List.of(ticket)));
       return ExitCode.OK;
     }
