@@ -14,7 +14,6 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl archive …} */
 @Command(
@@ -75,8 +74,7 @@ public final class ArchiveCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
       if (keep < 1) {
-        throw new ToyctlException(
-            ExitCode.USAGE, "--keep", "must be at least 1", "toyctl archive create --help");
+        throw usage("--keep", "must be at least 1");
       }
       Archiver archiver = archiver(context);
       output.warn("archived orders have no tickets: their codes no longer get anybody in");

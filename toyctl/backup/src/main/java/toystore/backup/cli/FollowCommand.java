@@ -66,8 +66,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   public Integer call() throws IOException, InterruptedException {
     making.requireValid();
     if (every.compareTo(SHORTEST) < 0 || every.compareTo(LONGEST) > 0) {
-      throw new ToyctlException(
-          ExitCode.USAGE, "--every", "must be from 10ms to 1d", "toyctl backup follow --help");
+      throw usage("--every", "must be from 10ms to 1d");
     }
     // What is wrong from the start is a mistake, and no outage to sit out.
     var _ = connect();

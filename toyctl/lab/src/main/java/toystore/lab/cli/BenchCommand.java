@@ -99,12 +99,8 @@ public final class BenchCommand extends ToyctlCommand {
   }
 
   private void check() {
-    if (clients < 1 || clients > MAX_CLIENTS) {
-      throw usage("--clients", "must be from 1 to " + MAX_CLIENTS);
-    }
-    if (streams < 0 || streams > MAX_CLIENTS) {
-      throw usage("--streams", "must be from 0 to " + MAX_CLIENTS);
-    }
+    requireRange("--clients", clients, 1, MAX_CLIENTS);
+    requireRange("--streams", streams, 0, MAX_CLIENTS);
     if (rate != null && !(rate >= 0.1 && rate <= 1_000_000)) {
       throw usage("--rate", "must be from 0.1 to 1000000");
     }
@@ -114,10 +110,6 @@ public final class BenchCommand extends ToyctlCommand {
     if (warmUp.compareTo(MAX_DURATION) > 0) {
       throw usage("--warm-up", "must be at most 24h");
     }
-  }
-
-  private static ToyctlException usage(String what, String why) {
-    return new ToyctlException(ExitCode.USAGE, what, why, "toyctl bench --help");
   }
 
   private BenchReport measureRunningStore() throws IOException, InterruptedException {

@@ -68,15 +68,10 @@ public final class ChaosCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (clients < 1 || clients > 1000 || frontEnds < 1 || frontEnds > 9) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "chaos",
-          "--clients must be from 1 to 1000, and --frontends must be from 1 to 9",
-          "toyctl chaos --help");
+      throw usage("chaos", "--clients must be from 1 to 1000, and --frontends must be from 1 to 9");
     }
     if (faults < 1) {
-      throw new ToyctlException(
-          ExitCode.USAGE, "--faults", "must be at least 1", "toyctl chaos --help");
+      throw usage("--faults", "must be at least 1");
     }
     if (neighbours != null && (neighbours < 1 || neighbours > 1000)) {
       throw new ToyctlException(
@@ -87,8 +82,7 @@ public final class ChaosCommand extends ToyctlCommand {
           ExitCode.USAGE, "--only", "contains an empty name", "toyctl chaos --only 'front end'");
     }
     if (duration.isZero()) {
-      throw new ToyctlException(
-          ExitCode.USAGE, "--duration", "must be longer than 0", "toyctl chaos --help");
+      throw usage("--duration", "must be longer than 0");
     }
     ThrowawayStorePlan plan =
         ThrowawayStorePlan.minimal(seed.value())

@@ -26,7 +26,6 @@ import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ThrowingStoreClient;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl check} */
 @Command(
@@ -79,10 +78,7 @@ public final class CheckCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (clients < 1 || clients > 1000) {
-      throw new ToyctlException(
-          ExitCode.USAGE, "--clients", "must be from 1 to 1000", "toyctl check --help");
-    }
+    requireRange("--clients", clients, 1, 1000);
     StoreConfig config = context.settings().load(OWN_PORTS);
     List<String> frontEnds = config.nodes(Role.FRONTEND).stream().map(config::url).toList();
     long begun = System.nanoTime();

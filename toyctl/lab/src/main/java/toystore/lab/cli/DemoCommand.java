@@ -22,7 +22,6 @@ import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl demo …} */
 @Command(
@@ -75,9 +74,7 @@ public final class DemoCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (port < 0 || port > MAX_PORT) {
-      throw usage("--port", "must be from 0 to " + MAX_PORT);
-    }
+    requireRange("--port", port, 0, MAX_PORT);
     if (!(rate >= 0 && rate <= MAX_RATE)) {
       throw usage("--rate", "must be from 0 to 1000");
     }
@@ -113,10 +110,6 @@ public final class DemoCommand extends ToyctlCommand {
       interruption.sleep(duration == null ? FOREVER : duration);
       return demo.kept();
     }
-  }
-
-  private static ToyctlException usage(String what, String why) {
-    return new ToyctlException(ExitCode.USAGE, what, why, "toyctl demo --help");
   }
 
   /** {@code toyctl demo crash} */
@@ -157,21 +150,13 @@ public final class DemoCommand extends ToyctlCommand {
     }
 
     private void check() {
-      if (times < 1 || times > MAX_TIMES) {
-        throw wrong("--times", "must be from 1 to " + MAX_TIMES);
-      }
-      if (clients < 1 || clients > MAX_CLIENTS) {
-        throw wrong("--clients", "must be from 1 to " + MAX_CLIENTS);
-      }
+      requireRange("--times", times, 1, MAX_TIMES);
+      requireRange("--clients", clients, 1, MAX_CLIENTS);
       List<String> nodes =
           StoreConfig.load(context.configFile()).nodes().stream().map(Node::name).toList();
       if (!target.equals(CrashDemo.LEADER) && !nodes.contains(target)) {
-        throw wrong("--target", "must be leader or one of " + String.join(", ", nodes));
+        throw usage("--target", "must be leader or one of " + String.join(", ", nodes));
       }
-    }
-
-    private static ToyctlException wrong(String what, String why) {
-      return new ToyctlException(ExitCode.USAGE, what, why, "toyctl demo crash --help");
     }
   }
 

@@ -18,7 +18,6 @@ import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl evaluate} */
 @Command(
@@ -75,7 +74,7 @@ public final class EvaluateCommand extends ToyctlCommand {
             ThrowawayStorePlan.minimal(seed.value())
                 .withConfigFile(context.settings().checkedFile()),
             clients,
-            probabilities.stream().map(EvaluateCommand::probability).distinct().sorted().toList(),
+            probabilities.stream().map(this::probability).distinct().sorted().toList(),
             duration,
             warmUp,
             seed.value());
@@ -92,7 +91,7 @@ public final class EvaluateCommand extends ToyctlCommand {
     return result.holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
   }
 
-  private static double probability(String text) {
+  private double probability(String text) {
     try {
       double value = Double.parseDouble(text.strip());
       if (value >= 0 && value <= 1) {
@@ -105,18 +104,12 @@ public final class EvaluateCommand extends ToyctlCommand {
   }
 
   private void check() {
-    if (clients < 1 || clients > MAX_CLIENTS) {
-      throw usage("--clients", "must be from 1 to " + MAX_CLIENTS);
-    }
+    requireRange("--clients", clients, 1, MAX_CLIENTS);
     if (duration.compareTo(Duration.ofSeconds(1)) < 0 || duration.compareTo(MAX_DURATION) > 0) {
       throw usage("--duration", "must be from 1s to 1h");
     }
     if (warmUp.compareTo(MAX_DURATION) > 0) {
       throw usage("--warm-up", "must be at most 1h");
     }
-  }
-
-  private static ToyctlException usage(String what, String why) {
-    return new ToyctlException(ExitCode.USAGE, what, why, "toyctl evaluate --help");
   }
 }

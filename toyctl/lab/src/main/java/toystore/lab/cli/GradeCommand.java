@@ -42,7 +42,6 @@ import toystore.toyctl.cluster.ToyctlException;
           + " orders or orders-command. See docs/guides/grading.md."
     })
 public final class GradeCommand extends ToyctlCommand {
-  private static final String HELP = "toyctl grade --help";
 
   @Parameters(paramLabel = "FILE", description = "The YAML file that describes the store.")
   private Path file = Path.of("");
@@ -85,7 +84,7 @@ public final class GradeCommand extends ToyctlCommand {
   public Integer call() throws IOException, InterruptedException {
     List<GradeStage> stages = stages();
     if (patience.toSeconds() < 1 || patience.toHours() >= 24) {
-      throw new ToyctlException(ExitCode.USAGE, "--wait", "must be from 1s to 23h", HELP);
+      throw usage("--wait", "must be from 1s to 23h");
     }
     FaultReportOption.requireWritable("grade", page);
     requireWritableTable();
@@ -133,7 +132,8 @@ public final class GradeCommand extends ToyctlCommand {
         Files.writeString(table, "", CREATE, APPEND);
       }
     } catch (IOException e) {
-      throw new ToyctlException(ExitCode.USAGE, "--table", ErrorText.reason(e), HELP, e);
+      throw new ToyctlException(
+          ExitCode.USAGE, "--table", ErrorText.reason(e), "toyctl grade --help", e);
     }
   }
 
@@ -151,8 +151,7 @@ public final class GradeCommand extends ToyctlCommand {
       if (named.isEmpty()) {
         String all =
             Stream.of(GradeStage.values()).map(GradeStage::label).collect(Collectors.joining(", "));
-        throw new ToyctlException(
-            ExitCode.USAGE, "--stages", "'" + name + "' is none of all, basic, " + all, HELP);
+        throw usage("--stages", "'" + name + "' is none of all, basic, " + all);
       }
       chosen.addAll(named);
     }

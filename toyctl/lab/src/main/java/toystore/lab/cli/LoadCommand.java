@@ -86,9 +86,7 @@ public final class LoadCommand extends ToyctlCommand {
   }
 
   private void check() {
-    if (clients < 1 || clients > MAX_CLIENTS) {
-      throw usage("--clients", "must be from 1 to " + MAX_CLIENTS);
-    }
+    requireRange("--clients", clients, 1, MAX_CLIENTS);
     if (requests != null && duration != null) {
       throw usage("--requests", "cannot be given together with --duration");
     }
@@ -98,10 +96,6 @@ public final class LoadCommand extends ToyctlCommand {
     if (!(buyProbability >= 0 && buyProbability <= 1)) {
       throw usage("--buy-probability", "must be from 0 to 1");
     }
-  }
-
-  private static ToyctlException usage(String what, String why) {
-    return new ToyctlException(ExitCode.USAGE, what, why, "toyctl load --help");
   }
 
   /** Runs all clients and returns the errors of the clients, without duplicates. */

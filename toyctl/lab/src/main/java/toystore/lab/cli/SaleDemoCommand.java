@@ -7,8 +7,6 @@ import picocli.CommandLine.Option;
 import toystore.lab.chaos.SaleDemo;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.ToyctlCommand;
-import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl demo sale} */
 @Command(
@@ -31,10 +29,7 @@ public final class SaleDemoCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (buyers < 100 || buyers > 50_000) {
-      throw new ToyctlException(
-          ExitCode.USAGE, "--buyers", "must be from 100 to 50000", "toyctl demo sale --help");
-    }
+    requireRange("--buyers", buyers, 100, 50_000);
     return report.run(
         context,
         "demo sale",

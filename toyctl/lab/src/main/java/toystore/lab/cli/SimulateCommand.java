@@ -14,7 +14,6 @@ import toystore.lab.simulation.RecordedWorld.Event;
 import toystore.lab.simulation.WorldRecorder;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl simulate} */
 @Command(
@@ -64,8 +63,8 @@ public final class SimulateCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws IOException {
-    check("--steps", steps, MAX_STEPS);
-    check("--members", members, MAX_MEMBERS);
+    requireRange("--steps", steps, 1, MAX_STEPS);
+    requireRange("--members", members, 1, MAX_MEMBERS);
     FaultReportOption.requireWritable("simulate", report);
     RecordedWorld world = WorldRecorder.record(seed, members, steps);
     Files.writeString(report, page(world), UTF_8);
@@ -90,12 +89,5 @@ public final class SimulateCommand extends ToyctlCommand {
             .formatted(members, seed),
         "toyctl simulate --seed %d --steps %d --members %d".formatted(seed, steps, members),
         world);
-  }
-
-  private static void check(String option, int value, int maximum) {
-    if (value < 1 || value > maximum) {
-      throw new ToyctlException(
-          ExitCode.USAGE, option, "must be from 1 to " + maximum, "toyctl simulate --help");
-    }
   }
 }

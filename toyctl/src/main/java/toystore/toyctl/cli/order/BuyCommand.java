@@ -45,12 +45,8 @@ public final class BuyCommand extends ToyctlCommand {
     String buyer = customer.value();
     StoreClient.Purchase bought =
         buyer != null
-            ? context
-                .clients()
-                .sales(
-                    "buy",
-                    key.howToRepeat(),
-                    sales -> sales.buy(name, quantity, buyer, idempotencyKey))
+            ? sales(
+                "buy", key.howToRepeat(), sales -> sales.buy(name, quantity, buyer, idempotencyKey))
             : context
                 .clients()
                 .store(config)

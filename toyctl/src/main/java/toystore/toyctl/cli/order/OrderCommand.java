@@ -94,16 +94,12 @@ public final class OrderCommand {
     @Override
     public Integer call() throws InterruptedException {
       if (cancellations) {
-        List<Refund> all =
-            context
-                .clients()
-                .sales("order " + number, null, sales -> sales.tickets().refunds(number));
+        List<Refund> all = sales("order " + number, null, sales -> sales.tickets().refunds(number));
         output.rows(Refund.class, all, () -> RefundText.table(all));
         return ExitCode.OK;
       }
       if (output.isWide()) {
-        FullOrder full =
-            context.clients().sales("order " + number, null, sales -> sales.order(number));
+        FullOrder full = sales("order " + number, null, sales -> sales.order(number));
         TextTable table =
             new TextTable(
                     "NUMBER",
@@ -214,8 +210,7 @@ public final class OrderCommand {
 
     private int list() throws InterruptedException {
       if (limit < 1) {
-        throw new ToyctlException(
-            ExitCode.USAGE, "--limit", "must be at least 1", "toyctl order list --help");
+        throw usage("--limit", "must be at least 1");
       }
       if (replica != null) {
         return new ReplicaListing(context, Math.max(-1, requireNonNullElse(after, -1L)), limit)

@@ -38,10 +38,11 @@ final class CheckedExecution implements IExecutionStrategy {
       context.output().error(e);
       return e.exitCode();
     }
+    String name = last.commandSpec().qualifiedName();
     if (last.commandSpec().userObject() instanceof ToyctlCommand command) {
-      command.setContext(context);
+      command.prepare(context, name);
     }
-    context.output().startProgress(last.commandSpec().qualifiedName());
+    context.output().startProgress(name);
     try {
       return new RunLast().execute(result);
     } finally {

@@ -104,11 +104,9 @@ public final class ConfigInitCommand extends ToyctlCommand {
       hosts = List.of("127.0.0.1");
     }
     if (proxyUser != null && hosts == null) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
+      throw usage(
           "--proxy-user",
-          "needs --one-server or --hosts, because without certificates every visitor would be an operator",
-          "toyctl config init --help");
+          "needs --one-server or --hosts, because without certificates every visitor would be an operator");
     }
     if (oneServer && restock == null) {
       restock = Restock.NEVER;
@@ -153,11 +151,9 @@ public final class ConfigInitCommand extends ToyctlCommand {
 
   private void requireSuitableHosts(List<String> hosts) {
     if (oneServer && hosts.size() > 1) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
+      throw usage(
           "--one-server",
-          "--hosts names " + hosts.size() + " hosts; name one, or omit one of these options",
-          "toyctl config init --help");
+          "--hosts names " + hosts.size() + " hosts; name one, or omit one of these options");
     }
     String problem =
         new HashSet<>(hosts).size() < hosts.size()
@@ -171,7 +167,7 @@ public final class ConfigInitCommand extends ToyctlCommand {
                         + (hosts.size() - 1)
                     : null;
     if (problem != null) {
-      throw new ToyctlException(ExitCode.USAGE, "--hosts", problem, "toyctl config init --help");
+      throw usage("--hosts", problem);
     }
   }
 

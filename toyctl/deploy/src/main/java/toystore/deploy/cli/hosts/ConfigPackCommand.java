@@ -105,18 +105,11 @@ public final class ConfigPackCommand extends ToyctlCommand {
   private StoreConfig withNewHost(CertsCommand.Issuer issuer)
       throws IOException, InterruptedException {
     if (joins && replaced != null) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "--joins",
-          "a host either joins or replaces another one; omit this option or --replaces",
-          "toyctl config pack --help");
+      throw usage(
+          "--joins", "a host either joins or replaces another one; omit this option or --replaces");
     }
     if (hosts.size() != 1) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          joins ? "--joins" : "--replaces",
-          "name exactly one new host",
-          "toyctl config pack --help");
+      throw usage(joins ? "--joins" : "--replaces", "name exactly one new host");
     }
     RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
     StoreConfig present =
@@ -165,11 +158,7 @@ public final class ConfigPackCommand extends ToyctlCommand {
     NodePorts.local(config.nodes()).forEach(node -> others.remove(node.host()));
     List<String> chosen = hosts.isEmpty() ? others : hosts;
     if (chosen.isEmpty() || !all.containsAll(chosen)) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "HOST",
-          "name hosts of the store, which are " + String.join(", ", all),
-          "toyctl config pack --help");
+      throw usage("HOST", "name hosts of the store, which are " + String.join(", ", all));
     }
     return chosen;
   }

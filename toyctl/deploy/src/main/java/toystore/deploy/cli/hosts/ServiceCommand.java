@@ -235,11 +235,9 @@ public final class ServiceCommand {
     /** The bucket of the options, which must answer, or null if they name none. */
     private @Nullable BackupShare bucket() throws IOException {
       if ((place != null && BackupTarget.isBucket(place)) != (credentials != null)) {
-        throw new ToyctlException(
-            ExitCode.USAGE,
+        throw usage(
             "--credentials",
-            "goes together with --backups s3://BUCKET/PREFIX, because the service does not get your environment variables",
-            "toyctl service install --help");
+            "goes together with --backups s3://BUCKET/PREFIX, because the service does not get your environment variables");
       }
       if (place == null || credentials == null) {
         return null;

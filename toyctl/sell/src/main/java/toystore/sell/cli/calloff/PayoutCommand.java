@@ -40,16 +40,13 @@ public final class PayoutCommand extends ToyctlCommand {
     if (label != null) {
       ProofOption.Meant meant = proof.ofDebt(context, number, key);
       Payout made =
-          context
-              .clients()
-              .sales(
-                  what,
-                  meant.howToRepeat(),
-                  sales -> sales.tickets().payOut(number, meant.proof(), label, key.value()));
+          sales(
+              what,
+              meant.howToRepeat(),
+              sales -> sales.tickets().payOut(number, meant.proof(), label, key.value()));
       output.outcome(made, () -> what + ": " + text(made));
     } else {
-      Payout.Account account =
-          context.clients().sales(what, null, sales -> sales.tickets().payouts(number));
+      Payout.Account account = sales(what, null, sales -> sales.tickets().payouts(number));
       String earlier =
           account.payouts().stream()
               .map(made -> "\n" + text(made) + " at " + made.time())

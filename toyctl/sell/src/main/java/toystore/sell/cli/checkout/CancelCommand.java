@@ -16,7 +16,6 @@ import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cli.order.RefundText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ThrowingStoreClient;
-import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.origin.OrderOrigin;
 
 /** {@code toyctl order cancel NUMBER QUANTITY} */
@@ -93,11 +92,7 @@ public final class CancelCommand extends ToyctlCommand {
   public Integer call() throws InterruptedException {
     boolean onlyMoney = quantity == 0 && amount != null;
     if (restock == noRestock && (restock || !onlyMoney)) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "order cancel",
-          "give either --restock or --no-restock",
-          "toyctl order cancel --help");
+      throw usage("order cancel", "give either --restock or --no-restock");
     }
     ProofOption.Meant meant = proof.of(context, number, key);
     ValueWarning values =
@@ -128,13 +123,10 @@ public final class CancelCommand extends ToyctlCommand {
 
   private void cancel(ProofOption.Meant meant) throws InterruptedException {
     Cancellation made =
-        context
-            .clients()
-            .sales(
-                "order " + number,
-                meant.howToRepeat(),
-                sales ->
-                    sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
+        sales(
+            "order " + number,
+            meant.howToRepeat(),
+            sales -> sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
     output.outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
     Payout.Account debt = ifKnown(sales -> sales.tickets().payouts(number));
     warnOfDebt(debt == null ? null : debt.owed());
@@ -152,15 +144,13 @@ public final class CancelCommand extends ToyctlCommand {
     String what = "order " + number;
     if (optionForMoney() != null) {
       var _ =
-          context
-              .clients()
-              .sales(
-                  what,
-                  null,
-                  sales -> {
-                    AmountGuard.check(sales, optionForMoney());
-                    return true;
-                  });
+          sales(
+              what,
+              null,
+              sales -> {
+                AmountGuard.check(sales, optionForMoney());
+                return true;
+              });
     }
     RefundRequest request =
         new RefundRequest(
@@ -174,12 +164,10 @@ public final class CancelCommand extends ToyctlCommand {
             once,
             paidBy);
     Refund made =
-        context
-            .clients()
-            .sales(
-                what,
-                meant.howToRepeat(),
-                sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
+        sales(
+            what,
+            meant.howToRepeat(),
+            sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
     output.outcome(made, () -> what + ": " + RefundText.inWords(made));
     warnOfDebt(made.owed());
   }

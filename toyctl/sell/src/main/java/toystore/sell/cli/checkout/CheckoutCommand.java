@@ -197,8 +197,7 @@ public final class CheckoutCommand {
       if (limit == null) {
         return show(context, null, sales -> sales.checkout(id));
       }
-      Checkout checkout =
-          context.clients().sales("checkout", null, sales -> sales.awaitTurn(id, limit));
+      Checkout checkout = sales("checkout", null, sales -> sales.awaitTurn(id, limit));
       return switch (checkout.state()) {
         case RESERVED, CONFIRMED -> show(context, checkout);
         case WAITING ->
@@ -310,8 +309,7 @@ public final class CheckoutCommand {
     @Override
     public Integer call() throws InterruptedException {
       if (limit < 1) {
-        throw new ToyctlException(
-            ExitCode.USAGE, "--limit", "must be at least 1", "toyctl checkout list --help");
+        throw usage("--limit", "must be at least 1");
       }
       if (state != null
           && state != Checkout.State.RESERVED
@@ -324,7 +322,7 @@ public final class CheckoutCommand {
             "needs --customer or --reference",
             "toyctl feed   # has the changes of all checkouts");
       }
-      Sales.Page<Checkout> found = context.clients().sales("checkout", null, this::read);
+      Sales.Page<Checkout> found = sales("checkout", null, this::read);
       output.rows(Checkout.class, found.items(), () -> table(found.items()));
       if (found.next() != null) {
         output.warn(

@@ -70,12 +70,10 @@ public final class ExchangeCommand extends ToyctlCommand {
     String what = "order " + number;
     ProofOption.Meant meant = proof.of(context, number, key);
     Exchange made =
-        context
-            .clients()
-            .sales(
-                what,
-                meant.howToRepeat(),
-                sales -> sales.tickets().exchange(number, meant.proof(), request, key.value()));
+        sales(
+            what,
+            meant.howToRepeat(),
+            sales -> sales.tickets().exchange(number, meant.proof(), request, key.value()));
     output.outcome(made, () -> what + ": " + inWords(made));
     return ExitCode.OK;
   }

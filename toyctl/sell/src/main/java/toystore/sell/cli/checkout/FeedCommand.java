@@ -73,7 +73,7 @@ public final class FeedCommand extends ToyctlCommand {
   public Integer call() throws InterruptedException {
     full |= all;
     output.endProgress();
-    return context.clients().sales("feed", null, this::print);
+    return sales("feed", null, this::print);
   }
 
   private int print(Sales sales) throws InterruptedException {

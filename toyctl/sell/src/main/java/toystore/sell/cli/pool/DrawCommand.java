@@ -26,7 +26,6 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /** {@code toyctl pool draw NAME} */
@@ -58,10 +57,9 @@ final class DrawCommand extends ToyctlCommand {
   @Override
   public Integer call() throws InterruptedException {
     if (listsPlaces && listsLots) {
-      throw new ToyctlException(
-          ExitCode.USAGE, "--lots", "cannot be combined with --places", "toyctl pool draw --help");
+      throw usage("--lots", "cannot be combined with --places");
     }
-    DrawCheck check = context.clients().sales(PoolReader.what(name), null, this::check);
+    DrawCheck check = sales(PoolReader.what(name), null, this::check);
     if (listsLots) {
       check.hideIds();
     }

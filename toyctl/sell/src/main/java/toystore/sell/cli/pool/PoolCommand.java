@@ -101,7 +101,7 @@ public final class PoolCommand {
     }
 
     private int list() throws InterruptedException {
-      List<Pool> pools = context.clients().sales("pool", null, Sales::pools);
+      List<Pool> pools = sales("pool", null, Sales::pools);
       output.rows(Pool.class, pools, () -> table(pools));
       return ExitCode.OK;
     }
@@ -205,8 +205,7 @@ public final class PoolCommand {
     @Override
     protected Map<String, Object> fields() {
       if (withLimit(Map.of()).isEmpty() && setup().equals(SetupChange.NONE)) {
-        throw new ToyctlException(
-            ExitCode.USAGE, "pool set", "no option says what to set", "toyctl pool set --help");
+        throw usage("pool set", "no option says what to set");
       }
       return withLimit(Map.of("action", "set"));
     }

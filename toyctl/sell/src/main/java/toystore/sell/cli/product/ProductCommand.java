@@ -148,7 +148,7 @@ public final class ProductCommand {
 
     private int list() throws InterruptedException {
       if (full || output.isWide()) {
-        List<FullProduct> all = context.clients().sales("product", null, Sales::products);
+        List<FullProduct> all = sales("product", null, Sales::products);
         output.rows(FullProduct.class, all, () -> wide(all));
         return ExitCode.OK;
       }
@@ -174,7 +174,7 @@ public final class ProductCommand {
     @Override
     public Integer call() throws InterruptedException {
       if (full || output.isWide()) {
-        FullProduct all = context.clients().sales("product", null, sales -> sales.product(name));
+        FullProduct all = sales("product", null, sales -> sales.product(name));
         output.data(all, () -> wide(List.of(all)));
         return ExitCode.OK;
       }

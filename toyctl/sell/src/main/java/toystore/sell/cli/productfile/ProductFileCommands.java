@@ -129,11 +129,7 @@ public final class ProductFileCommands {
     @Override
     public Integer call() throws InterruptedException {
       if (setQuantities && setTotals) {
-        throw new ToyctlException(
-            ExitCode.USAGE,
-            "--set-totals",
-            "cannot be combined with --set-quantities",
-            "toyctl product import --help");
+        throw usage("--set-totals", "cannot be combined with --set-quantities");
       }
       ProductCsv.Content content = new ProductFileReader(options).imported(file, output);
       context.interruption().interruptThisThread();

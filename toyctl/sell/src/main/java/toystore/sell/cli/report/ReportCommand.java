@@ -61,14 +61,14 @@ public final class ReportCommand extends ToyctlCommand {
   @Override
   public Integer call() throws InterruptedException {
     SalesQuery query = parsed(context, "report", this::query);
-    List<SalesRow> rows = context.clients().sales("report", null, sales -> read(sales, query));
+    List<SalesRow> rows = sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
     if (bookings) {
       // Without --output, a line of progress would become a part of the file.
       if (zone == null) {
         output.warn("the days are those of UTC; --zone selects another time zone");
       }
-      return context.clients().sales("report", null, new BookingExport(query, rows, output)::run);
+      return sales("report", null, new BookingExport(query, rows, output)::run);
     }
     if (output.isForPeople()) {
       output.data(rows, () -> table(rows, byDay) + "\n" + zoneInWords(query));

@@ -34,16 +34,14 @@ public final class TakingsCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    String named =
-        zone != null ? zone : context.clients().sales("takings", null, Sales::seller).zone();
+    String named = zone != null ? zone : sales("takings", null, Sales::seller).zone();
     SalesQuery query =
         ReportCommand.parsed(
             context,
             "takings",
             () -> SalesQuery.parseDay(name -> name.equals("day") ? day : named));
     LocalDate date = requireNonNull(query.from());
-    List<Takings> rows =
-        context.clients().sales("takings", null, sales -> sales.takings(date, query.zone()));
+    List<Takings> rows = sales("takings", null, sales -> sales.takings(date, query.zone()));
     TextTable table = new TextTable("PAID BY", "REVENUE", "REFUNDED", "NET");
     for (Takings row : rows) {
       table.row(

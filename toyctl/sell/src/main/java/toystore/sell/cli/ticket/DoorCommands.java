@@ -51,15 +51,13 @@ final class DoorCommands {
     @Override
     public Integer call() throws InterruptedException {
       Ticket ticket =
-          context
-              .clients()
-              .sales(
-                  TicketCommand.WHAT,
-                  key.howToRepeat(),
-                  sales ->
-                      undo
-                          ? sales.tickets().undo(code, at, key.value())
-                          : sales.tickets().admit(code, at, key.value()));
+          sales(
+              TicketCommand.WHAT,
+              key.howToRepeat(),
+              sales ->
+                  undo
+                      ? sales.tickets().undo(code, at, key.value())
+                      : sales.tickets().admit(code, at, key.value()));
       String place = ProductName.canonical(at);
       output.outcome(ticket, () -> text(ticket, place));
       // A repeated key gets the ticket as it is now.
@@ -100,7 +98,7 @@ final class DoorCommands {
     }
 
     private int show() throws InterruptedException {
-      AdmissionCount count = context.clients().sales(TicketCommand.WHAT, null, this::read);
+      AdmissionCount count = sales(TicketCommand.WHAT, null, this::read);
       TextTable table =
           new TextTable("AT", "TICKETS", "PLACES").row(count.at(), count.tickets(), count.places());
       output.data(count, table::render);

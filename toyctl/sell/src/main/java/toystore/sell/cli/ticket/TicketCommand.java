@@ -16,7 +16,6 @@ import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.TicketText;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl ticket …} */
 @Command(
@@ -73,13 +72,9 @@ public final class TicketCommand {
     @Override
     public Integer call() throws InterruptedException {
       if ((order == null) == (checkout == null)) {
-        throw new ToyctlException(
-            ExitCode.USAGE,
-            "ticket list",
-            "give either the number of an order or --checkout",
-            "toyctl ticket list --help");
+        throw usage("ticket list", "give either the number of an order or --checkout");
       }
-      return context.clients().sales(WHAT, null, sales -> print(sales.tickets()));
+      return sales(WHAT, null, sales -> print(sales.tickets()));
     }
 
     /** Prints page by page, because an order can have a million tickets. */
@@ -118,7 +113,7 @@ public final class TicketCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      Ticket ticket = context.clients().sales(WHAT, null, sales -> sales.tickets().ticket(code));
+      Ticket ticket = sales(WHAT, null, sales -> sales.tickets().ticket(code));
       output.data(ticket, () -> table(List.of(ticket)));
       return ExitCode.OK;
     }
@@ -149,12 +144,10 @@ public final class TicketCommand {
     public Integer call() throws InterruptedException {
       ProofOption.Meant meant = proof.of(context, order, key);
       Ticket ticket =
-          context
-              .clients()
-              .sales(
-                  WHAT,
-                  meant.howToRepeat(),
-                  sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
+          sales(
+              WHAT,
+              meant.howToRepeat(),
+              sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
       output.data(ticket, () -> output.isQuiet() ? ticket.code() : table(List.of(ticket)));
       return ExitCode.OK;
     }
