@@ -29,7 +29,6 @@ import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.Distribution;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodePorts;
-import toystore.toyctl.cluster.process.NodeProcess;
 import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
@@ -104,13 +103,8 @@ public final class BackupCheck {
 
   private VerifyReport verify(BackupFiles backup, StoreConfig config, Path data, NodeClient client)
       throws IOException, InterruptedException {
-    Cluster cluster =
-        new Cluster(config, data, () -> new NodeLauncher(distribution, config, null, data), client);
-    List<Node> replicas =
-        config.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
-    Deadline deadline = Deadline.in(START_TIME);
-    List<NodeProcess> started = cluster.launch(replicas, null, deadline);
-    var _ = cluster.awaitReady(replicas, started, deadline);
+    new Cluster(config, data, () -> new NodeLauncher(distribution, config, null, data), client)
+        .startUntilReady(config.replicas(), null, Deadline.in(START_TIME));
     Verifier verifier = new Verifier(config, client, timeout);
     VerifyReport report = verifier.verify();
     List<String> differences = new ArrayList<>(verifier.findings());

@@ -71,10 +71,7 @@ public final class BackupRestorer {
   public List<String> restore(BackupFiles backup, Path data)
       throws IOException, InterruptedException {
     requireEmpty(data, backup);
-    List<Node> replicas =
-        NodePorts.local(config.nodes()).stream()
-            .filter(node -> node.role() != Role.FRONTEND)
-            .toList();
+    List<Node> replicas = NodePorts.local(config.replicas());
     if (replicas.isEmpty()) {
       throw new ToyctlException(
           ExitCode.USAGE,

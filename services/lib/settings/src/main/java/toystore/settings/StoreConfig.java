@@ -93,6 +93,11 @@ public record StoreConfig(
     return topology.nodes(role);
   }
 
+  /** The nodes that have a log, which are all except the front ends. */
+  public List<Topology.Node> replicas() {
+    return nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
+  }
+
   /**
    * Finds a node by name.
    *

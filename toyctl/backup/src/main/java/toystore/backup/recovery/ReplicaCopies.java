@@ -108,8 +108,7 @@ public final class ReplicaCopies {
       result.warnings().forEach(warnings);
       StoreConfig copies = result.config();
       Cluster cluster = new Cluster(copies, work, () -> launcher, new NodeClient(http, copies));
-      List<Node> kept =
-          copies.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
+      List<Node> kept = copies.replicas();
       try {
         var _ = cluster.start(kept, Deadline.in(START_TIME));
         return use.apply(copies);

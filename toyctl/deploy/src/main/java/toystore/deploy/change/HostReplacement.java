@@ -76,9 +76,7 @@ public final class HostReplacement {
     NodePorts.requireFree(
         config, plan.newNodes().stream().filter(node -> !config.nodes().contains(node)).toList());
     List<Node> replicas =
-        config.nodes().stream()
-            .filter(node -> node.role() != Role.FRONTEND && !plan.newNodes().contains(node))
-            .toList();
+        config.replicas().stream().filter(node -> !plan.newNodes().contains(node)).toList();
     List<Node> notReady = change().notReady(replicas);
     List<String> missing =
         notReady.stream()

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,7 +13,6 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.NodeChanges;
-import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
@@ -70,10 +68,8 @@ public final class NodeChangesClient {
 
   /** The changes of each replica that answers, sorted by the name of the replica. */
   private Map<Node, NodeChanges> readAll() throws InterruptedException {
-    List<Node> replicas =
-        config.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
     Map<Node, NodeChanges> answers = new TreeMap<>(Comparator.comparing(Node::name));
-    ParallelTasks.forEach(replicas, this::read)
+    ParallelTasks.forEach(config.replicas(), this::read)
         .forEach((node, answer) -> answer.ifPresent(changes -> answers.put(node, changes)));
     if (answers.isEmpty()) {
       throw new ToyctlException(

@@ -16,7 +16,6 @@ import toystore.client.Deadline;
 import toystore.db.log.files.DurableFiles;
 import toystore.settings.EngineChange;
 import toystore.settings.ReplicationSettings.Engine;
-import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
@@ -89,10 +88,8 @@ public final class EngineConverter {
     progress.accept("verifying the replicas on the engine " + EngineChange.name(engine));
     Cluster cluster =
         new Cluster(config.withEngine(engine), data, () -> launcher(engine, engine), client);
-    Deadline deadline = Deadline.in(START_TIME);
     try {
-      List<NodeProcess> started = cluster.launch(replicas, null, deadline);
-      var _ = cluster.awaitReady(replicas, started, deadline);
+      cluster.startUntilReady(replicas, null, Deadline.in(START_TIME));
       Verifier verifier = new Verifier(config, client, timeout);
       VerifyReport report = verifier.verify();
       if (report.result() != VerifyReport.Result.EQUAL) {
@@ -175,10 +172,5 @@ public final class EngineConverter {
     for (Node node : replicas) {
       LogFiles.deletePrevious(data.resolve(node.name()));
     }
-  }
-
-  /** The replicas among these nodes. Front ends have no log. */
-  public static List<Node> replicas(List<Node> nodes) {
-    return nodes.stream().filter(node -> node.role() != Role.FRONTEND).toList();
   }
 }

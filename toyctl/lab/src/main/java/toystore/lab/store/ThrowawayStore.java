@@ -3,6 +3,9 @@ package toystore.lab.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -37,7 +41,6 @@ import toystore.toyctl.cluster.process.Distribution;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodeOverrides;
 import toystore.toyctl.cluster.process.NodePorts;
-import toystore.toyctl.cluster.process.NodeProcess;
 import toystore.toyctl.cluster.process.NotReadyException;
 
 /**
@@ -56,7 +59,6 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   private final ApiHttpClient http = new ApiHttpClient();
   private final NodeClient client;
   private final Cluster cluster;
-  private final LocalNodes nodes;
   private final LeaderWait leaderFinder;
   private final NodeLogCollector logCollector;
   private final @Nullable FaultyNetwork network;
@@ -88,7 +90,6 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     NodeLauncher launcher =
         new NodeLauncher(distribution, config, overrides(settings), data, distribution.aotCaches());
     this.cluster = new Cluster(config, data, () -> launcher, client);
-    this.nodes = new LocalNodes(config, cluster);
     this.leaderFinder = new LeaderWait(config, client);
     this.logCollector = new NodeLogCollector(config, cluster);
   }
@@ -145,11 +146,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   }
 
   private void startNodes() throws IOException, InterruptedException {
-    List<String> withData =
-        config.nodes().stream()
-            .filter(node -> node.role() != Role.FRONTEND)
-            .map(Node::name)
-            .toList();
+    List<String> withData = config.replicas().stream().map(Node::name).toList();
     if (plan.support().contains(Support.LOOP_DISKS)) {
       disks.mountLoopDisks(withData);
     }
@@ -157,10 +154,8 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       disks.compileLibraries(withData);
     }
     Path catalog = Files.writeString(directory.resolve("catalog.csv"), plan.catalog(), UTF_8);
-    Deadline deadline = Deadline.in(START_TIMEOUT);
-    List<NodeProcess> started = cluster.launch(config.nodes(), catalog, deadline);
     try {
-      var _ = cluster.awaitReady(config.nodes(), started, deadline);
+      cluster.startUntilReady(config.nodes(), catalog, Deadline.in(START_TIMEOUT));
     } catch (ToyctlException e) {
       if (e.exitCode() != ExitCode.TIMED_OUT) {
         throw e;
@@ -221,27 +216,52 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
 
   @Override
   public ProcessHandle process(String node) throws IOException {
-    return nodes.process(node);
+    return cluster
+        .process(config.node(node))
+        .orElseThrow(() -> new IOException(node + " is not running"));
   }
 
   @Override
   public boolean isRunning(String node) {
-    return nodes.isRunning(node);
+    return cluster.process(config.node(node)).isPresent();
   }
 
   @Override
-  public boolean listens(String node) throws IOException {
-    return nodes.listens(node);
+  public boolean listens(String name) throws IOException {
+    Node node = config.node(name);
+    for (int port : List.of(config.httpPort(node), config.observePort(node))) {
+      try (Socket socket = new Socket()) {
+        socket.connect(new InetSocketAddress(node.host(), port), 10_000);
+      } catch (ConnectException _) {
+        return false;
+      }
+    }
+    return true;
   }
 
   @Override
-  public void kill(Iterable<String> names) throws IOException, InterruptedException {
-    nodes.kill(names);
+  public void kill(Iterable<String> nodes) throws IOException, InterruptedException {
+    cluster.stop(list(nodes), true, Deadline.in(STOP_TIMEOUT)).requireGone(true);
   }
 
   @Override
-  public void start(Iterable<String> names) throws InterruptedException {
-    nodes.start(names);
+  public void start(Iterable<String> nodes) throws InterruptedException {
+    List<Node> wanted = list(nodes).stream().map(config::node).toList();
+    List<String> running = list(nodes).stream().filter(this::isRunning).toList();
+    Deadline deadline = Deadline.in(START_TIMEOUT);
+    try {
+      var _ = cluster.start(wanted, deadline);
+    } catch (ToyctlException e) {
+      if (running.stream().allMatch(this::isRunning)) {
+        throw e;
+      }
+      // A node was still running when this method began, and has since halted because of the fault.
+      var _ = cluster.start(wanted, deadline);
+    }
+  }
+
+  private static List<String> list(Iterable<String> names) {
+    return StreamSupport.stream(names.spliterator(), false).toList();
   }
 
   /**

@@ -217,8 +217,7 @@ public final class AotCacheTraining {
             UTF_8);
     try {
       if (load == null) {
-        List<NodeProcess> started = training.launch(config.nodes(), products, deadline);
-        var _ = training.awaitReady(config.nodes(), started, deadline);
+        training.startUntilReady(config.nodes(), products, deadline);
       } else if (config.jvm().oneProcess()) {
         runSharedUnder(load, training);
       } else {

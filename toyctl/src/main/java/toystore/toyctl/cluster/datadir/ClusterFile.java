@@ -199,12 +199,7 @@ public final class ClusterFile {
           "toyctl --data OTHER_DIRECTORY up",
           e);
     }
-    List<String> given =
-        config.nodes().stream()
-            .filter(node -> node.role() != Role.FRONTEND)
-            .map(Node::name)
-            .sorted()
-            .toList();
+    List<String> given = config.replicas().stream().map(Node::name).sorted().toList();
     if (!markers.isEmpty()
         && !(hasSettingsFile ? given.containsAll(markers) : given.equals(markers))) {
       throw new ToyctlException(

@@ -137,6 +137,16 @@ public final class Cluster {
   }
 
   /**
+   * Like {@link #start}, but does not wait until the replicas have caught up.
+   *
+   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   */
+  public void startUntilReady(List<Node> nodes, @Nullable Path catalog, Deadline deadline)
+      throws InterruptedException {
+    var _ = awaitReady(nodes, launch(nodes, catalog, deadline), deadline);
+  }
+
+  /**
    * Like {@link #start}, for a user who starts a store node by node. Does not wait for a node that
    * only waits for nodes of this host which nobody has started.
    */

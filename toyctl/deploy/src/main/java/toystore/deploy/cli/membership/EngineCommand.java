@@ -89,8 +89,8 @@ public final class EngineCommand {
         StoreConfig config, Engine from, @Nullable Engine unfinished, NodeClient client)
         throws IOException, InterruptedException {
       Path data = context.dataDirectory();
-      List<Node> replicas = EngineConverter.replicas(NodePorts.local(config.nodes()));
-      requireOneHost(EngineConverter.replicas(config.nodes()), replicas);
+      List<Node> replicas = NodePorts.local(config.replicas());
+      requireOneHost(config.replicas(), replicas);
       new StoppedStore(config, data, client).require();
       LogFiles.requireSpace(data, replicas);
       EngineConverter converter =
