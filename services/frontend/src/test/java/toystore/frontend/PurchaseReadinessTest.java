@@ -1,12 +1,13 @@
 package toystore.frontend;
 
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +42,7 @@ class PurchaseReadinessTest {
       for (String node : List.of("order-1", "order-3", "", "catalog", "")) {
         silent.set(node);
         boolean leads = node.equals("order-3") || node.equals("catalog");
-        Awaitility.await("readiness without " + node).until(() -> readiness.ready() != leads);
+        await("readiness without " + node).until(() -> readiness.ready() != leads);
       }
     }
   }
@@ -53,10 +54,10 @@ class PurchaseReadinessTest {
     try (PurchaseReadiness readiness =
         new PurchaseReadiness(
             client(Role.CATALOG, "catalog"), client(Role.ORDER, "order-3"), () -> true)) {
-      Awaitility.await().until(readiness::ready);
+      await().until(readiness::ready);
       delayMs = 400;
 
-      Awaitility.await().failFast(() -> !readiness.ready()).until(() -> lateAnswers.get() >= 3);
+      await().failFast(() -> !readiness.ready()).until(() -> lateAnswers.get() >= 3);
     }
   }
 
@@ -68,7 +69,7 @@ class PurchaseReadinessTest {
     try (PurchaseReadiness readiness =
         new PurchaseReadiness(
             client(Role.CATALOG, "catalog"), client(Role.ORDER, "order-3"), () -> false)) {
-      Awaitility.await().until(readiness::ready);
+      await().until(readiness::ready);
     }
   }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
@@ -48,6 +49,17 @@ public final class CliHarness {
         throw new UncheckedIOException("stdout is not JSON: " + out, e);
       }
     }
+
+    /** Returns this result, or fails if the exit code is not 0. */
+    public Result succeeded() {
+      return exitedWith(0);
+    }
+
+    /** Returns this result, or fails if it has another exit code. */
+    public Result exitedWith(int expected) {
+      assertThat(exitCode).as("%s", this).isEqualTo(expected);
+      return this;
+    }
   }
 
   /** Runs a command on this store. */
@@ -62,10 +74,18 @@ public final class CliHarness {
     return TestClock.during(() -> run(args));
   }
 
+  /** Runs a line of words against a front end that gives these answers. */
+  public static Result runAgainst(FakeServer.Handler frontEnd, Path directory, String line)
+      throws IOException {
+    CliHarness cli = onFreePorts(directory);
+    try (FakeServer _ = new FakeServer(cli.portBase + 3, frontEnd)) {
+      return cli.runWithoutPauses(line.split(" ", -1));
+    }
+  }
+
   /** Runs a command on this store. If the command fails, the test fails and shows its output. */
-  public void succeeds(String... args) {
-    Result result = run(args);
-    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+  public Result succeeds(String... args) {
+    return run(args).succeeded();
   }
 
   /** Runs a command with these arguments only. */
@@ -111,6 +131,18 @@ public final class CliHarness {
   }
 
   public NodeStatus statusUnder(String leader, String replica) {
+    return status(leader, replica, 30, 30, 20, "hash", 1.0);
+  }
+
+  /** What a replica reports when it is ready in term 1. */
+  public NodeStatus status(
+      @Nullable String leader,
+      String replica,
+      long committed,
+      long applied,
+      long orders,
+      String hash,
+      double uptimeS) {
     return new NodeStatus(
         replica,
         replica.equals(leader) ? "leader" : "follower",
@@ -118,14 +150,14 @@ public final class CliHarness {
         config().cluster(),
         leader,
         1L,
-        30L,
-        30L,
-        20L,
-        "hash",
+        committed,
+        applied,
+        orders,
+        hash,
         null,
         null,
         1,
-        1.0,
+        uptimeS,
         1,
         NodeDetails.NONE);
   }

@@ -37,10 +37,9 @@ class ClusterFileTest {
   void dataOfAnotherPortBaseIsRejected(String line) {
     CliHarness other = new CliHarness(cli.data, TestPorts.storeBase() + 1);
 
-    CliHarness.Result result = other.run(line.split(" ", -1));
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.IN_USE);
-    assertThat(result.err()).contains("port base " + cli.portBase).contains("\n  try: ");
+    assertThat(other.run(line.split(" ", -1)).exitedWith(ExitCode.IN_USE).err())
+        .contains("port base " + cli.portBase)
+        .contains("\n  try: ");
     assertThat(cli.data.resolve("run")).doesNotExist();
   }
 
@@ -49,10 +48,9 @@ class ClusterFileTest {
   void dataOfAnotherClusterIsRejected() throws IOException {
     Path config = Files.writeString(directory.resolve("mine.yaml"), "cluster: other\n");
 
-    CliHarness.Result result = cli.run("up", "--config", config.toString());
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.IN_USE);
-    assertThat(result.err()).contains("'toy-store'").contains("'other'");
+    assertThat(cli.run("up", "--config", config.toString()).exitedWith(ExitCode.IN_USE).err())
+        .contains("'toy-store'")
+        .contains("'other'");
   }
 
   @Test
@@ -93,7 +91,7 @@ class ClusterFileTest {
   void unreadableFileIsNotOverwritten() throws IOException {
     Files.writeString(RecordedSettings.file(cli.data), "{}");
 
-    assertThat(cli.run("up").exitCode()).isEqualTo(ExitCode.IN_USE);
+    cli.run("up").exitedWith(ExitCode.IN_USE);
     assertThat(RecordedSettings.file(cli.data)).hasContent("{}");
   }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Deadline;
 import toystore.settings.RecordedSettings;
+import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.DataWipe;
@@ -67,12 +68,8 @@ class DataWipeTest {
     assertThat(above).exists();
     assertThat(inside).exists();
     assertThat(data.resolve("order-1")).isDirectoryContaining(path -> path.equals(inside));
-    try (var left = Files.list(data.resolve("order-1"))) {
-      assertThat(left).containsExactly(inside);
-    }
-    try (var left = Files.list(data)) {
-      assertThat(left).containsExactlyInAnyOrder(above, data.resolve("order-1"));
-    }
+    assertThat(FileTrees.children(data.resolve("order-1"))).containsExactly(inside);
+    assertThat(FileTrees.children(data)).containsExactlyInAnyOrder(above, data.resolve("order-1"));
   }
 
   @Test
@@ -111,9 +108,7 @@ class DataWipeTest {
       DataWipe.contents(data, new CliHarness(data, 14_500).config());
 
       assertThat(database).doesNotExist();
-      try (var left = Files.list(data)) {
-        assertThat(left).containsExactly(mountPoint);
-      }
+      assertThat(FileTrees.children(data)).containsExactly(mountPoint);
     } finally {
       assertThat(FullDiskTest.run("umount", "--lazy", mountPoint.toString())).isTrue();
     }
@@ -151,9 +146,7 @@ class DataWipeTest {
     Files.createDirectories(cli.data);
     ClusterFile.claim(cli.data, cli.config());
     try (Closeable _ = cli.runs().lock(Deadline.in(Duration.ofSeconds(1)))) {
-      CliHarness.Result refused = cli.run("down", "--wipe", "--timeout", "0.1");
-
-      assertThat(refused.exitCode()).isEqualTo(ExitCode.IN_USE);
+      cli.run("down", "--wipe", "--timeout", "0.1").exitedWith(ExitCode.IN_USE);
       assertThat(RecordedSettings.file(cli.data)).exists();
     }
     cli.succeeds("down", "--wipe");

@@ -59,9 +59,7 @@ class DiagnosisCommandsTest {
             "order-2  2026-12-01 10:00:04.000 INFO toystore.node.Node order-2 stops");
     assertThat(cli.run("logs").out()).isEqualTo(cli.run("logs", "order-1", "order-2").out());
     assertThat(cli.run("logs", "order-1", "--grep", "s.*slow").out().lines()).hasSize(1);
-    CliHarness.Result never = cli.run("logs", "order-3");
-    assertThat(never.exitCode()).isEqualTo(1);
-    assertThat(never.err()).contains("order-3: there is no log");
+    assertThat(cli.run("logs", "order-3").exitedWith(1).err()).contains("order-3: there is no log");
   }
 
   @Test
@@ -238,14 +236,12 @@ class DiagnosisCommandsTest {
   void settingsAreValidated() throws IOException {
     Path file = directory.resolve("mine.yaml");
     Files.writeString(file, "http:\n  request-deadline: 1s\n");
-    CliHarness.Result conflict = cli.run("config", "validate", file.toString());
-    assertThat(conflict.exitCode()).isZero();
-    assertThat(conflict.err()).contains("http.request-deadline is shorter than an election");
+    assertThat(cli.succeeds("config", "validate", file.toString()).err())
+        .contains("http.request-deadline is shorter than an election");
 
     Files.writeString(file, "cache:\n  size: 0\n");
-    CliHarness.Result invalid = cli.run("config", "validate", file.toString());
-    assertThat(invalid.exitCode()).isEqualTo(2);
-    assertThat(invalid.err()).contains("cache.size must be at least 1");
+    assertThat(cli.run("config", "validate", file.toString()).exitedWith(2).err())
+        .contains("cache.size must be at least 1");
     assertThat(cli.run("config", "validate").err()).isEmpty();
   }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
@@ -91,9 +92,10 @@ class FullDiskTest {
     assertThat(stopped.exitCode()).isZero();
     assertThat(processes).noneMatch(ProcessLiveness::isAlive);
     assertThat(cli.runs().nodes()).isEmpty();
-    try (var files = Files.list(cli.data.resolve("run"))) {
-      assertThat(files.map(file -> String.valueOf(file.getFileName()))).containsOnly("lock");
-    }
+    assertThat(
+            FileTrees.children(cli.data.resolve("run")).stream()
+                .map(file -> String.valueOf(file.getFileName())))
+        .containsOnly("lock");
   }
 
   @Test
@@ -104,9 +106,7 @@ class FullDiskTest {
     cli.succeeds("start", "order-3", "--config", config.toString());
     fillDisk();
 
-    CliHarness.Result stop = cli.run("stop", "order-3", "--timeout", "0.3");
-
-    assertThat(stop.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
+    cli.run("stop", "order-3", "--timeout", "0.3").exitedWith(ExitCode.TIMED_OUT);
     assertThat(cli.runs().read("order-3").orElseThrow().desired())
         .as("the supervisor does not restart the node")
         .isEqualTo(RunFile.DesiredState.STOP);
@@ -130,10 +130,7 @@ class FullDiskTest {
     cli.succeeds("start", "order-3");
     fillDisk();
 
-    CliHarness.Result result = cli.run(command.split(" ", -1));
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(result.err())
+    assertThat(cli.run(command.split(" ", -1)).exitedWith(ExitCode.FAILED).err())
         .contains("no space left on device")
         .contains(cli.data.toString())
         .doesNotContain("Exception");

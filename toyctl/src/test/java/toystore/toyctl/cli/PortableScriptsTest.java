@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cluster.process.Distribution;
 import toystore.toyctl.cluster.process.TestDistribution;
 
@@ -65,15 +66,13 @@ class PortableScriptsTest {
   @Test
   @DisplayName("The scripts in bin use no known GNU-only option, and nothing of bash 4")
   void scriptsArePortable() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of(System.getProperty("toyctl.home"), "bin"))) {
-      assertThat(files)
-          .isNotEmpty()
-          .allSatisfy(
-              script ->
-                  assertThat(Files.readAllLines(script))
-                      .filteredOn(PortableScriptsTest::failsOnMacOs)
-                      .isEmpty());
-    }
+    assertThat(FileTrees.children(Path.of(System.getProperty("toyctl.home"), "bin")))
+        .isNotEmpty()
+        .allSatisfy(
+            script ->
+                assertThat(Files.readAllLines(script))
+                    .filteredOn(PortableScriptsTest::failsOnMacOs)
+                    .isEmpty());
   }
 
   @Test

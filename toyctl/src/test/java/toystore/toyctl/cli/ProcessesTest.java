@@ -41,13 +41,11 @@ class ProcessesTest extends FakeNodesFixture {
     assertThat(up.json().get("leader").asText()).isEqualTo("order-3");
     Map<String, Long> pids = pids();
 
-    CliHarness.Result again = cli.run("up", "-o", "json");
-    assertThat(again.exitCode()).isZero();
+    CliHarness.Result again = cli.succeeds("up", "-o", "json");
     assertThat(again.json().get("started")).isEmpty();
     assertThat(pids()).isEqualTo(pids);
 
-    CliHarness.Result status = cli.runWithoutPauses("status", "-o", "json");
-    assertThat(status.exitCode()).isZero();
+    CliHarness.Result status = cli.runWithoutPauses("status", "-o", "json").succeeded();
     assertThat(status.json().get("health").asText()).isEqualTo("healthy");
     assertThat(states(status))
         .containsEntry("catalog", "ready")
@@ -62,7 +60,7 @@ class ProcessesTest extends FakeNodesFixture {
     cli.succeeds("down", "--wipe");
     assertThat(pids.values()).noneMatch(pid -> alive(pid));
     assertThat(cli.data).isEmptyDirectory();
-    assertThat(cli.runWithoutPauses("status").exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
+    cli.runWithoutPauses("status").exitedWith(ExitCode.NOT_RUNNING);
   }
 
   @Test
@@ -117,17 +115,15 @@ class ProcessesTest extends FakeNodesFixture {
         .containsEntry("frontend-2", "ready");
 
     cli.succeeds("stop", "frontend-2");
-    CliHarness.Result degraded = cli.runWithoutPauses("status", "-o", "json");
-    assertThat(degraded.exitCode()).isEqualTo(ExitCode.DEGRADED);
+    CliHarness.Result degraded =
+        cli.runWithoutPauses("status", "-o", "json").exitedWith(ExitCode.DEGRADED);
     assertThat(degraded.json().get("nodes")).hasSize(6);
     assertThat(cli.run("up", "-o", "json").json().get("started").toString())
         .isEqualTo("[\"frontend-2\"]");
 
     assertThat(cli.run("up", "--frontends", "3", "-o", "json").json().get("started").toString())
         .isEqualTo("[\"frontend-3\"]");
-    CliHarness.Result fewer = cli.run("up", "--frontends", "1");
-    assertThat(fewer.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(fewer.err())
+    assertThat(cli.run("up", "--frontends", "1").exitedWith(ExitCode.USAGE).err())
         .contains("the store has 3 front ends")
         .contains("try: toyctl stop frontend-3 frontend-2");
     cli.succeeds("status");
@@ -140,10 +136,9 @@ class ProcessesTest extends FakeNodesFixture {
   @DisplayName("An invalid number of front ends is a usage error")
   @ValueSource(strings = {"0", "-1", "17", "many"})
   void invalidNumberOfFrontEndsIsAUsageError(String number) {
-    CliHarness.Result result = cli.run("up", "--frontends", number);
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(result.err()).contains("frontends").contains("try: ");
+    assertThat(cli.run("up", "--frontends", number).exitedWith(ExitCode.USAGE).err())
+        .contains("frontends")
+        .contains("try: ");
     assertThat(cli.data).doesNotExist();
   }
 
@@ -153,10 +148,7 @@ class ProcessesTest extends FakeNodesFixture {
     cli.succeeds("start", "catalog");
     String three = config("catalog:\n  replicas: 3\n").toString();
 
-    CliHarness.Result refused = cli.run("up", "--config", three);
-
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.IN_USE);
-    assertThat(refused.err())
+    assertThat(cli.run("up", "--config", three).exitedWith(ExitCode.IN_USE).err())
         .contains("the catalog has 1 replica, but the settings say 3 replicas");
     assertThat(cli.runs().nodes()).containsExactly("catalog");
   }
@@ -181,9 +173,8 @@ class ProcessesTest extends FakeNodesFixture {
     assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
         .isEqualTo(Map.of("catalog", "ready", "order-3", "ready", "web", "ready"));
     String other = config(nodes.replace("id: 3", "id: 4")).toString();
-    CliHarness.Result refused = cli.run("up", "--config", other);
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.IN_USE);
-    assertThat(refused.err()).contains("order-3 (id 3), but the settings say order-3 (id 4)");
+    assertThat(cli.run("up", "--config", other).exitedWith(ExitCode.IN_USE).err())
+        .contains("order-3 (id 3), but the settings say order-3 (id 4)");
     cli.succeeds("down", "--wipe");
   }
 
@@ -193,9 +184,8 @@ class ProcessesTest extends FakeNodesFixture {
   void startNamesUnstartedNodes(String node, String missing) throws IOException {
     String starting = config("jvm: {common: -Dfake.starting=true}").toString();
 
-    CliHarness.Result start = cli.run("start", node, "--config", starting);
+    CliHarness.Result start = cli.succeeds("start", node, "--config", starting);
 
-    assertThat(start.exitCode()).as(start.err()).isZero();
     assertThat(start.out().strip())
         .matches(node + " runs, pid \\d+, and waits for " + missing + ", which do not run");
     assertThat(cli.run("start", node, "-o", "json").json().at("/nodes/0/waits_for").toString())
@@ -214,9 +204,10 @@ class ProcessesTest extends FakeNodesFixture {
     String notice =
         "order-1 waits for a majority of the order replicas; order-2 and order-3 do not run";
 
-    CliHarness.Result late = cli.runWithoutPauses("start", "order-1", "--wait-timeout", "2");
+    CliHarness.Result late =
+        cli.runWithoutPauses("start", "order-1", "--wait-timeout", "2")
+            .exitedWith(ExitCode.TIMED_OUT);
 
-    assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(late.err().lines())
         .startsWith("toyctl: " + notice)
         .hasSize(3)
@@ -232,17 +223,15 @@ class ProcessesTest extends FakeNodesFixture {
     assertThat(cli.run("run", "frontend", "--empty").err()).contains("try: toyctl run catalog");
     int port = cli.config().httpPort(cli.config().node("order-1"));
     try (FakeServer _ = new FakeServer(port, _ -> FakeServer.Reply.problem(404, "not a store"))) {
-      CliHarness.Result taken = cli.run("run", "order-1");
-      assertThat(taken.exitCode()).isEqualTo(ExitCode.IN_USE);
-      assertThat(taken.err()).contains(Integer.toString(port));
+      assertThat(cli.run("run", "order-1").exitedWith(ExitCode.IN_USE).err())
+          .contains(Integer.toString(port));
     }
     assertThat(cli.runs().nodes()).isEmpty();
 
     String failing = config("jvm: {catalog: -Dfake.exit=2}").toString();
     var _ = cli.run("run", "catalog", "--config", failing);
-    CliHarness.Result again = cli.run("run", "catalog");
+    CliHarness.Result again = cli.run("run", "catalog").exitedWith(ExitCode.USAGE);
 
-    assertThat(again.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(again.out()).as("only this run's log").containsOnlyOnce("starting catalog");
     assertThat(again.err()).contains("catalog has ended: catalog cannot start for a reason");
   }
@@ -279,15 +268,13 @@ class ProcessesTest extends FakeNodesFixture {
     Path config = config("jvm:\n  catalog: -Dfake.stubborn=true\n");
     cli.succeeds("start", "catalog", "--config", config.toString());
 
-    CliHarness.Result stop = cli.run("stop", "catalog", "--timeout", "0.3");
-
-    assertThat(stop.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
-    assertThat(stop.err()).contains("still running").contains("toyctl stop --kill catalog");
+    assertThat(cli.run("stop", "catalog", "--timeout", "0.3").exitedWith(ExitCode.TIMED_OUT).err())
+        .contains("still running")
+        .contains("toyctl stop --kill catalog");
     CliHarness.Result start = cli.run("start", "catalog", "--wait-timeout", "0.3");
     assertThat(start.exitCode()).as("a node that is stopping").isEqualTo(ExitCode.TIMED_OUT);
     assertThat(start.err()).contains("still running").contains("toyctl stop --kill catalog");
-    assertThat(cli.run("down", "--wipe", "--timeout", "0.3").exitCode())
-        .isEqualTo(ExitCode.TIMED_OUT);
+    cli.run("down", "--wipe", "--timeout", "0.3").exitedWith(ExitCode.TIMED_OUT);
     assertThat(cli.data.resolve("catalog")).exists();
     cli.succeeds("stop", "catalog", "--kill");
   }
@@ -298,14 +285,11 @@ class ProcessesTest extends FakeNodesFixture {
   void failedStartStopsTheOtherNodes(int itsCode, int expected) throws IOException {
     Path config = config("jvm:\n  catalog: -Dfake.exit=" + itsCode + "\n");
 
-    CliHarness.Result up = cli.run("up", "--config", config.toString());
-
-    assertThat(up.exitCode()).isEqualTo(expected);
-    assertThat(up.err())
+    assertThat(cli.run("up", "--config", config.toString()).exitedWith(expected).err())
         .contains("catalog cannot start for a reason")
         .contains(cli.data.resolve("logs").resolve("catalog.log").toAbsolutePath().toString());
     assertThat(cli.runs().nodes()).isEmpty();
-    assertThat(cli.runWithoutPauses("status").exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
+    cli.runWithoutPauses("status").exitedWith(ExitCode.NOT_RUNNING);
   }
 
   @Test
@@ -315,9 +299,9 @@ class ProcessesTest extends FakeNodesFixture {
     Path config = config("jvm:\n  order: -Dfake.answers=5\n");
 
     CliHarness.Result start =
-        cli.run("start", "order-1", "--config", config.toString(), "--wait-timeout", "120");
+        cli.run("start", "order-1", "--config", config.toString(), "--wait-timeout", "120")
+            .exitedWith(ExitCode.FAILED);
 
-    assertThat(start.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(start.err())
         .contains("order-1: the process of this node has ended", "try: toyctl up");
   }
@@ -328,9 +312,9 @@ class ProcessesTest extends FakeNodesFixture {
     Path config = config("jvm:\n  frontend: -Dfake.starting=true\n");
 
     CliHarness.Result up =
-        cli.runWithoutPauses("up", "--config", config.toString(), "--wait-timeout", "3");
+        cli.runWithoutPauses("up", "--config", config.toString(), "--wait-timeout", "3")
+            .exitedWith(ExitCode.TIMED_OUT);
 
-    assertThat(up.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(up.err()).contains("frontend").contains("toyctl status");
     assertThat(cli.runs().nodes()).hasSize(5);
     assertThat(cli.run("start", "catalog", "order-1", "order-2", "order-3").out().lines())
@@ -359,10 +343,8 @@ class ProcessesTest extends FakeNodesFixture {
   void portInUsePreventsTheStart() throws IOException {
     int raft = cli.config().raftPort(cli.config().node("order-2"));
     try (ServerSocket socket = new ServerSocket(raft, 1, InetAddress.getLoopbackAddress())) {
-      CliHarness.Result up = cli.run("up");
-
-      assertThat(up.exitCode()).isEqualTo(ExitCode.IN_USE);
-      assertThat(up.err()).contains(":" + socket.getLocalPort() + " (order-2)");
+      assertThat(cli.run("up").exitedWith(ExitCode.IN_USE).err())
+          .contains(":" + socket.getLocalPort() + " (order-2)");
     }
     assertThat(cli.runs().nodes()).isEmpty();
     assertThat(cli.data.resolve("cluster.json")).doesNotExist();
@@ -373,10 +355,9 @@ class ProcessesTest extends FakeNodesFixture {
   void dataDirectoryThatIsAFileIsAnError() throws IOException {
     Files.writeString(cli.data, "");
 
-    CliHarness.Result up = cli.run("up");
-
-    assertThat(up.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(up.err()).startsWith("toyctl: data directory ").contains("  try: ");
+    assertThat(cli.run("up").exitedWith(ExitCode.USAGE).err())
+        .startsWith("toyctl: data directory ")
+        .contains("  try: ");
   }
 
   @Test
@@ -408,9 +389,7 @@ class ProcessesTest extends FakeNodesFixture {
     CliHarness other = new CliHarness(directory.resolve("other"), cli.portBase);
     other.succeeds("start", "order-3");
     try {
-      CliHarness.Result wipe = cli.run("down", "--wipe");
-
-      assertThat(wipe.exitCode()).isEqualTo(ExitCode.IN_USE);
+      cli.run("down", "--wipe").exitedWith(ExitCode.IN_USE);
       assertThat(cli.data.resolve("order-3").resolve("orders.mv.db")).exists();
     } finally {
       other.succeeds("down");

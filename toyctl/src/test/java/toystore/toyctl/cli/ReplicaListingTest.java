@@ -90,9 +90,8 @@ class ReplicaListingTest {
     serve("order-2", 0, 2, "Tux");
     serve("order-3", 1, 4, "Tux");
 
-    CliHarness.Result all = list("all --limit 3");
+    CliHarness.Result all = list("all --limit 3").succeeded();
 
-    assertThat(all.exitCode()).isZero();
     assertThat(all.out().lines())
         .containsExactly(
             "NUMBER  order-1  order-2  order-3",
@@ -131,9 +130,8 @@ class ReplicaListingTest {
     serve("order-1", 0, 1, "Tux");
     serve("order-3", 0, 1, "Tux");
 
-    CliHarness.Result all = list("all");
+    CliHarness.Result all = list("all").exitedWith(ExitCode.STATE_UNKNOWN);
 
-    assertThat(all.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
     assertThat(all.out()).contains("order-1", "order-3").doesNotContain("order-2");
     assertThat(all.err()).contains("order-2: there is no file");
   }
@@ -145,9 +143,8 @@ class ReplicaListingTest {
     serve("order-2", 0, 1, "Fox");
     serve("order-3", 0, 1, "Tux");
 
-    CliHarness.Result all = list("all");
+    CliHarness.Result all = list("all").exitedWith(ExitCode.VERIFICATION_FAILED);
 
-    assertThat(all.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(all.out()).contains("2 Fox (differs)");
     assertThat(all.err()).contains("try: toyctl verify");
   }
@@ -160,10 +157,7 @@ class ReplicaListingTest {
     "order-1, 3, the replica has never served here"
   })
   void wrongReplicaIsRefused(String replica, int exitCode, String reason) {
-    CliHarness.Result refused = list(replica);
-
-    assertThat(refused.exitCode()).isEqualTo(exitCode);
-    assertThat(refused.err()).contains(reason, "try: toyctl");
+    assertThat(list(replica).exitedWith(exitCode).err()).contains(reason, "try: toyctl");
     assertThat(cli.data).doesNotExist();
   }
 }

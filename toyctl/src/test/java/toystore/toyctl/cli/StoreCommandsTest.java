@@ -28,9 +28,8 @@ class StoreCommandsTest extends FakeStoreFixture {
   @Test
   @DisplayName("A purchase prints its order number and its key")
   void purchasePrintsNumberAndKey() {
-    CliHarness.Result bought = cli.run("buy", "Tux", "10", "--key", "k1", "-o", "json");
+    CliHarness.Result bought = cli.succeeds("buy", "Tux", "10", "--key", "k1", "-o", "json");
 
-    assertThat(bought.exitCode()).isZero();
     assertThat(bought.json().get("order_number").asLong()).isZero();
     assertThat(bought.json().get("product_version").asLong()).isEqualTo(18);
     assertThat(bought.json().get("key").asText()).isEqualTo("k1");
@@ -57,10 +56,7 @@ class StoreCommandsTest extends FakeStoreFixture {
   void undecidedPurchasePrintsKeyForRetry() {
     store.undecided = Integer.MAX_VALUE;
 
-    CliHarness.Result result = cli.run("buy", "Tux", "10", "--timeout", "3");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
-    assertThat(result.err())
+    assertThat(cli.run("buy", "Tux", "10", "--timeout", "3").exitedWith(ExitCode.TIMED_OUT).err())
         .contains("may still happen")
         .contains("--key " + store.keys.getFirst());
     assertThat(store.orders).hasSize(1);
@@ -69,10 +65,8 @@ class StoreCommandsTest extends FakeStoreFixture {
   @Test
   @DisplayName("A purchase that exceeds the stock fails with the message of the store")
   void tooLargePurchaseFails() {
-    CliHarness.Result result = cli.run("buy", "Tux", "101");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(result.err()).contains("not enough in stock: 100 left");
+    assertThat(cli.run("buy", "Tux", "101").exitedWith(ExitCode.FAILED).err())
+        .contains("not enough in stock: 100 left");
   }
 
   @Test
@@ -80,10 +74,8 @@ class StoreCommandsTest extends FakeStoreFixture {
   void serverErrorMeansUnknownState() throws IOException {
     serve(_ -> Reply.problem(500, "internal error"));
 
-    CliHarness.Result result = cli.run("buy", "Tux", "1");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
-    assertThat(result.err()).contains("internal error");
+    assertThat(cli.run("buy", "Tux", "1").exitedWith(ExitCode.STATE_UNKNOWN).err())
+        .contains("internal error");
   }
 
   @Test

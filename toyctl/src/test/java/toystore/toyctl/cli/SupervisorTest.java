@@ -16,12 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
 import toystore.runtime.logs.RotatedLog;
 import toystore.settings.LogFileSettings;
@@ -37,29 +35,18 @@ import toystore.toyctl.cluster.process.Supervisor;
 /** A supervisor in this JVM, and nodes that are {@link FakeNode} processes. */
 @Tag("slow")
 @Timeout(300)
-class SupervisorTest {
+class SupervisorTest extends FakeNodesFixture {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-  @TempDir private Path directory = Path.of("");
-
-  private CliHarness cli = new CliHarness(directory, 1);
   private final List<String> logged = new CopyOnWriteArrayList<>();
   private @Nullable Thread supervising;
 
-  @BeforeEach
-  void chooseFreePorts() {
-    cli = CliHarness.onFreePorts(directory);
-  }
-
   @AfterEach
-  void endAllProcesses() throws Exception {
+  void endSupervisor() throws Exception {
     Thread thread = supervising;
     if (thread != null) {
       thread.interrupt();
       thread.join(TIMEOUT);
-    }
-    for (String node : cli.runs().nodes()) {
-      cli.runs().process(node).ifPresent(process -> assertThat(process.destroyForcibly()).isTrue());
     }
   }
 

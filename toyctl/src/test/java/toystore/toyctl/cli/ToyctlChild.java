@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import toystore.tests.support.programs.Programs;
 
 /**
  * A process that runs one command of toyctl with the real output streams and signals. The nodes
@@ -39,13 +39,8 @@ public final class ToyctlChild implements AutoCloseable {
 
   /** The command line of a process with this main class, without arguments. */
   static List<String> java(Class<?> main) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-D" + CliHarness.HOST_PORT + "=" + FakeNodeHost.PORT);
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
-    command.add(System.getProperty("java.class.path"));
-    command.add(main.getName());
-    return command;
+    return Programs.java(
+        main, "-D" + CliHarness.HOST_PORT + "=" + FakeNodeHost.PORT, "-XX:+UseSerialGC");
   }
 
   /**

@@ -31,7 +31,6 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
-import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.Stock;
 import toystore.settings.StoreConfig;
@@ -156,9 +155,8 @@ class VerifierTest {
                 8,
                 "hash-7"));
 
-    CliHarness.Result result = verify();
+    CliHarness.Result result = verify().exitedWith(ExitCode.VERIFICATION_FAILED);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(result.json().get("result").asText()).isEqualTo("diverged");
     assertThat(verdict(result, "order-1")).isEqualTo("diverged");
     assertThat(verdict(result, "order-2")).isEqualTo("equal");
@@ -171,10 +169,8 @@ class VerifierTest {
   void missingRowIsReported() {
     assertThat(logs("order-2").remove(5)).isNotNull();
 
-    CliHarness.Result result = verify();
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
-    assertThat(result.err()).contains("order 5 is the first that differs");
+    assertThat(verify().exitedWith(ExitCode.VERIFICATION_FAILED).err())
+        .contains("order 5 is the first that differs");
   }
 
   @Test
@@ -193,9 +189,8 @@ class VerifierTest {
   void gapInAllReplicasIsFound() {
     logs.values().forEach(rows -> assertThat(rows.remove(5)).isNotNull());
 
-    CliHarness.Result result = verify();
+    CliHarness.Result result = verify().exitedWith(ExitCode.VERIFICATION_FAILED);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(verdict(result, "order-3")).isEqualTo("diverged");
     assertThat(result.err()).contains("order numbers have a gap").contains("order 5");
   }
@@ -209,10 +204,8 @@ class VerifierTest {
         new LoggedOrder(9, first.orderId(), row.holdId(), "Tux", 2, 1599, 10, 9, 10, "hash-9");
     logs.values().forEach(rows -> rows.set(9, twice));
 
-    CliHarness.Result result = verify();
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
-    assertThat(result.err()).contains("occurs twice, the second time in order 9");
+    assertThat(verify().exitedWith(ExitCode.VERIFICATION_FAILED).err())
+        .contains("occurs twice, the second time in order 9");
   }
 
   @Test
@@ -231,9 +224,8 @@ class VerifierTest {
   void stoppedReplicaMakesTheResultIncomplete() {
     server("order-1").close();
 
-    CliHarness.Result result = verify();
+    CliHarness.Result result = verify().exitedWith(ExitCode.STATE_UNKNOWN);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
     assertThat(result.json().get("result").asText()).isEqualTo("incomplete");
     assertThat(verdict(result, "order-1")).isEqualTo("incomplete");
     assertThat(verdict(result, "order-2")).isEqualTo("equal");
@@ -246,10 +238,7 @@ class VerifierTest {
   void replicaBehindTheFenceIsIncomplete() {
     applied.put("order-2", 29L);
 
-    CliHarness.Result result = verify("--timeout", "1");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
-    assertThat(result.err())
+    assertThat(verify("--timeout", "1").exitedWith(ExitCode.STATE_UNKNOWN).err())
         .contains("order-2 has not reached index 30: the replica is at index 29");
   }
 
@@ -275,10 +264,8 @@ class VerifierTest {
   void noLeaderMeansUnknownState() {
     leader = null;
 
-    CliHarness.Result result = verify("--timeout", "1");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
-    assertThat(result.err()).contains("no order leader");
+    assertThat(verify("--timeout", "1").exitedWith(ExitCode.STATE_UNKNOWN).err())
+        .contains("no order leader");
   }
 
   @Test
@@ -286,10 +273,8 @@ class VerifierTest {
   void noReplicaMeansUnknownStateAtOnce() {
     List.of("order-1", "order-2", "order-3").forEach(node -> server(node).close());
 
-    CliHarness.Result result = verify("--timeout", "600");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
-    assertThat(result.err()).contains("no order replica is running");
+    assertThat(verify("--timeout", "600").exitedWith(ExitCode.STATE_UNKNOWN).err())
+        .contains("no order replica is running");
   }
 
   @Test
@@ -297,9 +282,8 @@ class VerifierTest {
   void noCatalogMeansIncomplete() {
     server("catalog").close();
 
-    CliHarness.Result result = verify();
+    CliHarness.Result result = verify().exitedWith(ExitCode.STATE_UNKNOWN);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
     assertThat(result.json().get("stock")).isEmpty();
     assertThat(verdict(result, "order-1")).isEqualTo("equal");
   }
@@ -309,9 +293,8 @@ class VerifierTest {
   void stockSoldWithoutOrderIsNotExact() {
     stockChange = stock -> TestStock.plain("Tux", 1599, 100, 75, 0, 25, 26);
 
-    CliHarness.Result result = verify();
+    CliHarness.Result result = verify().exitedWith(ExitCode.VERIFICATION_FAILED);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(result.json().at("/stock/0/exact").asBoolean()).isFalse();
     assertThat(result.err()).contains("the stock of Tux");
   }
@@ -329,10 +312,7 @@ class VerifierTest {
   void orderForUnknownProductIsNotExact() {
     stockChange = stock -> TestStock.plain("Whale", 1599, 100, 100, 0, 0, 0);
 
-    CliHarness.Result result = verify();
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
-    assertThat(result.err()).contains("Tux was ordered");
+    assertThat(verify().exitedWith(ExitCode.VERIFICATION_FAILED).err()).contains("Tux was ordered");
   }
 
   @Test
@@ -341,9 +321,8 @@ class VerifierTest {
     stockChange =
         stock -> stockReads.get() < 4 ? TestStock.plain("Tux", 1599, 100, 76, 4, 20, 26) : stock;
 
-    CliHarness.Result result = verify();
+    CliHarness.Result result = verify().succeeded();
 
-    assertThat(result.exitCode()).isZero();
     assertThat(result.json().at("/stock/0/held").asLong()).isZero();
     assertThat(result.json().at("/stock/0/sold").asLong()).isEqualTo(24);
   }
@@ -477,23 +456,14 @@ class VerifierTest {
 
   private NodeStatus status(String node) {
     List<LoggedOrder> rows = logs.getOrDefault(node, List.of());
-    return new NodeStatus(
-        node,
-        node.equals(leader) ? "leader" : "follower",
-        "ready",
-        cli.config().cluster(),
+    return cli.status(
         leader,
-        1L,
-        30L,
+        node,
+        30,
         applied.get(node),
-        (long) rows.size(),
+        rows.size(),
         rows.isEmpty() ? "hash" : rows.getLast().hash(),
-        null,
-        null,
-        1,
-        1.0,
-        1,
-        NodeDetails.NONE);
+        1.0);
   }
 
   private static LoggedOrder row(long number) {

@@ -20,8 +20,6 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
-import toystore.db.log.patience.Patience;
-import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
 import toystore.tests.support.conformance.FixedState;
@@ -103,13 +101,7 @@ class LeadershipTransferTest {
     await().until(this::rejectsCommands);
     GroupView before = leader.view();
 
-    try (RaftClient other =
-        new RaftClient(
-            new LogGroup(GROUP, follower, members),
-            20_000,
-            Patience.none(),
-            () -> MemberHistory.of(members),
-            null)) {
+    try (RaftClient other = ScriptedMember.clientOf(GROUP, follower, members)) {
       var _ =
           other.requestVote(
               self, new RequestVote(follower.name(), before.term() + 1, before.lastLog(), false));

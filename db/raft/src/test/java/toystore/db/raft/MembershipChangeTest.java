@@ -22,10 +22,8 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
-import toystore.db.log.patience.Patience;
 import toystore.db.raft.ScriptedMember.Reaction;
 import toystore.db.raft.core.LogEntry;
-import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
 import toystore.tests.support.conformance.FixedState;
@@ -186,13 +184,7 @@ class MembershipChangeTest {
   private void deposeLeader() throws IOException {
     scripted.forEach(ScriptedMember::grantNoVotes);
     GroupView before = leader.view();
-    try (RaftClient other =
-        new RaftClient(
-            new LogGroup(GROUP, first, members),
-            20_000,
-            Patience.none(),
-            () -> MemberHistory.of(members),
-            null)) {
+    try (RaftClient other = ScriptedMember.clientOf(GROUP, first, members)) {
       var _ =
           other.requestVote(
               self, new RequestVote(first.name(), before.term() + 1, before.lastLog(), false));

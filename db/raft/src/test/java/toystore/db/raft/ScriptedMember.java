@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,12 +15,16 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
+import toystore.db.log.Member;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.LogEntry;
+import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.core.RequestVoteResponse;
 import toystore.db.raft.transport.InstallState;
+import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftConnection;
 import toystore.db.raft.transport.RaftConnection.Frame;
 import toystore.db.raft.transport.RaftConnection.Kind;
@@ -242,5 +247,15 @@ public final class ScriptedMember implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A client that sends requests in the name of another member. */
+  public static RaftClient clientOf(UUID group, Member sender, List<Member> members) {
+    return new RaftClient(
+        new LogGroup(group, sender, members),
+        20_000,
+        Patience.none(),
+        () -> MemberHistory.of(members),
+        null);
   }
 }

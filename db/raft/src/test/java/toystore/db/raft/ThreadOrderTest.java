@@ -26,10 +26,8 @@ import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
-import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.LogEntry;
-import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftConnection;
@@ -133,13 +131,7 @@ class ThreadOrderTest {
     Member self = member(2);
     List<Member> members = List.of(candidate, self);
     try (ScriptedMember _ = new ScriptedMember(new LogGroup(GROUP, candidate, members));
-        RaftClient client =
-            new RaftClient(
-                new LogGroup(GROUP, candidate, members),
-                20_000,
-                Patience.none(),
-                () -> MemberHistory.of(members),
-                null)) {
+        RaftClient client = ScriptedMember.clientOf(GROUP, candidate, members)) {
       RaftNode leader = startLeader(new LogGroup(GROUP, self, members));
       TestGroup.get(leader.submit(new byte[] {1}));
       GroupView before = leader.view();
@@ -201,13 +193,7 @@ class ThreadOrderTest {
     started =
         StartedNode.start(
             new LogGroup(GROUP, self, members), disk.root().resolve("raft"), SETTINGS, commands);
-    try (RaftClient client =
-            new RaftClient(
-                new LogGroup(GROUP, leader, members),
-                20_000,
-                Patience.none(),
-                () -> MemberHistory.of(members),
-                null);
+    try (RaftClient client = ScriptedMember.clientOf(GROUP, leader, members);
         RaftConnection follower = client.connect(self)) {
       List<LogEntry> entries = List.of(LogEntry.of(1, 0, new byte[] {1}));
       follower.send(

@@ -3,6 +3,7 @@ package toystore.db.ratis;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static toystore.db.ratis.RatisInternals.call;
 import static toystore.db.ratis.RatisInternals.field;
 
@@ -33,8 +34,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ import toystore.tests.support.conformance.TestGroup;
 class RatisFollowerTest {
   @TempDir Path directory;
 
-  private TestGroup group;
+  @AutoClose private TestGroup group;
   private RaftServer follower;
   private RaftServer.Division division;
 
@@ -56,11 +56,6 @@ class RatisFollowerTest {
     group = TestGroup.withElectionTimeout(new RatisLogEngine(), directory, 3, Duration.ofHours(1));
     follower = EntryReceiver.inFrontOf((RaftServer) field(group.start(1).log(), "server"));
     division = follower.getDivision(RaftGroupId.valueOf(group.id()));
-  }
-
-  @AfterEach
-  void stop() {
-    group.close();
   }
 
   @Test
@@ -105,7 +100,7 @@ class RatisFollowerTest {
     try (var timer =
         new SilentLeaderTimer(division, Duration.ofMillis(50), Duration.ofMillis(100))) {
       timer.start();
-      Awaitility.await().until(() -> division.getInfo().getLeaderId() == null);
+      await().until(() -> division.getInfo().getLeaderId() == null);
     }
   }
 
@@ -117,11 +112,11 @@ class RatisFollowerTest {
     Object role = requireNonNull(state).orElseThrow();
     Callable<Boolean> isDue =
         () -> Boolean.TRUE.equals(call(role, "roleChangeChecking", TimeDuration.ZERO));
-    Awaitility.await().until(isDue);
+    await().until(isDue);
 
     try (var timer = new SilentLeaderTimer(division, Duration.ofMillis(50), Duration.ofHours(1))) {
       timer.start();
-      Awaitility.await().until(isDue, due -> !due);
+      await().until(isDue, due -> !due);
     }
   }
 
@@ -133,7 +128,7 @@ class RatisFollowerTest {
     FutureTask<?> voting = new FutureTask<>(() -> follower.requestVote(vote));
     synchronized (division) {
       Thread voter = Thread.ofPlatform().start(voting);
-      Awaitility.await().until(() -> voter.getState() == Thread.State.BLOCKED);
+      await().until(() -> voter.getState() == Thread.State.BLOCKED);
       assertThat(Vote.read(current().resolve(Vote.FILE)).term()).isZero();
     }
     var _ = voting.get();
@@ -173,7 +168,7 @@ class RatisFollowerTest {
                 .setLeaderCommit(1)
                 .build()));
 
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration())

@@ -12,7 +12,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.PeerProxyMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import toystore.tests.support.conformance.TestGroup;
 @Timeout(180)
 class RatisLeaderTest {
   @TempDir Path directory;
-  private TestGroup group;
+  @AutoClose private TestGroup group;
   private RaftServer.Division leader;
 
   @BeforeEach
@@ -34,11 +34,6 @@ class RatisLeaderTest {
     RaftServer server = (RaftServer) field(group.awaitLeader(2).log(), "server");
     leader = server.getDivision(RaftGroupId.valueOf(group.id()));
     group.submit(1);
-  }
-
-  @AfterEach
-  void stop() {
-    group.close();
   }
 
   @Test

@@ -1,11 +1,11 @@
 package toystore.db.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.ratis.util.CodeInjectionForTesting;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +32,7 @@ class SlowVotersTest {
       CodeInjectionForTesting.put(
           VOTE,
           (_, _, _) -> {
-            Awaitility.await().pollDelay(DELAY).until(() -> true);
+            await().pollDelay(DELAY).until(() -> true);
             return true;
           });
       group.setCrowded(true);
@@ -40,7 +40,7 @@ class SlowVotersTest {
       var leader = group.startAll().awaitLeader();
       group.submit(1);
 
-      Awaitility.await().untilAsserted(() -> assertThat(leader.ledger().ids()).containsExactly(1L));
+      await().untilAsserted(() -> assertThat(leader.ledger().ids()).containsExactly(1L));
     } finally {
       CodeInjectionForTesting.remove(VOTE);
     }

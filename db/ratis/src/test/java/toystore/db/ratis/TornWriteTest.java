@@ -13,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.tests.support.random.Seeds;
 
 class TornWriteTest {
   private static final int FILE_BYTES = 4096;
@@ -53,9 +54,7 @@ class TornWriteTest {
   @Test
   @DisplayName("A write can end after any byte of a command that imitates later entries")
   void imitatedEntriesAreNoDamage() throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     long term = 1L + random.nextInt(1 << random.nextInt(16));
     long index = random.nextInt(1 << random.nextInt(30));
     ByteArrayOutputStream command = new ByteArrayOutputStream();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.tests.support.random.Seeds;
 
 /** Tests whether damaged files are distinguished from failures that only look like damage. */
 @Timeout(60)
@@ -38,9 +39,7 @@ class DamageClassifierTest {
   @Tag("slow")
   @DisplayName("Damage is never reported as a failure of another kind")
   void damageIsNeverReportedAsAnotherFailure() throws IOException {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     Path whole = writeFile();
     byte[] bytes = Files.readAllBytes(whole);
     int detected = 0;

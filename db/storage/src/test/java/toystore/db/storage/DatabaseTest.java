@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static toystore.db.storage.TestSchemas.execute;
 
 import java.io.BufferedReader;
 import java.lang.ref.PhantomReference;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.files.DurableFiles;
+import toystore.tests.support.programs.Programs;
 
 @Timeout(180)
 class DatabaseTest {
@@ -71,17 +73,6 @@ class DatabaseTest {
     }
     return Files.readString(directory.resolve("db.mv.db"), StandardCharsets.ISO_8859_1)
         .contains(text);
-  }
-
-  private static void execute(Database database, String sql) {
-    database
-        .write(
-            connection -> {
-              try (Statement statement = connection.createStatement()) {
-                return statement.execute(sql);
-              }
-            })
-        .join();
   }
 
   @Test
@@ -262,16 +253,10 @@ class DatabaseTest {
   @Tag("slow")
   @DisplayName("A file that another process has open is rejected")
   void fileInUseByAnotherProcessIsRejected() throws Exception {
+    List<String> command = Programs.java(LockingProcess.class, "-Xmx64m");
+    command.add(directory.resolve("db").toString());
     Process other =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx64m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LockingProcess.class.getName(),
-                directory.resolve("db").toString())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     try (BufferedReader output = other.inputReader(UTF_8)) {
       assertThat(output.readLine()).startsWith(LockingProcess.OPENED);
       assertThatThrownBy(() -> open().close())
@@ -437,12 +422,6 @@ class DatabaseTest {
     try (Statement statement = connection.createStatement()) {
       return statement.executeUpdate(
           "INSERT INTO entries(number, index) VALUES (" + number + ", 0)");
-    }
-  }
-
-  private static boolean execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      return statement.execute(sql);
     }
   }
 }

@@ -2,6 +2,7 @@ package toystore.db.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static toystore.db.storage.TestSchemas.execute;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +35,7 @@ class FileGrowthTest {
       database
           .write(
               connection ->
-                  run(
+                  execute(
                       connection,
                       "INSERT INTO entries SELECT x, 0 FROM SYSTEM_RANGE(1, " + ROWS + ")"))
           .join();
@@ -52,7 +52,7 @@ class FileGrowthTest {
           .isGreaterThan(before + 8 * MEGABYTE);
 
       // By default H2 keeps dead chunks for 45 s, which is too long for a test.
-      database.write(connection -> run(connection, "SET RETENTION_TIME 0")).join();
+      database.write(connection -> execute(connection, "SET RETENTION_TIME 0")).join();
       await()
           .until(
               () -> {
@@ -79,12 +79,6 @@ class FileGrowthTest {
 
   private long size() throws IOException {
     return Files.size(directory.resolve("db.mv.db"));
-  }
-
-  private static boolean run(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      return statement.execute(sql);
-    }
   }
 
   private static int update(Connection connection, long index) throws SQLException {

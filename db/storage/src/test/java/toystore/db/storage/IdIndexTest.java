@@ -2,6 +2,7 @@ package toystore.db.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.db.storage.TestSchemas.execute;
 
 import java.nio.IntBuffer;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +89,7 @@ class IdIndexTest {
   private final Table table = new Table();
   private final List<Row> written = new ArrayList<>();
   private final Map<UUID, List<Row>> model = new HashMap<>();
-  private Database database;
+  @AutoClose private Database database;
   private IdIndex<Row> index;
 
   IdIndexTest(@TempDir Path directory) {
@@ -111,11 +111,6 @@ class IdIndexTest {
     database = open(file);
     table.rowsRead = 0;
     index = IdIndex.open(database, "hashes", table);
-  }
-
-  @AfterEach
-  void close() {
-    database.close();
   }
 
   private UUID newId() {
@@ -145,17 +140,6 @@ class IdIndexTest {
     index.committed();
     written.addAll(rows);
     rows.forEach(row -> model.computeIfAbsent(row.id(), _ -> new ArrayList<>()).add(row));
-  }
-
-  private void execute(String sql) {
-    database
-        .write(
-            transaction -> {
-              try (Statement statement = transaction.createStatement()) {
-                return statement.execute(sql);
-              }
-            })
-        .join();
   }
 
   private List<Row> find(UUID id, long from, int limit) {
@@ -233,7 +217,7 @@ class IdIndexTest {
   @DisplayName("An interrupted build of the index continues where it was")
   void continuesABuild() {
     write(newIds(70_000), false);
-    execute("DELETE FROM hashes");
+    execute(database, "DELETE FROM hashes");
     table.failsAt = 67_000;
     assertThatThrownBy(this::reopen).hasRootCauseMessage("crash");
 
@@ -256,7 +240,7 @@ class IdIndexTest {
   @DisplayName("Damage is reported, and never makes a known id seem new")
   void reportsDamage(String damage) {
     write(newIds(5_000), false);
-    execute(damage);
+    execute(database, damage);
 
     assertThatThrownBy(
             () -> {
@@ -289,7 +273,7 @@ class IdIndexTest {
   @DisplayName("An index of H2 is dropped in steps, also across a restart, and the rows stay")
   void dropsAnObsoleteIndex(String createIndex) {
     write(newIds(500), false);
-    execute("CREATE TABLE old(id UUID NOT NULL) AS SELECT id FROM ids; " + createIndex);
+    execute(database, "CREATE TABLE old(id UUID NOT NULL) AS SELECT id FROM ids; " + createIndex);
     String indexes = "SELECT COUNT(*) FROM information_schema.indexes WHERE table_name = 'OLD'";
 
     database.write(transaction -> ObsoleteIndex.step(transaction, "OLD", 300)).join();

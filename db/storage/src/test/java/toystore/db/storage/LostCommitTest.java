@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -28,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.files.UninterruptibleFile;
 import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.files.FileTrees;
 
 /** Tests which commit a file has after a crash. {@link H2PowerLossTest} tests power losses. */
 @Timeout(90)
@@ -100,9 +100,10 @@ class LostCommitTest {
   }
 
   private static List<Path> copiesIn(Path home) throws IOException {
-    try (Stream<Path> files = Files.list(home)) {
-      return files.filter(file -> file.toString().contains(".overwritten-")).sorted().toList();
-    }
+    return FileTrees.children(home).stream()
+        .filter(file -> file.toString().contains(".overwritten-"))
+        .sorted()
+        .toList();
   }
 
   @Test

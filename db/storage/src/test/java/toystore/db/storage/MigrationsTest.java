@@ -3,14 +3,13 @@ package toystore.db.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.db.storage.TestSchemas.execute;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -197,12 +196,6 @@ class MigrationsTest {
 
   private Database open(Migrations migrations) {
     return Database.open(directory.resolve("db"), migrations, TestSchemas.SMALL, fatal);
-  }
-
-  private static boolean execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      return statement.execute(sql);
-    }
   }
 
   private static List<String> strings(Database database, String sql) {

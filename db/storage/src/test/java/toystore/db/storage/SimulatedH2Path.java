@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 import org.h2.store.fs.FilePath;
 import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.files.FileTrees;
 
 /** Makes H2 use a {@link SimulatedDisk}. Each disk needs a scheme of its own. */
 final class SimulatedH2Path extends FilePath {
@@ -90,9 +90,9 @@ final class SimulatedH2Path extends FilePath {
   public List<FilePath> newDirectoryStream() {
     return unchecked(
         () -> {
-          try (Stream<Path> files = Files.list(path)) {
-            return files.<FilePath>map(file -> new SimulatedH2Path(scheme, file)).toList();
-          }
+          return FileTrees.children(path).stream()
+              .<FilePath>map(file -> new SimulatedH2Path(scheme, file))
+              .toList();
         });
   }
 

@@ -3,7 +3,7 @@ package toystore.catalog.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,16 +22,11 @@ import toystore.protocol.pool.SaleSetup;
 
 /** The catalog follows the records of a call-off, as it also does after a restore. */
 class CalledOffPoolTest {
-  private final CatalogFixture catalog;
+  @AutoClose private final CatalogFixture catalog;
 
   CalledOffPoolTest(@TempDir Path directory) {
     catalog = new CatalogFixture(directory.resolve("catalog"));
     catalog.edit("add-pool Hall 5 queue=true, add Adult 9 uses=Hall:1");
-  }
-
-  @AfterEach
-  void close() {
-    catalog.close();
   }
 
   /** The clock of the order leader is ahead of the catalog's. */

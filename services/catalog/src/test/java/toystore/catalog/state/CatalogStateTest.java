@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +49,7 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 import toystore.protocol.message.Stock;
 import toystore.replica.MissedStateFetcher;
+import toystore.tests.support.random.Seeds;
 
 class CatalogStateTest {
   private static final WriteBehind.FlushPolicy FLUSH_POLICY =
@@ -57,7 +58,7 @@ class CatalogStateTest {
   private static final List<String> NAMES = List.of("Tux", "Fox", "Whale");
 
   @TempDir private Path directory = Path.of("");
-  private Open catalog;
+  @AutoClose private Open catalog;
 
   /** A catalog state with its open H2 file. The test applies log entries to this state. */
   private static final class Open extends CatalogFixture {
@@ -169,11 +170,6 @@ class CatalogStateTest {
   @BeforeEach
   void firstStart() {
     catalog = new Open(directory.resolve("catalog"));
-  }
-
-  @AfterEach
-  void close() {
-    catalog.close();
   }
 
   @Test
@@ -745,8 +741,7 @@ class CatalogStateTest {
       "A crash loses unwritten changes; the replay of their entries gives the same state and"
           + " answers")
   void replayAfterACrashGivesTheSameState() throws IOException {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     List<CatalogCommand> commands = randomCommands(random, 300);
     List<CatalogCommand.Result> results = new ArrayList<>();
@@ -793,8 +788,7 @@ class CatalogStateTest {
   }
 
   private void installAndCompare(int rounds) throws IOException {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     List<CatalogCommand> log = randomCommands(random, 400);
     for (int round = 0; round < rounds; round++) {
@@ -858,8 +852,7 @@ class CatalogStateTest {
   @Test
   @DisplayName("An interrupted install changes nothing, whether the catalog restarts or continues")
   void anInterruptedInstallChangesNothing() throws IOException {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     List<CatalogCommand> log = randomCommands(random, 300);
     catalog.applyFrom(log, 250);

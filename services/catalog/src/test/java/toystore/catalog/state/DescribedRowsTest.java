@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,18 +19,13 @@ import toystore.protocol.pool.Description;
 /** An evening of five places, its public share, and a ticket for two. */
 class DescribedRowsTest {
   private final Path file;
-  private final CatalogFixture catalog;
+  @AutoClose private final CatalogFixture catalog;
 
   DescribedRowsTest(@TempDir Path directory) {
     file = directory.resolve("catalog");
     catalog = new CatalogFixture(file);
     catalog.edit(
         "add-pool Hall 5 starts=500 group=Macbteh, add-pool Public 9 part=Hall, add Pair 9 uses=Hall:2+Public:2 title=Couple");
-  }
-
-  @AfterEach
-  void close() {
-    catalog.close();
   }
 
   private Description described(String name) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +31,7 @@ import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.ProductChanges;
+import toystore.tests.support.random.Seeds;
 
 /** Adult takes one of the ten places of Hall, and Family takes four. Tux uses no pool. */
 class PoolStockTest {
@@ -38,17 +39,12 @@ class PoolStockTest {
       "add-pool Hall 10, add Adult 100 uses=Hall:1, add Family 100 uses=Hall:4, add Tux 5";
 
   private final Path directory;
-  private final CatalogFixture catalog;
+  @AutoClose private final CatalogFixture catalog;
 
   PoolStockTest(@TempDir Path directory) {
     this.directory = directory;
     catalog = new CatalogFixture(directory.resolve("catalog"));
     catalog.edit(EVENT);
-  }
-
-  @AfterEach
-  void close() {
-    catalog.close();
   }
 
   @Test
@@ -284,8 +280,7 @@ class PoolStockTest {
   @DisplayName(
       "In random histories each pool adds up, and a product's version grows with its quantity's changes")
   void randomHistories() {
-    long seed = Long.getLong("seed", new Random().nextLong());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     catalog.edit("add-pool Tent 30, restock Hall 20, restock Tux 50");
     List<String> products = List.of("Adult", "Family", "Tux");

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,18 +31,13 @@ import toystore.protocol.message.Stock;
 class SetupRulesTest {
 
   private final Path directory;
-  private final CatalogFixture catalog;
+  @AutoClose private final CatalogFixture catalog;
 
   SetupRulesTest(@TempDir Path directory) {
     this.directory = directory;
     catalog = new CatalogFixture(directory.resolve("catalog"));
     catalog.edit(
         "add-pool Hall 10 queue=true opens=2000 closes=3000, add-pool Bar 5, add Adult 9 uses=Hall:1+Bar:1, add Tux 5");
-  }
-
-  @AfterEach
-  void close() {
-    catalog.close();
   }
 
   @Test

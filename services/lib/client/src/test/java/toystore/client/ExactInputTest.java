@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +30,11 @@ import toystore.protocol.codec.Json;
 class ExactInputTest {
   private static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
 
-  private final TestFrontEnds frontEnds = new TestFrontEnds();
+  @AutoClose private final TestFrontEnds frontEnds = new TestFrontEnds();
   private final List<URI> addresses = new CopyOnWriteArrayList<>();
   private final List<JsonNode> bodies = new CopyOnWriteArrayList<>();
   private final String address;
-  private final ToyStore store;
+  @AutoClose private final ToyStore store;
   private final Sales sales;
 
   ExactInputTest() throws IOException {
@@ -47,12 +47,6 @@ class ExactInputTest {
             });
     store = new ToyStore(List.of(address), Duration.ofMinutes(1));
     sales = store.sales();
-  }
-
-  @AfterEach
-  void close() {
-    store.close();
-    frontEnds.close();
   }
 
   private List<ThrowingCallable> writesWith(String key) {

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,12 +32,7 @@ class RetriesTest {
   private static final String PLACED = "{\"data\":{\"order_number\":7}}";
   private static final int KEPT = 30;
 
-  private final TestFrontEnds frontEnds = new TestFrontEnds();
-
-  @AfterEach
-  void close() {
-    frontEnds.close();
-  }
+  @AutoClose private final TestFrontEnds frontEnds = new TestFrontEnds();
 
   @ParameterizedTest
   @CsvSource({"1,purchase", "2,purchase", "1,report", "2,report"})

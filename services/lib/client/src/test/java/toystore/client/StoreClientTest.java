@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,15 +28,9 @@ class StoreClientTest {
   private static final String UNAVAILABLE = "{\"error\":{\"code\":503,\"message\":\"no leader\"}}";
   private static final String PLACED = "{\"data\":{\"order_number\":7}}";
 
-  private final TestFrontEnds frontEnds = new TestFrontEnds();
+  @AutoClose private final TestFrontEnds frontEnds = new TestFrontEnds();
   private final List<String> keys = frontEnds.keys;
-  private final ApiHttpClient http = new ApiHttpClient();
-
-  @AfterEach
-  void close() {
-    http.close();
-    frontEnds.close();
-  }
+  @AutoClose private final ApiHttpClient http = new ApiHttpClient();
 
   private static String unreachable() {
     return "http://127.0.0.1:" + TestPorts.next();

@@ -3,6 +3,7 @@ package toystore.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
+import static org.awaitility.Awaitility.await;
 import static toystore.client.TestFrontEnds.answer;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -16,8 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +41,7 @@ class ToyStoreTest {
   private static final String TUX =
       "{\"data\":{\"name\":\"Tux\",\"price\":1.5,\"quantity\":3,\"new\":1}}";
 
-  private final TestFrontEnds frontEnds = new TestFrontEnds();
+  @AutoClose private final TestFrontEnds frontEnds = new TestFrontEnds();
 
   /** The first requests of a JVM can take so long that their front end counts as silent. */
   @BeforeAll
@@ -50,11 +50,6 @@ class ToyStoreTest {
         ToyStore store = store(Duration.ofMinutes(2), first.start(answer(200, PLACED)))) {
       assertThat(store.buy("Tux", 1).orderNumber()).isEqualTo(7);
     }
-  }
-
-  @AfterEach
-  void close() {
-    frontEnds.close();
   }
 
   private static String error(int status) {
@@ -242,7 +237,7 @@ class ToyStoreTest {
       int before = frontEnds.keys.size();
       ToyStore store = store(LONG, address);
       CompletableFuture<?> purchase = Background.call(() -> store.buy("Tux", 1, "k"));
-      Awaitility.await().until(() -> frontEnds.keys.size() > before);
+      await().until(() -> frontEnds.keys.size() > before);
       store.close();
 
       assertThat(purchase)

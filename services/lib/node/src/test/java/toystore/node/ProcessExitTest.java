@@ -13,6 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.tests.support.programs.Programs;
 
 class ProcessExitTest {
   private static final String REASON = "the disk is full";
@@ -32,12 +33,7 @@ class ProcessExitTest {
   @DisplayName("A process also writes the reason for its end to the file that toyctl has prepared")
   void reasonIsRepeatedInThePreparedFile() throws IOException, InterruptedException {
     Path file = Files.writeString(directory.resolve("end"), " ".repeat(100), UTF_8);
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            EndingProcess.class.getName());
+    ProcessBuilder builder = new ProcessBuilder(Programs.java(EndingProcess.class));
     builder.environment().put("TOYCTL_END_FILE", file.toString());
     // Every write to this device fails as on a full disk.
     Path log = Path.of("/dev/full");

@@ -1,6 +1,7 @@
 package toystore.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -14,7 +15,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -137,7 +137,7 @@ class SharedProcessTest {
   }
 
   private void awaitLine(String node, String text) {
-    Awaitility.await().untilAsserted(() -> assertThat(log(node)).contains(text));
+    await().untilAsserted(() -> assertThat(log(node)).contains(text));
   }
 
   @Test

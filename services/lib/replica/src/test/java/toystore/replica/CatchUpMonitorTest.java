@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,7 +20,7 @@ import toystore.db.log.ReplicatedLog;
 class CatchUpMonitorTest {
   private final List<CompletableFuture<Void>> barriers = new CopyOnWriteArrayList<>();
   private final AtomicInteger reports = new AtomicInteger();
-  private final CatchUpMonitor monitor = new CatchUpMonitor(logWithOnlyBarriers());
+  @AutoClose private final CatchUpMonitor monitor = new CatchUpMonitor(logWithOnlyBarriers());
 
   private ReplicatedLog logWithOnlyBarriers() {
     return (ReplicatedLog)
@@ -37,11 +37,6 @@ class CatchUpMonitorTest {
   private CompletableFuture<Void> awaitBarrier(int number) {
     await().until(() -> barriers.size() >= number);
     return barriers.get(number - 1);
-  }
-
-  @AfterEach
-  void close() {
-    monitor.close();
   }
 
   @Test

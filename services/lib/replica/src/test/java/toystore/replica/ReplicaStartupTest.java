@@ -48,6 +48,7 @@ import toystore.replica.start.GroupFounding;
 import toystore.runtime.cluster.MemberGroup;
 import toystore.settings.Founding;
 import toystore.settings.RecoveryFiles;
+import toystore.tests.support.files.FileTrees;
 
 /** Has tables of all cases of a start and of a heal (docs/internals/design/node.md). */
 @Execution(ExecutionMode.CONCURRENT)
@@ -201,9 +202,8 @@ class ReplicaStartupTest {
     }
 
     boolean quarantined(String name) throws IOException {
-      try (Stream<Path> files = Files.list(home)) {
-        return files.anyMatch(f -> f.getFileName().toString().startsWith(name + ".quarantine-"));
-      }
+      return FileTrees.children(home).stream()
+          .anyMatch(f -> f.getFileName().toString().startsWith(name + ".quarantine-"));
     }
   }
 

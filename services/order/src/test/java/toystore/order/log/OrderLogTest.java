@@ -59,6 +59,7 @@ import toystore.protocol.message.HeldOrders;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.replica.MissedStateFetcher;
+import toystore.tests.support.random.Seeds;
 import toystore.tests.support.suites.LongSuite;
 
 class OrderLogTest {
@@ -943,8 +944,7 @@ class OrderLogTest {
   @Test
   @DisplayName("Readers find every row while it moves from memory to H2")
   void readersFindRowsWhileTheyAreWritten() throws Exception {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     Open busy = open("busy", Duration.ofMillis(1), NO_OTHER_REPLICA);
     AtomicBoolean done = new AtomicBoolean();

@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import org.awaitility.Awaitility;
+import toystore.tests.support.random.Seeds;
 
 /** Clients that buy random products at the same time, until a test ends them. */
 public final class Buyers implements AutoCloseable {
@@ -52,8 +53,7 @@ public final class Buyers implements AutoCloseable {
     this.store = store;
     this.products = products;
     this.pause = pause;
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     for (int i = 0; i < count; i++) {
       Random random = new Random(seed + i);
       clients.add(Thread.ofVirtual().start(() -> buy(random)));
@@ -91,7 +91,7 @@ public final class Buyers implements AutoCloseable {
   public void awaitMore(int purchases, String when) {
     int before = acknowledged.size();
     long start = System.nanoTime();
-    Awaitility.await(when)
+    await(when)
         .atMost(SOON)
         .pollInterval(Duration.ofMillis(20))
         .until(() -> acknowledged.size() >= before + purchases);

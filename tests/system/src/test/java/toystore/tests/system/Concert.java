@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import toystore.client.Sales;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
@@ -54,10 +54,7 @@ public record Concert(Sales sales, Consumer<String> toyctl) {
     }
     open();
     Draw draw =
-        Awaitility.await("the draw")
-            .atMost(PATIENCE)
-            .until(this::draws, all -> !all.isEmpty())
-            .getFirst();
+        await("the draw").atMost(PATIENCE).until(this::draws, all -> !all.isEmpty()).getFirst();
     ids.sort(Comparator.comparing(draw::lot, Arrays::compareUnsigned));
     assertQueue(ids);
     return ids;

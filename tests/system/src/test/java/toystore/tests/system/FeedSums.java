@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
 import toystore.protocol.codec.Json;
 
 /** Adds up the feed, as a shop without the report would. */
@@ -73,7 +73,7 @@ public final class FeedSums {
   private static JsonNode data(Function<String, TestStore.Answer> get, String path)
       throws IOException {
     TestStore.Answer answer =
-        Awaitility.await(path)
+        await(path)
             .pollDelay(Duration.ZERO)
             .pollInSameThread()
             .until(() -> get.apply(path), found -> found.status() != 503);

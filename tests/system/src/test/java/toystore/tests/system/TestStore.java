@@ -2,6 +2,7 @@ package toystore.tests.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
@@ -203,6 +203,11 @@ public final class TestStore implements AutoCloseable {
     return toyctl;
   }
 
+  /** Creates a backup, and returns its name. */
+  public String backUp() {
+    return toyctl().succeeds("backup", "create", "-o", "json").json().get("name").asText();
+  }
+
   /** The URL of the first front end. */
   public String frontEnd() {
     return "http://127.0.0.1:" + (portBase + 3);
@@ -372,7 +377,7 @@ public final class TestStore implements AutoCloseable {
   /** Waits until an order replica is the leader, and returns its name. */
   public String awaitLeader() {
     // A transfer of leadership to the replica with the highest id might be in progress.
-    return Awaitility.await("a leader")
+    return await("a leader")
         .atMost(Duration.ofSeconds(90))
         .until(() -> status().get("leader"), JsonNode::isTextual)
         .asText();
@@ -383,7 +388,7 @@ public final class TestStore implements AutoCloseable {
    * busy machine, an election or a slow answer can change the status for some seconds.
    */
   public JsonNode awaitHealthy() {
-    return Awaitility.await("a healthy store with the leader " + LEADER)
+    return await("a healthy store with the leader " + LEADER)
         .atMost(Duration.ofMinutes(2))
         .until(
             this::status,
@@ -412,7 +417,7 @@ public final class TestStore implements AutoCloseable {
    * probe, because such a status lacks most fields.
    */
   public JsonNode status(String node) {
-    return Awaitility.await("an answer of " + node)
+    return await("an answer of " + node)
         .pollDelay(Duration.ZERO)
         .until(
             () ->

@@ -46,6 +46,11 @@ public record ToyctlInTest(List<String> globalOptions) {
     return run(new StringWriter(), new StringWriter(), arguments);
   }
 
+  /** Runs a command, and fails if its exit code is not 0. */
+  public ToyctlProcess.Outcome succeeds(String... arguments) {
+    return run(arguments).succeeded();
+  }
+
   /**
    * Runs a command and waits until it ends. The output of the returned outcome also contains the
    * error output, as in a terminal.

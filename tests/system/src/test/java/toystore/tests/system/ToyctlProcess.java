@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -65,9 +66,12 @@ public final class ToyctlProcess {
 
     /** Returns this outcome, or fails if the exit code is not 0. */
     public Outcome succeeded() {
-      if (exitCode != 0) {
-        throw new AssertionError("the command failed: " + this);
-      }
+      return exitedWith(0);
+    }
+
+    /** Returns this outcome, or fails if it has another exit code. */
+    public Outcome exitedWith(int expected) {
+      assertThat(exitCode).as("%s", this).isEqualTo(expected);
       return this;
     }
   }

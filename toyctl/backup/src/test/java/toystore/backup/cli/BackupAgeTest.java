@@ -59,7 +59,7 @@ class BackupAgeTest extends FakeBackupSource {
     assertThat(status().path("directory")).isEqualTo(made.get("directory"));
     assertThat(status().path("created")).isEqualTo(made.get("created"));
     assertThat(cli.run("status").out()).contains("the last backup failed", "lacks order 0");
-    assertThat(cli.run("status").exitCode()).isEqualTo(exitCode);
+    cli.run("status").exitedWith(exitCode);
     assertThat(cli.run("doctor").out()).containsPattern("backups +warning");
     fence = 0;
     backup("create");

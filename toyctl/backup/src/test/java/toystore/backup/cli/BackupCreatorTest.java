@@ -11,7 +11,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +23,7 @@ import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.ProductChanges;
 import toystore.runtime.cluster.NodeSettings;
 import toystore.settings.StoreConfig;
+import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -40,12 +40,10 @@ class BackupCreatorTest extends FakeBackupSource {
     place(7, "a");
     fence = 7;
 
-    try (Stream<Path> all = Files.walk(create().directory())) {
-      for (Path file : all.toList()) {
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-            .as(file.toString())
-            .isEqualTo(Files.isDirectory(file) ? "rwx------" : "rw-------");
-      }
+    for (Path file : FileTrees.paths(create().directory())) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .as(file.toString())
+          .isEqualTo(Files.isDirectory(file) ? "rwx------" : "rw-------");
     }
   }
 
@@ -207,9 +205,8 @@ class BackupCreatorTest extends FakeBackupSource {
     fence = 3;
     storage = new NodeDetails.Storage(100 << 20, 0, 500 << 20);
 
-    CliHarness.Result result = cli.run("archive", "create", "--keep=1");
+    CliHarness.Result result = cli.run("archive", "create", "--keep=1").exitedWith(ExitCode.FAILED);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(result.err()).contains("needs 600 MiB", "order-2", "500 MiB are free");
     assertThat(result.err()).startsWith("toyctl: archived orders have no tickets");
     assertThat(directory.resolve("data-archive")).doesNotExist();
@@ -244,9 +241,9 @@ class BackupCreatorTest extends FakeBackupSource {
     Files.writeString(order, "some");
 
     CliHarness.Result result =
-        cli.run("backup", "restore", "--dir", directory.resolve("backups").toString());
+        cli.run("backup", "restore", "--dir", directory.resolve("backups").toString())
+            .exitedWith(ExitCode.IN_USE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.IN_USE);
     assertThat(result.err()).contains("it contains order-1/orders.mv.db");
     assertThat(order).hasContent("some");
 
@@ -255,15 +252,14 @@ class BackupCreatorTest extends FakeBackupSource {
     Path partly = Files.createDirectories(directory.resolve("partly"));
     Files.createSymbolicLink(partly.resolve("order-1"), cli.data.resolve("order-1"));
     for (Path data : List.of(link, partly)) {
-      CliHarness.Result linked =
-          CliHarness.plain(
+      CliHarness.plain(
               "backup",
               "restore",
               "--data",
               data.toString(),
               "--dir",
-              directory.resolve("backups").toString());
-      assertThat(linked.exitCode()).as(linked.err()).isEqualTo(ExitCode.IN_USE);
+              directory.resolve("backups").toString())
+          .exitedWith(ExitCode.IN_USE);
       assertThat(order).hasContent("some");
     }
   }

@@ -40,8 +40,7 @@ class BackupRetentionTest extends FakeBackupSource {
   }
 
   private void createAndDelete() {
-    CliHarness.Result result = backup("create", "--keep-for=30d");
-    assertThat(result.exitCode()).as(result.err()).isZero();
+    backup("create", "--keep-for=30d").succeeded();
   }
 
   /** Writes fail as on a full disk while this backup exists. */

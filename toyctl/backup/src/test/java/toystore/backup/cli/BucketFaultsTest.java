@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,15 +24,10 @@ import toystore.toyctl.cli.CliHarness;
 /** Backups in a bucket that behaves as those of real providers can. */
 @Tag("slow")
 class BucketFaultsTest extends FakeBackupSource {
-  private final FakeBucket bucket = new FakeBucket(null);
+  @AutoClose private final FakeBucket bucket = new FakeBucket(null);
   private String variable = "";
 
   BucketFaultsTest() throws IOException {}
-
-  @AfterEach
-  void closeBucket() {
-    bucket.close();
-  }
 
   private CliHarness.Result inBucket(String... arguments) throws IOException {
     return cli.run(
@@ -51,9 +46,9 @@ class BucketFaultsTest extends FakeBackupSource {
     place(1, "a");
     CliHarness.Result result =
         inBucket(
-            Stream.concat(Stream.of("create", "-o", "json"), Stream.of(options))
-                .toArray(String[]::new));
-    assertThat(result.exitCode()).as(result.err()).isZero();
+                Stream.concat(Stream.of("create", "-o", "json"), Stream.of(options))
+                    .toArray(String[]::new))
+            .succeeded();
     return result.json().get("name").asText();
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -23,20 +23,13 @@ import toystore.toyctl.cli.CliHarness;
 /** The same rules in a bucket of a real server, and what only a bucket can get wrong. */
 @Tag("slow")
 class BucketUpdaterTest extends BackupUpdaterTest {
-  private static @Nullable S3Server server;
+  @AutoClose private static @Nullable S3Server server;
 
   private final String prefix = "shop/" + UUID.randomUUID();
 
   @BeforeAll
   static void startServer(@TempDir Path files) throws IOException {
     server = new S3Server(files);
-  }
-
-  @AfterAll
-  static void stopServer() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @Override

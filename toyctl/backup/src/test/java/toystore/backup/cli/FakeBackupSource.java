@@ -135,19 +135,19 @@ public abstract class FakeBackupSource {
       // The second change came after the catalog had reported its stock.
       case ApiPaths.PRODUCT_CHANGES ->
           Reply.data(
-              Stream.of(change(0, 9), change(1, 10))
+              Stream.of(priceChange(0, 7, 1599, 9), priceChange(1, 7, 1599, 10))
                   .skip(request.parameter("after", -1) + 1)
                   .toList());
       default -> Reply.problem(404, "no such path");
     };
   }
 
-  private Map<String, Object> change(long number, long version) {
+  Map<String, Object> priceChange(long number, long timeMs, long cents, long version) {
     return Map.of(
         "number",
         number,
         "time_ms",
-        7,
+        timeMs,
         "user",
         user,
         "action",
@@ -155,7 +155,7 @@ public abstract class FakeBackupSource {
         "name",
         product,
         "price",
-        new BigDecimal("15.99"),
+        BigDecimal.valueOf(cents, 2),
         "version",
         version);
   }
@@ -184,23 +184,7 @@ public abstract class FakeBackupSource {
   }
 
   private NodeStatus plainStatus(String node) {
-    return new NodeStatus(
-        node,
-        node.equals("order-3") ? "leader" : "follower",
-        "ready",
-        cli.config().cluster(),
-        "order-3",
-        1L,
-        30L,
-        30L,
-        (long) orders.size(),
-        "hash",
-        null,
-        null,
-        1,
-        uptimeS,
-        1,
-        NodeDetails.NONE);
+    return cli.status("order-3", node, 30, 30, orders.size(), "hash", uptimeS);
   }
 
   /** Places orders, which have other hashes than those of another history. */

@@ -1,9 +1,9 @@
 package toystore.backup.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,23 +124,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
               IntStream.range(0, prices.size())
                   .skip(request.parameter("after", -1) + 1)
                   .limit(2)
-                  .mapToObj(
-                      n ->
-                          Map.of(
-                              "number",
-                              n,
-                              "time_ms",
-                              priceTimes.get(n),
-                              "user",
-                              user,
-                              "action",
-                              "price",
-                              "name",
-                              product,
-                              "price",
-                              BigDecimal.valueOf(prices.get(n), 2),
-                              "version",
-                              1))
+                  .mapToObj(n -> priceChange(n, priceTimes.get(n), prices.get(n), 1))
                   .toList());
       default -> super.answer(node, request);
     };
@@ -260,7 +243,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
   }
 
   static Moment awaitNewBase(BackupUpdater updater, Moment old) {
-    return Awaitility.await()
+    return await()
         .pollInSameThread()
         .ignoreExceptions()
         .until(updater::copy, moment -> !base(moment).equals(base(old)));

@@ -22,10 +22,7 @@ class HealCommandTest extends FakeNodesFixture {
   void healNamesReplicasThatDoNotRun() throws IOException {
     cli.succeeds("start", "order-3");
 
-    CliHarness.Result refused = cli.run("heal", "order-1");
-
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
-    assertThat(refused.err())
+    assertThat(cli.run("heal", "order-1").exitedWith(ExitCode.NOT_RUNNING).err())
         .contains("order-1 cannot be healed: order-2 does not run")
         .contains("try: toyctl start order-2");
     assertThat(cli.runs().nodes()).containsExactly("order-3");
@@ -46,9 +43,9 @@ class HealCommandTest extends FakeNodesFixture {
               - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
             """);
 
-    CliHarness.Result refused = cli.run("heal", "order-1", "--config", file.toString());
+    CliHarness.Result refused =
+        cli.run("heal", "order-1", "--config", file.toString()).exitedWith(ExitCode.USAGE);
 
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(refused.err()).contains("cannot be healed in place", "backup create --stopped");
     assertThat(cli.runs().nodes()).isEmpty();
   }
@@ -65,9 +62,9 @@ class HealCommandTest extends FakeNodesFixture {
             "contains no backup")
         .forEach(
             (words, reason) -> {
-              CliHarness.Result refused = cli.run(("heal " + words).split(" ", -1));
+              CliHarness.Result refused =
+                  cli.run(("heal " + words).split(" ", -1)).exitedWith(ExitCode.USAGE);
 
-              assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
               assertThat(refused.err()).contains(reason);
             });
   }
@@ -80,9 +77,9 @@ class HealCommandTest extends FakeNodesFixture {
     try (ServerSocket silent = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       // Each command first asks whose store uses the ports. That request need not wait.
       Thread.ofVirtual().start(new FutureTask<>(() -> closeNextConnection(silent)));
-      CliHarness.Result refused = cli.run("heal", "order-1", "--wait-timeout", "0.5");
+      CliHarness.Result refused =
+          cli.run("heal", "order-1", "--wait-timeout", "0.5").exitedWith(ExitCode.STATE_UNKNOWN);
 
-      assertThat(refused.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
       assertThat(refused.err())
           .contains(
               "order-1 cannot be healed: ", "the state of order-2 is unknown (no answer within ")

@@ -2,6 +2,7 @@ package toystore.backup.cli;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +34,8 @@ import toystore.runtime.notes.LossNote;
 import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
 import toystore.settings.Topology.Node;
+import toystore.tests.support.files.FileTrees;
+import toystore.tests.support.random.Seeds;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.TestStock;
 import toystore.toyctl.cluster.ExitCode;
@@ -66,8 +67,7 @@ class LostSalesTest extends FakeFollowedStore {
     }
     List<String> words = new ArrayList<>(List.of("restore", "-o", "json"));
     words.addAll(List.of(arguments));
-    CliHarness.Result result = backup(words.toArray(String[]::new));
-    assertThat(result.exitCode()).as(result.err()).isZero();
+    CliHarness.Result result = backup(words.toArray(String[]::new)).succeeded();
     return result;
   }
 
@@ -127,8 +127,8 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   private CliHarness.Result createElsewhere() {
-    CliHarness.Result result = cli.run("backup", "create", "--dir=" + directory.resolve("second"));
-    assertThat(result.exitCode()).as(result.err()).isZero();
+    CliHarness.Result result =
+        cli.succeeds("backup", "create", "--dir=" + directory.resolve("second"));
     return result;
   }
 
@@ -145,10 +145,8 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(backup("compare").err()).contains("3 sales", "no longer", "--accept");
     assertThat(warns()).isTrue();
 
-    CliHarness.Result accepted = cli.run("backup", "compare", "--accept");
-
-    assertThat(accepted.exitCode()).as(accepted.err()).isZero();
-    assertThat(accepted.err()).contains("no longer", "not mounted");
+    assertThat(cli.succeeds("backup", "compare", "--accept").err())
+        .contains("no longer", "not mounted");
     assertThat(warns()).isFalse();
     assertThat(cli.run("backup", "compare", "--dir=" + directory.resolve("away")).err())
         .as("the backups were only out of sight")
@@ -217,8 +215,7 @@ class LostSalesTest extends FakeFollowedStore {
     var command = new FutureTask<>(() -> backup("follow", "--every=10ms", option));
     Thread thread = Thread.ofPlatform().start(command);
     try {
-      Awaitility.await()
-          .until(() -> command.isDone() || !BackupState.read(cli.data).followers().isEmpty());
+      await().until(() -> command.isDone() || !BackupState.read(cli.data).followers().isEmpty());
       steps.call();
     } finally {
       thread.interrupt();
@@ -397,7 +394,7 @@ class LostSalesTest extends FakeFollowedStore {
     damaged.putAll(Map.of("order-1", 2, "order-2", 2, "order-3", 2));
     var stopped = new FutureTask<>(() -> backup("follow", "--every=1d"));
     Thread thread = Thread.ofPlatform().start(stopped);
-    Awaitility.await()
+    await()
         .until(
             () ->
                 BackupState.read(cli.data).followers().stream()
@@ -495,17 +492,14 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(backup("create").exitCode()).isZero();
     Moment nightly = sell(updater, 1);
     assertThat(base(nightly)).isNotEqualTo(base(old));
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     List<Path> files;
-    try (Stream<Path> all = Files.list(nightly.backup().directory())) {
-      files =
-          all.filter(Files::isRegularFile)
-              .filter(file -> !file.endsWith("README.txt"))
-              .sorted()
-              .toList();
-    }
+    files =
+        FileTrees.children(nightly.backup().directory()).stream()
+            .filter(Files::isRegularFile)
+            .filter(file -> !file.endsWith("README.txt"))
+            .sorted()
+            .toList();
     for (Path file : files) {
       byte[] intact = Files.readAllBytes(file);
       for (int round = 0; round < Integer.getInteger("repetitions", 1) * 8; round++) {

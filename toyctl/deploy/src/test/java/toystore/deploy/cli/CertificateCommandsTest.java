@@ -10,14 +10,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +36,8 @@ import toystore.runtime.authority.CertificateSummary;
 import toystore.runtime.authority.TokenFile;
 import toystore.runtime.cluster.NodeSettings;
 import toystore.settings.StoreConfig;
+import toystore.tests.support.files.FileTrees;
+import toystore.tests.support.programs.Programs;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
@@ -77,18 +77,10 @@ class CertificateCommandsTest {
     // Each certificate takes a run of keytool, so all tests begin with copies of the same ones.
     Path first = shared.resolve("certificates");
     if (Files.exists(first)) {
-      copy(first, files.directory());
+      FileTrees.copy(first, files.directory());
     } else {
       run(ExitCode.OK, "certs init");
-      copy(files.directory(), first);
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path file : all.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-      }
+      FileTrees.copy(files.directory(), first);
     }
   }
 
@@ -100,8 +92,8 @@ class CertificateCommandsTest {
 
   /** Returns all output of a command. */
   private String run(int exitCode, String command) {
-    CliHarness.Result result = cli.run((command + " --config " + settings).split(" ", -1));
-    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(exitCode);
+    CliHarness.Result result =
+        cli.run((command + " --config " + settings).split(" ", -1)).exitedWith(exitCode);
     return result.out() + result.err();
   }
 
@@ -356,13 +348,10 @@ class CertificateCommandsTest {
   private List<String> unpack(Path archive) throws Exception {
     Path root = Files.createDirectories(directory.resolve("root"));
     String command = "umask 077 && tar -xpf \"$0\" -C \"$1\"";
-    assertThat(
-            new ProcessBuilder("sh", "-c", command, archive.toString(), root.toString())
-                .start()
-                .waitFor())
-        .isZero();
-    try (Stream<Path> all = Files.walk(root)) {
-      return all.filter(Files::isRegularFile).map(file -> file.getFileName().toString()).toList();
-    }
+    Programs.run("sh", "-c", command, archive.toString(), root.toString());
+    return FileTrees.paths(root).stream()
+        .filter(Files::isRegularFile)
+        .map(file -> file.getFileName().toString())
+        .toList();
   }
 }

@@ -87,9 +87,9 @@ class ChangedProcessesTest extends FakeNodesFixture {
     Path broken = config("jvm:\n  order: -Dfake.exit=1\n");
 
     CliHarness.Result restart =
-        cli.run("restart", "--rolling", "order-1", "order-2", "--config", broken.toString());
+        cli.run("restart", "--rolling", "order-1", "order-2", "--config", broken.toString())
+            .exitedWith(ExitCode.FAILED);
 
-    assertThat(restart.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(restart.err())
         .contains("the rolling restart has stopped at order-2")
         .contains("cannot start for a reason")
@@ -132,8 +132,8 @@ class ChangedProcessesTest extends FakeNodesFixture {
 
     assertThat(cli.run("leader", "transfer", "order-3").out()).contains("order-3 already leads");
     CliHarness.Result late =
-        cli.runWithoutPauses("leader", "transfer", "order-1", "--wait-timeout", "1");
-    assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
+        cli.runWithoutPauses("leader", "transfer", "order-1", "--wait-timeout", "1")
+            .exitedWith(ExitCode.TIMED_OUT);
     assertThat(late.err()).contains("order-1 does not lead").contains("order-3 leads");
     assertThat(cli.run("leader", "transfer", "order-2").err()).contains("toyctl start order-2");
     assertThat(cli.run("leader", "transfer", "catalog").err()).contains("it always leads");
@@ -150,9 +150,8 @@ class ChangedProcessesTest extends FakeNodesFixture {
     for (String kind : new String[] {"--rolling=false", "--rolling"}) {
       Map<String, Long> before = pids();
       CliHarness.Result restart =
-          cli.run("restart", "catalog", kind, "--timeout", "0.3", "--config", config);
+          cli.succeeds("restart", "catalog", kind, "--timeout", "0.3", "--config", config);
 
-      assertThat(restart.exitCode()).as(restart.err()).isZero();
       assertThat(restart.out() + restart.err()).contains("catalog did not stop in time");
       assertThat(pids()).containsKey("catalog").isNotEqualTo(before);
     }

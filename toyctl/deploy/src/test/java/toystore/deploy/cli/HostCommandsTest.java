@@ -22,6 +22,7 @@ import toystore.settings.Role;
 import toystore.settings.SecuritySettings;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.ports.TestPorts;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
@@ -48,10 +49,8 @@ class HostCommandsTest {
   @Test
   @DisplayName("config init gives each host an order replica, a catalog replica and a front end")
   void settingsForThreeHostsAreWritten() {
-    CliHarness.Result result = init("--hosts", "10.0.0.1,db.example,fd00::3");
-
-    assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.err()).contains("try: ", "store.yaml certs init");
+    assertThat(init("--hosts", "10.0.0.1,db.example,fd00::3").succeeded().err())
+        .contains("try: ", "store.yaml certs init");
     StoreConfig config = written();
     for (String host : List.of("10.0.0.1", "db.example", "fd00::3")) {
       assertThat(config.nodes().stream().filter(node -> node.host().equals(host)).map(Node::role))
@@ -68,10 +67,7 @@ class HostCommandsTest {
   @DisplayName("config init --restock never turns restocking off, on one host and on several")
   @CsvSource({"--restock=never, 5, BUILTIN", "'--restock=never --hosts=a,b,c', 9, RATIS"})
   void restockingCanBeTurnedOff(String options, int nodes, Engine engine) {
-    CliHarness.Result result = init(options.split(" ", -1));
-
-    assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.out()).doesNotContain("refill themselves");
+    assertThat(init(options.split(" ", -1)).succeeded().out()).doesNotContain("refill themselves");
     assertThat(written().catalog().restockTo()).isZero();
     assertThat(written().nodes()).hasSize(nodes);
     assertThat(written().cache().size()).isEqualTo(10_000);
@@ -85,10 +81,7 @@ class HostCommandsTest {
   @DisplayName("config init --one-server writes one node of each kind for real sales")
   @CsvSource({"--one-server, 127.0.0.1", "--one-server --hosts=10.0.0.9, 10.0.0.9"})
   void settingsForOneServerAreWritten(String options, String host) {
-    CliHarness.Result result = init(options.split(" ", -1));
-
-    assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.err()).contains("store.yaml certs init");
+    assertThat(init(options.split(" ", -1)).succeeded().err()).contains("store.yaml certs init");
     StoreConfig config = written();
     assertThat(config.nodes()).extracting(Node::role).containsExactlyInAnyOrder(Role.values());
     assertThat(config.nodes()).extracting(Node::host).containsOnly(host);
@@ -155,10 +148,8 @@ class HostCommandsTest {
   @Test
   @DisplayName("config init --one-server refuses several hosts")
   void oneServerHasOneHost() {
-    CliHarness.Result result = init("--one-server", "--hosts=a,b,c");
-
-    assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.err()).contains("--hosts names 3 hosts");
+    assertThat(init("--one-server", "--hosts=a,b,c").exitedWith(2).err())
+        .contains("--hosts names 3 hosts");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -180,10 +171,8 @@ class HostCommandsTest {
     assertThat(written().replication().engine()).isEqualTo(Engine.BUILTIN);
     byte[] first = Files.readAllBytes(directory.resolve("store.yaml"));
 
-    CliHarness.Result second = init("--hosts", "d.example");
-
-    assertThat(second.exitCode()).isEqualTo(2);
-    assertThat(second.err()).contains("store.yaml: the file exists");
+    assertThat(init("--hosts", "d.example").exitedWith(2).err())
+        .contains("store.yaml: the file exists");
     assertThat(directory.resolve("store.yaml")).hasBinaryContent(first);
   }
 
@@ -198,10 +187,7 @@ class HostCommandsTest {
         "1.1.1.1,10.0.0.300,1.1.1.2 | '10.0.0.300'"
       })
   void unsuitableHostsAreRefused(String hosts, String reason) {
-    CliHarness.Result result = init("--hosts", hosts);
-
-    assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.err()).contains(reason);
+    assertThat(init("--hosts", hosts).exitedWith(2).err()).contains(reason);
     assertThat(directory.resolve("store.yaml")).doesNotExist();
   }
 
@@ -217,8 +203,7 @@ class HostCommandsTest {
       for (int i = 0; i < HOSTS.size(); i++) {
         // The command start waits for the leaders, which are on the last host.
         String up = i == HOSTS.size() - 1 ? "start" : "up";
-        CliHarness.Result result = onHost(i, portBase, up, "--host", HOSTS.get(i));
-        assertThat(result.exitCode()).as(result.err()).isZero();
+        onHost(i, portBase, up, "--host", HOSTS.get(i)).succeeded();
         assertThat(directory.resolve("data" + i + "/run"))
             .isDirectoryContaining("glob:**/order-" + (i + 1) + ".json")
             .isDirectoryNotContaining("glob:**/order-" + ((i + 1) % 3 + 1) + ".json");
@@ -262,11 +247,9 @@ class HostCommandsTest {
     String[] options = {"--directory", units.toString(), "--data", link.toString()};
     Path unit = units.resolve("toystore.service");
 
-    CliHarness.Result unknown = service("install", options, "--user", "nobody-at-all");
-    assertThat(unknown.exitCode()).isEqualTo(2);
-    assertThat(unknown.err()).contains("try: useradd --system --user-group nobody-at-all");
-    CliHarness.Result installed = service("install", options, "--user", "daemon");
-    assertThat(installed.exitCode()).as(installed.err()).isZero();
+    assertThat(service("install", options, "--user", "nobody-at-all").exitedWith(2).err())
+        .contains("try: useradd --system --user-group nobody-at-all");
+    service("install", options, "--user", "daemon").succeeded();
     assertThat(unit)
         .content()
         .contains("User=daemon", "/usr/bin/find \"" + inUnit.replace("$", "$$"))
@@ -298,14 +281,11 @@ class HostCommandsTest {
       return;
     }
     List<String> command = new ArrayList<>(List.of(verifier.toString(), "verify", "--man=no"));
-    try (Stream<Path> files = Files.list(units)) {
-      for (Path unit : files.toList()) {
-        // The distribution of this test has no bin/toyctl.
-        Files.writeString(
-            unit,
-            Files.readString(unit).replaceAll("=(\"[^\"]*|\\S*)/bin/toyctl\"?", "=/bin/true"));
-        command.add(unit.toString());
-      }
+    for (Path unit : FileTrees.children(units)) {
+      // The distribution of this test has no bin/toyctl.
+      Files.writeString(
+          unit, Files.readString(unit).replaceAll("=(\"[^\"]*|\\S*)/bin/toyctl\"?", "=/bin/true"));
+      command.add(unit.toString());
     }
     Process verify = new ProcessBuilder(command).redirectErrorStream(true).start();
     assertThat(new String(verify.getInputStream().readAllBytes(), UTF_8)).isEmpty();

@@ -56,10 +56,8 @@ class MistakenPlaceTest extends FakeBackupSource {
   void localFolders() throws Exception {
     Path existing = Files.createTempDirectory(Path.of(""), "nas:");
     try {
-      CliHarness.Result result = cli.run("backup", "create", "--dir=" + existing);
-
-      assertThat(result.exitCode()).isZero();
-      assertThat(result.err()).contains("on this host", existing.toAbsolutePath().toString());
+      assertThat(cli.succeeds("backup", "create", "--dir=" + existing).err())
+          .contains("on this host", existing.toAbsolutePath().toString());
     } finally {
       DurableFiles.deleteTree(existing);
     }

@@ -27,10 +27,7 @@ class OlderReleaseTest {
         new FakeServer(
             config.httpPort(config.node("order-2")),
             request -> request.path().equals("/status") ? status : Reply.problem(404, "no path"))) {
-      CliHarness.Result result = cli.run(command.split(" "));
-
-      assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-      assertThat(result.err())
+      assertThat(cli.run(command.split(" ")).exitedWith(ExitCode.FAILED).err())
           .contains("no node was stopped", "order-2 runs a release before 1.4.0")
           .contains("to release 1.4.0 first", "toyctl down");
     }

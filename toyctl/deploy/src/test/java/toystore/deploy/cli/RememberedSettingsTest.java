@@ -46,9 +46,7 @@ class RememberedSettingsTest {
       assertThat(cli.run(command).out())
           .contains("catalog.restock-interval is '1d' on frontend, but '2h' in the settings");
     }
-    CliHarness.Result restart = cli.run("restart", "frontend");
-    assertThat(restart.exitCode()).as(restart.err()).isZero();
-    assertThat(restart.err()).contains("only with --config");
+    assertThat(cli.succeeds("restart", "frontend").err()).contains("only with --config");
     assertThat(cli.runWithoutPauses("status", "-o", "json").json().get("warnings")).isEmpty();
     assertThat(cli.run("config", "show").out()).containsPattern("replication.engine +builtin");
   }
@@ -72,7 +70,7 @@ class RememberedSettingsTest {
   void unusableFileStartsNothing() throws IOException {
     Files.writeString(file, "cache: {size: 0}");
     assertThat(cli.run("restart", "frontend").err()).contains(file.toString(), "cache.size");
-    assertThat(cli.run("config", "validate").exitCode()).isEqualTo(ExitCode.USAGE);
+    cli.run("config", "validate").exitedWith(ExitCode.USAGE);
     assertThat(cli.runs().process("frontend")).isPresent();
     Files.delete(file);
 

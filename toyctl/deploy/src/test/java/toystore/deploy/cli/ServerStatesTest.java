@@ -12,18 +12,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Deadline;
 import toystore.db.log.files.DurableFiles;
+import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeNode;
+import toystore.toyctl.cli.FakeNodesFixture;
 import toystore.toyctl.cli.ToyctlChild;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
@@ -33,25 +31,9 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 /** The commands of the service on a server in trouble, with {@link FakeNode} processes. */
 @Tag("slow")
 @Timeout(300)
-class ServerStatesTest {
+class ServerStatesTest extends FakeNodesFixture {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Path JDK = Path.of(System.getProperty("java.home"));
-
-  @TempDir private Path directory = Path.of("");
-
-  private CliHarness cli = new CliHarness(directory, 1);
-
-  @BeforeEach
-  void chooseFreePorts() {
-    cli = CliHarness.onFreePorts(directory);
-  }
-
-  @AfterEach
-  void killNodes() throws IOException {
-    for (String node : cli.runs().nodes()) {
-      cli.runs().process(node).ifPresent(ProcessHandle::destroyForcibly);
-    }
-  }
 
   /** Runs the command in the unit of version 1.2.0, with the variable that systemd sets. */
   private ToyctlChild service(Path jdk) throws IOException {
@@ -76,7 +58,7 @@ class ServerStatesTest {
 
   private static ProcessHandle killed(ProcessHandle process) {
     assertThat(process.destroyForcibly()).isTrue();
-    await().atMost(TIMEOUT).until(() -> !ProcessLiveness.isAlive(process));
+    await().until(() -> !ProcessLiveness.isAlive(process));
     return process;
   }
 
@@ -89,7 +71,6 @@ class ServerStatesTest {
 
   private void awaitSuccessor(ProcessHandle old, ToyctlChild service) {
     await()
-        .atMost(TIMEOUT)
         .untilAsserted(
             () -> {
               assertThat(cli.runs().process("catalog").filter(now -> !now.equals(old)))
@@ -118,7 +99,7 @@ class ServerStatesTest {
     try (ToyctlChild service = service(JDK)) {
       assertThat(service.result().err()).contains("contains no store", "mounted");
     }
-    assertThat(cli.run("supervise", "--start", "--service").exitCode()).isEqualTo(ExitCode.FAILED);
+    cli.run("supervise", "--start", "--service").exitedWith(ExitCode.FAILED);
     assertThat(cli.data).isEmptyDirectory();
   }
 
@@ -161,7 +142,7 @@ class ServerStatesTest {
   @DisplayName("The service replaces a node that has hung since the last stop")
   void hungNodeIsReplaced() throws Exception {
     ProcessHandle hung = hungCatalog();
-    assertThat(cli.run("down", "--timeout=0.3").exitCode()).isEqualTo(ExitCode.TIMED_OUT);
+    cli.run("down", "--timeout=0.3").exitedWith(ExitCode.TIMED_OUT);
     try (ToyctlChild service = service(JDK)) {
       awaitSuccessor(hung, service);
     }
@@ -192,7 +173,7 @@ class ServerStatesTest {
     ServerSocket other = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
     try (other;
         ToyctlChild service = service(JDK)) {
-      await().atMost(TIMEOUT).until(() -> service.output().contains("port in use"));
+      await().until(() -> service.output().contains("port in use"));
       assertThat(status()).contains("supervisor could not start", "port in use");
     }
     try (ToyctlChild service = service(JDK)) {
@@ -224,16 +205,14 @@ class ServerStatesTest {
   /** A JDK of symbolic links, except for the files from whose paths Java derives its home. */
   private Path linkedJdk() throws IOException {
     Path jdk = directory.resolve("jdk");
-    try (Stream<Path> files = Files.walk(JDK)) {
-      for (Path file : files.toList()) {
-        Path copy = jdk.resolve(JDK.relativize(file));
-        if (Files.isDirectory(file) && !Files.isSymbolicLink(file)) {
-          Files.createDirectory(copy);
-        } else if (String.valueOf(file.getFileName()).matches("java|lib(jvm|jli)\\..*")) {
-          Files.copy(file, copy);
-        } else {
-          Files.createSymbolicLink(copy, file);
-        }
+    for (Path file : FileTrees.paths(JDK)) {
+      Path copy = jdk.resolve(JDK.relativize(file));
+      if (Files.isDirectory(file) && !Files.isSymbolicLink(file)) {
+        Files.createDirectory(copy);
+      } else if (String.valueOf(file.getFileName()).matches("java|lib(jvm|jli)\\..*")) {
+        Files.copy(file, copy);
+      } else {
+        Files.createSymbolicLink(copy, file);
       }
     }
     return jdk;

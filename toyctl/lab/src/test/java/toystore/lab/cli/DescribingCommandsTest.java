@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.support.programs.Programs;
 import toystore.toyctl.cli.CliHarness;
 
 /** The commands that describe all others. */
@@ -26,9 +25,7 @@ class DescribingCommandsTest {
     assertThat(script).contains("order-3", "status", "since", "yaml");
     if (!shell.equals("fish")) {
       Path file = Files.writeString(directory.resolve("completion"), script);
-      Process check = new ProcessBuilder("bash", "-n", file.toString()).start();
-      assertThat(check.waitFor(Duration.ofSeconds(30).toMillis(), TimeUnit.MILLISECONDS)).isTrue();
-      assertThat(check.exitValue()).isZero();
+      Programs.run("bash", "-n", file.toString());
     }
   }
 

@@ -30,8 +30,7 @@ class EmptyOutputTest {
   }
 
   private static String out(CliHarness cli, String command) {
-    CliHarness.Result result = cli.run(command.split(" ", -1));
-    assertThat(result.exitCode()).as(result.err()).isZero();
+    CliHarness.Result result = cli.succeeds(command.split(" ", -1));
     return result.out();
   }
 

@@ -48,9 +48,9 @@ class FaultCommandsTest {
           check --duration 1           | 30s
           """)
   void invalidOptionIsAUsageError(String command, String words) {
-    CliHarness.Result result = CliHarness.plain(command.strip().split(" +"));
+    CliHarness.Result result =
+        CliHarness.plain(command.strip().split(" +")).exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains(words).contains("try:");
     assertThat(result.out()).isEmpty();
   }

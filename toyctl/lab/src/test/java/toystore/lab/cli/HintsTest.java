@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.ToyctlMain;
 import toystore.toyctl.cli.context.CommandContext;
@@ -186,11 +187,12 @@ class HintsTest {
             "../deploy/src/main",
             "../../services",
             "../../db")) {
-      try (Stream<Path> files = Files.walk(Path.of(module))) {
-        for (Path file : files.filter(f -> f.toString().matches(".*/main/.*\\.java")).toList()) {
-          if (Files.readString(file).contains("toyctl")) {
-            sources.add(file);
-          }
+      for (Path file :
+          FileTrees.paths(Path.of(module)).stream()
+              .filter(f -> f.toString().matches(".*/main/.*\\.java"))
+              .toList()) {
+        if (Files.readString(file).contains("toyctl")) {
+          sources.add(file);
         }
       }
     }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +33,6 @@ import toystore.toyctl.cluster.process.TestDistribution;
  */
 @Tag("slow")
 class InterruptedCommandTest {
-  private static final Duration DEADLINE = Duration.ofMinutes(1);
 
   /** The exit code of a process that the signal TERM has ended. */
   private static final int INTERRUPTED = 143;
@@ -86,12 +84,11 @@ class InterruptedCommandTest {
   })
   void interruptedMeasurementPrintsItsResults(String line, String count) throws Exception {
     ToyctlChild command = start(openStore(), line + " -o json");
-    await().atMost(DEADLINE).until(() -> store.purchaseRequests() > 20);
+    await().until(() -> store.purchaseRequests() > 20);
 
     command.interrupt();
 
-    CliHarness.Result result = command.result();
-    assertThat(result.exitCode()).isEqualTo(INTERRUPTED);
+    CliHarness.Result result = command.result().exitedWith(INTERRUPTED);
     assertThat(result.json().at(count).asLong()).isPositive();
   }
 
@@ -100,14 +97,12 @@ class InterruptedCommandTest {
   void interruptedBenchRemovesItsStore() throws Exception {
     CliHarness unused = CliHarness.onFreePorts(directory);
     ToyctlChild command = start(unused, "bench --duration 1h --warm-up 0s");
-    await().atMost(DEADLINE).until(() -> command.output().contains("measuring for"));
+    await().until(() -> command.output().contains("measuring for"));
     List<ProcessHandle> nodes = jvmsOf(command);
 
     command.interrupt();
 
-    CliHarness.Result result = command.result();
-    assertThat(result.exitCode()).isEqualTo(INTERRUPTED);
-    assertThat(result.out()).contains("purchase");
+    assertThat(command.result().exitedWith(INTERRUPTED).out()).contains("purchase");
     assertThat(nodes).hasSize(5).noneMatch(ProcessLiveness::isAlive);
   }
 
@@ -117,13 +112,11 @@ class InterruptedCommandTest {
   void interruptedPurchaseCanBeRepeated() throws Exception {
     store.undecided = Integer.MAX_VALUE;
     ToyctlChild command = start(openStore(), "buy Tux 1 --timeout 3600");
-    await().atMost(DEADLINE).until(() -> store.purchaseRequests() > 0);
+    await().until(() -> store.purchaseRequests() > 0);
 
     command.interrupt();
 
-    CliHarness.Result result = command.result();
-    assertThat(result.exitCode()).isEqualTo(INTERRUPTED);
-    assertThat(result.err())
+    assertThat(command.result().exitedWith(INTERRUPTED).err())
         .contains("the purchase may still happen")
         .contains("toyctl buy Tux 1 --key " + store.keys.getFirst());
   }
@@ -140,14 +133,13 @@ class InterruptedCommandTest {
             directory.resolve("mine.yaml"),
             "jvm:\n  catalog: -Dfake.starting=true\n  frontend: -Dfake.starting=true\n");
     ToyctlChild command = start(started, line + " -o json --config " + config);
-    await().atMost(DEADLINE).until(() -> started.runs().process("catalog").isPresent());
+    await().until(() -> started.runs().process("catalog").isPresent());
     int expected = line.equals("up") ? 5 : 2;
-    await().atMost(DEADLINE).until(() -> started.runs().nodes().size() == expected);
+    await().until(() -> started.runs().nodes().size() == expected);
 
     command.interrupt();
 
-    CliHarness.Result result = command.result();
-    assertThat(result.exitCode()).isEqualTo(INTERRUPTED);
+    CliHarness.Result result = command.result().exitedWith(INTERRUPTED);
     JsonNode error = Json.mapper().readTree(result.err()).get("error");
     assertThat(error.get("message").asText())
         .contains("continue to run")
@@ -167,7 +159,6 @@ class InterruptedCommandTest {
     started.succeeds(start);
     ToyctlChild command = start(started, "restart order-3 catalog --timeout 3600 -o json");
     await()
-        .atMost(DEADLINE)
         .until(
             () ->
                 started.runs().read("order-3").orElseThrow().desired()
@@ -175,8 +166,7 @@ class InterruptedCommandTest {
 
     command.interrupt();
 
-    CliHarness.Result result = command.result();
-    assertThat(result.exitCode()).isEqualTo(INTERRUPTED);
+    CliHarness.Result result = command.result().exitedWith(INTERRUPTED);
     JsonNode error = Json.mapper().readTree(result.err()).get("error");
     assertThat(error.get("message").asText())
         .endsWith("these nodes continue to run: catalog; these nodes are stopped: order-3");
@@ -194,7 +184,7 @@ class InterruptedCommandTest {
     words.addAll(0, List.of("env", "TOYSTORE_CATALOG_REPLICAS=3"));
     ToyctlChild training = ToyctlChild.start(directory, words);
     child = training;
-    await().atMost(DEADLINE).until(() -> jvmsOf(training).size() == 4);
+    await().until(() -> jvmsOf(training).size() == 4);
     List<ProcessHandle> nodes = jvmsOf(training);
     try {
       Path environment = Path.of("/proc", Long.toString(nodes.getFirst().pid()), "environ");

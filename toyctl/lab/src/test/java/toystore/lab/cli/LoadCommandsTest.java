@@ -63,9 +63,9 @@ class LoadCommandsTest extends FakeStoreFixture {
     store.stock.remove("Käpt'n Blau/Bär");
 
     CliHarness.Result load =
-        cli.run("load", "--requests", "200", "--buy-probability", "1", "--seed", "1", "-o", "json");
+        cli.succeeds(
+            "load", "--requests", "200", "--buy-probability", "1", "--seed", "1", "-o", "json");
 
-    assertThat(load.exitCode()).isZero();
     assertThat(load.json().get("queries").asLong()).isEqualTo(200);
     assertThat(load.json().get("orders").asLong()).isEqualTo(200);
     assertThat(load.json().get("verified").asLong()).isEqualTo(200);
@@ -102,9 +102,8 @@ class LoadCommandsTest extends FakeStoreFixture {
     store.stock.replaceAll((_, _) -> 3L);
 
     CliHarness.Result load =
-        cli.run("load", "--requests", "100", "--buy-probability", "1", "-o", "json");
+        cli.succeeds("load", "--requests", "100", "--buy-probability", "1", "-o", "json");
 
-    assertThat(load.exitCode()).isZero();
     assertThat(load.json().get("orders").asLong()).isEqualTo(store.orders.size());
     assertThat(store.stock.values()).allMatch(left -> left >= 0);
   }
@@ -116,9 +115,9 @@ class LoadCommandsTest extends FakeStoreFixture {
     store.showsWrongQuantity = true;
 
     CliHarness.Result load =
-        cli.run("load", "--requests", "10", "--buy-probability", "1", "-o", "json");
+        cli.run("load", "--requests", "10", "--buy-probability", "1", "-o", "json")
+            .exitedWith(ExitCode.FAILED);
 
-    assertThat(load.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(load.json().get("mismatches").asLong()).isEqualTo(store.orders.size()).isPositive();
     assertThat(load.json().get("verified").asLong()).isZero();
     assertThat(load.err()).contains("acknowledged").contains("\"hint\":\"toyctl verify");
@@ -130,15 +129,13 @@ class LoadCommandsTest extends FakeStoreFixture {
     store.stock.replaceAll((_, _) -> 1_000L);
     store.undecided = 1;
     CliHarness.Result retried =
-        cli.run("load", "--requests", "5", "--buy-probability", "1", "-o", "json");
-    assertThat(retried.exitCode()).isZero();
+        cli.succeeds("load", "--requests", "5", "--buy-probability", "1", "-o", "json");
     assertThat(retried.json().get("retries").asLong()).isEqualTo(1);
 
     store.undecided = Integer.MAX_VALUE;
     CliHarness.Result failed =
-        cli.run(
-            "load", "--requests", "1", "--buy-probability", "1", "--timeout", "3", "-o", "json");
-    assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
+        cli.run("load", "--requests", "1", "--buy-probability", "1", "--timeout", "3", "-o", "json")
+            .exitedWith(ExitCode.FAILED);
     assertThat(failed.json().get("errors").asLong()).isEqualTo(1);
   }
 
@@ -156,9 +153,8 @@ class LoadCommandsTest extends FakeStoreFixture {
   @DisplayName("bench reports the number of answers and their latencies")
   void benchReportsThroughputAndLatency() throws IOException {
     serveSlowly();
-    CliHarness.Result bench = bench("--what", "read", "--clients", "2");
+    CliHarness.Result bench = bench("--what", "read", "--clients", "2").succeeded();
 
-    assertThat(bench.exitCode()).isZero();
     assertThat(bench.json().at("/answers/200").asLong()).isPositive();
     assertThat(bench.json().at("/latency_ms/count").asLong())
         .isEqualTo(bench.json().at("/answers/200").asLong());
@@ -182,9 +178,9 @@ class LoadCommandsTest extends FakeStoreFixture {
           return store.handle(request);
         });
 
-    CliHarness.Result bench = bench("--what", "read", "--clients", "1", "--rate", "100");
+    CliHarness.Result bench =
+        bench("--what", "read", "--clients", "1", "--rate", "100").succeeded();
 
-    assertThat(bench.exitCode()).isZero();
     assertThat(bench.json().at("/latency_ms/mean").asDouble())
         .isGreaterThan(2 * bench.json().at("/service_ms/mean").asDouble());
     assertThat(bench.json().at("/service_ms/count").asLong())
@@ -200,9 +196,8 @@ class LoadCommandsTest extends FakeStoreFixture {
                 ? store.handle(request)
                 : Reply.problem(500, "internal error"));
 
-    CliHarness.Result bench = bench("--clients", "1", "--rate", "20");
+    CliHarness.Result bench = bench("--clients", "1", "--rate", "20").exitedWith(ExitCode.FAILED);
 
-    assertThat(bench.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(bench.json().at("/answers/500").asLong()).isPositive();
     assertThat(bench.err()).contains("requests failed").contains("500");
   }

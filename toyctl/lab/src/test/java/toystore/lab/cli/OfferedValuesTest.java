@@ -107,9 +107,10 @@ class OfferedValuesTest {
         .contains("With --customer or --reference, also confirmed, released or expired");
 
     CliHarness.Result refused =
-        CliHarness.onFreePorts(directory).run("checkout", "list", "--state", "confirmed");
+        CliHarness.onFreePorts(directory)
+            .run("checkout", "list", "--state", "confirmed")
+            .exitedWith(ExitCode.USAGE);
 
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(refused.err()).contains("needs --customer or --reference", " feed");
   }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.backup.BackupFiles;
+import toystore.tests.support.programs.Programs;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeNode;
 import toystore.toyctl.cluster.ExitCode;
@@ -69,8 +70,7 @@ class OwnStoreTest {
 
   private CliHarness copy() throws Exception {
     Path data = Files.createTempDirectory(directory, "copy").resolve("data");
-    ProcessBuilder cp = new ProcessBuilder("cp", "-a", original.data.toString(), data.toString());
-    assertThat(cp.start().waitFor()).isZero();
+    Programs.run("cp", "-a", original.data.toString(), data.toString());
     return new CliHarness(data, original.portBase);
   }
 
@@ -89,10 +89,9 @@ class OwnStoreTest {
   void copyIsShownAsStopped() throws Exception {
     CliHarness copy = copy();
 
-    CliHarness.Result status = copy.run("status");
-
-    assertThat(status.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
-    assertThat(status.out()).contains("the store in " + original.data).doesNotContain("supervised");
+    assertThat(copy.run("status").exitedWith(ExitCode.NOT_RUNNING).out())
+        .contains("the store in " + original.data)
+        .doesNotContain("supervised");
     assertThat(copy.run("top", "-o", "json").json().findValuesAsText("state"))
         .containsOnly("stopped");
   }

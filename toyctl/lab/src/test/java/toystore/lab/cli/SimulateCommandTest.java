@@ -10,7 +10,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.toyctl.cli.CliHarness;
-import toystore.toyctl.cluster.ExitCode;
 
 class SimulateCommandTest {
   @TempDir private Path directory;
@@ -18,8 +17,7 @@ class SimulateCommandTest {
   private String page(String seed) throws IOException {
     Path file = directory.resolve("page.html");
     CliHarness.Result result =
-        CliHarness.plain("simulate", "--seed", seed, "--report", file.toString());
-    assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.OK);
+        CliHarness.plain("simulate", "--seed", seed, "--report", file.toString()).succeeded();
     assertThat(result.out()).contains("seed " + seed).contains(file.toString());
     return Files.readString(file, UTF_8);
   }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +30,6 @@ import toystore.toyctl.cluster.datadir.ClusterFile;
 /** Runs commands on a terminal, which the program {@code script} of util-linux provides. */
 @Tag("slow")
 class TerminalTest {
-  private static final Duration DEADLINE = Duration.ofMinutes(1);
 
   @TempDir private Path directory = Path.of("");
 
@@ -80,9 +78,8 @@ class TerminalTest {
     Files.createDirectories(cli.data);
     ClusterFile.claim(cli.data, cli.config());
 
-    CliHarness.Result result = start(cli, typed + "\n", line, "").result();
+    CliHarness.Result result = start(cli, typed + "\n", line, "").result().exitedWith(exitCode);
 
-    assertThat(result.exitCode()).isEqualTo(exitCode);
     assertThat(result.out().contains("Delete all data of the store in " + cli.data + "?"))
         .isEqualTo(asked);
     assertThat(Files.exists(RecordedSettings.file(cli.data))).isEqualTo(kept);
@@ -95,9 +92,9 @@ class TerminalTest {
     Files.createDirectories(cli.data);
     ClusterFile.claim(cli.data, cli.config());
 
-    CliHarness.Result result = start(cli, "", "down --wipe", " >/dev/null").result();
+    CliHarness.Result result =
+        start(cli, "", "down --wipe", " >/dev/null").result().exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.out()).contains("Delete all data").contains("toyctl down --wipe --yes");
     assertThat(RecordedSettings.file(cli.data)).exists();
     assertThat(start(cli, "", "down --wipe --yes", " >/dev/null").result().exitCode()).isZero();
@@ -128,7 +125,6 @@ class TerminalTest {
                 "load --duration 1h",
                 "")) {
       await()
-          .atMost(DEADLINE)
           .untilAsserted(
               () ->
                   assertThat(load.output())

@@ -110,18 +110,19 @@ class ToyctlMainTest {
   @DisplayName("A key that an HTTP header cannot contain is a usage error")
   void keyThatIsNoHeaderValueIsAUsageError() {
     CliHarness.Result result =
-        CliHarness.onFreePorts(directory).run("buy", "Tux", "1", "--key", "a\nb");
+        CliHarness.onFreePorts(directory)
+            .run("buy", "Tux", "1", "--key", "a\nb")
+            .exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("printable ASCII");
   }
 
   @Test
   @DisplayName("For an unknown node, the error message lists the valid nodes")
   void unknownNodeIsAUsageError() {
-    CliHarness.Result result = CliHarness.onFreePorts(directory).run("stop", "order-9");
+    CliHarness.Result result =
+        CliHarness.onFreePorts(directory).run("stop", "order-9").exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("order-9").contains("order-1");
   }
 
@@ -131,9 +132,10 @@ class ToyctlMainTest {
     Path config = Files.writeString(directory.resolve("mine.yaml"), "cache:\n  sise: 8\n");
 
     CliHarness.Result result =
-        CliHarness.onFreePorts(directory).run("up", "--config", config.toString());
+        CliHarness.onFreePorts(directory)
+            .run("up", "--config", config.toString())
+            .exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("cache.sise");
     assertThat(directory.resolve("data")).doesNotExist();
   }
@@ -153,18 +155,14 @@ class ToyctlMainTest {
         "status"
       })
   void commandWithoutStoreHasExitCode3(String line) {
-    CliHarness.Result result = CliHarness.onFreePorts(directory).run(line.split(" ", -1));
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
+    CliHarness.onFreePorts(directory).run(line.split(" ", -1)).exitedWith(ExitCode.NOT_RUNNING);
   }
 
   @Test
   @DisplayName("down succeeds if nothing is running")
   void downWithoutStoreSucceeds() {
-    CliHarness.Result result = CliHarness.onFreePorts(directory).run("down");
-
-    assertThat(result.exitCode()).isZero();
-    assertThat(result.out()).contains("nothing was running");
+    assertThat(CliHarness.onFreePorts(directory).run("down").succeeded().out())
+        .contains("nothing was running");
   }
 
   @Test

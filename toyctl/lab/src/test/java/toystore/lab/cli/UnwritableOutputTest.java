@@ -78,10 +78,7 @@ class UnwritableOutputTest {
           Files.exists(Path.of("/dev/full")), "this system has no /dev/full");
     }
 
-    CliHarness.Result result = shell(command, redirection);
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(result.err())
+    assertThat(shell(command, redirection).exitedWith(ExitCode.FAILED).err())
         .contains("standard output: cannot be written")
         .contains(reason)
         .doesNotContain("Exception");

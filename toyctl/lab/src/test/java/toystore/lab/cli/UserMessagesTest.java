@@ -114,9 +114,8 @@ class UserMessagesTest {
   @DisplayName("A wrong value of any argument is a usage error in plain words")
   @MethodSource("wrongValues")
   void wrongValueIsExplainedInPlainWords(List<String> line) {
-    CliHarness.Result result = runShared(line);
+    CliHarness.Result result = runShared(line).exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("1x").contains("\n  try: toyctl ");
     assertThat(result.err()).doesNotContainPattern(JAVA_WORDS);
   }
@@ -144,9 +143,8 @@ class UserMessagesTest {
           order                    | a command is missing: get, list                          | toyctl order --help
           """)
   void mistakeIsExplained(String line, String message, String hint) {
-    CliHarness.Result result = CliHarness.plain(line.split(" ", -1));
+    CliHarness.Result result = CliHarness.plain(line.split(" ", -1)).exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains(message).endsWith("\n  try: " + hint + "\n");
     assertThat(result.out()).isEmpty();
   }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,10 +11,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.tests.support.programs.Programs;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
 class BusyNeighboursFaultTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** The shells and their loops. */
   private final List<ProcessHandle> started = new ArrayList<>();
@@ -44,12 +42,11 @@ class BusyNeighboursFaultTest {
   }
 
   private void awaitLoops(ProcessHandle owner, int count) {
-    started.addAll(
-        await().atMost(TIMEOUT).until(() -> neighboursOf(owner), all -> all.size() == 2 * count));
+    started.addAll(await().until(() -> neighboursOf(owner), all -> all.size() == 2 * count));
   }
 
   private void awaitEnd() {
-    await().atMost(TIMEOUT).until(() -> started.stream().noneMatch(ProcessLiveness::isAlive));
+    await().until(() -> started.stream().noneMatch(ProcessLiveness::isAlive));
   }
 
   @Test
@@ -85,14 +82,7 @@ class BusyNeighboursFaultTest {
   @Test
   @DisplayName("A loop ends if the process that injected the fault is killed")
   void loopEndsWithItsOwner() throws IOException {
-    Process owner =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Owner.class.getName())
-            .start();
+    Process owner = new ProcessBuilder(Programs.java(Owner.class)).start();
     try {
       awaitLoops(owner.toHandle(), 1);
     } finally {

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,16 +30,12 @@ class BenchRunTest {
   private static final byte[] OK =
       "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(ISO_8859_1);
 
+  @AutoClose
   private final ServerSocket server =
       new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
 
   BenchRunTest() throws IOException {
     server.setSoTimeout(LIMIT_MS);
-  }
-
-  @AfterEach
-  void closeServer() throws IOException {
-    server.close();
   }
 
   private Future<BenchReport> start(

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeNodesFixture;
 import toystore.toyctl.cluster.ExitCode;
 
@@ -19,10 +18,9 @@ class FirstProductsTest extends FakeNodesFixture {
     Path catalog = directory.resolve("toys.csv");
     Files.writeString(catalog, "name,price,quantity\nTux,15.99,100\nTux,1.00,5\n");
 
-    CliHarness.Result up = cli.run("up", "--catalog", catalog.toString());
-
-    assertThat(up.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(up.err()).contains(catalog + ":3: ").contains("Tux");
+    assertThat(cli.run("up", "--catalog", catalog.toString()).exitedWith(ExitCode.USAGE).err())
+        .contains(catalog + ":3: ")
+        .contains("Tux");
     assertThat(cli.data).doesNotExist();
   }
 }

@@ -81,10 +81,9 @@ class ProductCommandsTest extends FakeStoreFixture {
           buy,Käptn Blau/Bär,1      | Käpt'n Blau/Bär   | toyctl buy 'Käpt'\\''n Blau/Bär' 1
           """)
   void mistypedProductIsSuggested(String command, String product, String hint) {
-    CliHarness.Result result = cli.run(command.split(",", -1));
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(result.err()).contains("did you mean " + product + "?").contains("try: " + hint);
+    assertThat(cli.run(command.split(",", -1)).exitedWith(ExitCode.FAILED).err())
+        .contains("did you mean " + product + "?")
+        .contains("try: " + hint);
   }
 
   @Test
@@ -162,9 +161,9 @@ class ProductCommandsTest extends FakeStoreFixture {
   @Test
   @DisplayName("An import that fails in the middle says how many changes are made")
   void failedImportSaysWhatIsDone() throws IOException {
-    CliHarness.Result result = importOf300Products(Reply.problem(409, "the catalog is full"));
+    CliHarness.Result result =
+        importOf300Products(Reply.problem(409, "the catalog is full")).exitedWith(ExitCode.FAILED);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(result.err())
         .contains(
             "import: the catalog is full; 200 of 300 changes are made; a repeated import makes"
@@ -175,9 +174,9 @@ class ProductCommandsTest extends FakeStoreFixture {
   @DisplayName("An import without an answer says which changes may be made")
   void undecidedImportSaysWhatMayBeDone() throws IOException {
     CliHarness.Result result =
-        importOf300Products(Reply.problem(503, "not decided yet"), "--timeout", "4");
+        importOf300Products(Reply.problem(503, "not decided yet"), "--timeout", "4")
+            .exitedWith(ExitCode.TIMED_OUT);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(result.err())
         .contains("200 of 300 changes are made, the next 100 may be made; a repeated import");
   }
@@ -190,10 +189,8 @@ class ProductCommandsTest extends FakeStoreFixture {
         Files.writeString(
             directory.resolve("toys.csv"), "name,price,quantity\nOwl,1.5,3\ntux,1.5,3\n");
 
-    CliHarness.Result result = cli.run("product", "import", file.toString());
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(result.err()).contains("'Tux'", "'tux'", "nothing was changed");
+    assertThat(cli.run("product", "import", file.toString()).exitedWith(ExitCode.USAGE).err())
+        .contains("'Tux'", "'tux'", "nothing was changed");
   }
 
   @ParameterizedTest
@@ -226,10 +223,7 @@ class ProductCommandsTest extends FakeStoreFixture {
   void malformedAnswerIsAFailure() throws IOException {
     serve(_ -> Reply.ok(List.of("something", "else")));
 
-    CliHarness.Result result = cli.run("product", "list");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(result.err())
+    assertThat(cli.run("product", "list").exitedWith(ExitCode.FAILED).err())
         .startsWith("toyctl: products: the answer does not conform to the API of the store");
   }
 

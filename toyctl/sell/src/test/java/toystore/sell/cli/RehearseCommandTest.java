@@ -53,9 +53,8 @@ class RehearseCommandTest {
   @Test
   @DisplayName("The command starts a rehearsal, and waits for its end")
   void waitsForTheEnd() throws IOException {
-    CliHarness.Result result = run(RUNNING, FINISHED, "rehearse", "--duration", "30s");
-    assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.out()).endsWith("frontend has rehearsed a sale: 500 requests in 30 s\n");
+    assertThat(run(RUNNING, FINISHED, "rehearse", "--duration", "30s").succeeded().out())
+        .endsWith("frontend has rehearsed a sale: 500 requests in 30 s\n");
     assertThat(posts).containsExactly("/rehearsal?seconds=30");
   }
 
@@ -63,8 +62,8 @@ class RehearseCommandTest {
   @DisplayName("A rehearsal that was given up is a failure with its reason, but not after --stop")
   void givenUp() throws IOException {
     Reply end = Reply.ok(RehearsalState.of("frontend", Phase.GIVEN_UP, "the machine is slow"));
-    CliHarness.Result result = run(RUNNING, end, "rehearse", "-o", "json");
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    CliHarness.Result result =
+        run(RUNNING, end, "rehearse", "-o", "json").exitedWith(ExitCode.FAILED);
     assertThat(result.err()).contains("given up its rehearsal, because the machine is slow");
     assertThat(result.json().get(0).get("phase").asText()).isEqualTo("given-up");
 
@@ -75,9 +74,8 @@ class RehearseCommandTest {
   @Test
   @DisplayName("A stopped front end is named, and so is one that never ends")
   void frontEndCannot() throws IOException {
-    CliHarness.Result stopped = cli.run("rehearse");
-    assertThat(stopped.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
-    assertThat(stopped.err()).contains("frontend does not answer");
+    assertThat(cli.run("rehearse").exitedWith(ExitCode.NOT_RUNNING).err())
+        .contains("frontend does not answer");
     assertThat(run(RUNNING, RUNNING, "rehearse").exitCode()).isEqualTo(ExitCode.TIMED_OUT);
   }
 
@@ -91,8 +89,8 @@ class RehearseCommandTest {
   })
   @DisplayName("Invalid arguments start nothing")
   void invalidArguments(String words, String message) throws IOException {
-    CliHarness.Result result = run(RUNNING, FINISHED, ("rehearse " + words).split(" "));
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+    CliHarness.Result result =
+        run(RUNNING, FINISHED, ("rehearse " + words).split(" ")).exitedWith(ExitCode.USAGE);
     assertThat(result.err()).contains(message);
     assertThat(posts).isEmpty();
   }

@@ -2,7 +2,6 @@ package toystore.db.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -42,40 +41,15 @@ import toystore.db.raft.log.InMemoryEntryLog;
  *       pause.
  * </ul>
  */
-class RaftDecisionTest {
+class RaftDecisionTest extends RaftFixture {
   private static final long NOW = 1_000;
-  private static final long TIMEOUT = 150;
-  private static final Member LOW = new Member("member-1", 1, "nowhere", 1);
-  private static final Member SELF = new Member("member-2", 2, "nowhere", 2);
-  private static final Member HIGH = new Member("member-3", 3, "nowhere", 3);
-  private static final LogPosition LONGER_LOG = new LogPosition(3, 900);
-
-  private final InMemoryEntryLog log = new InMemoryEntryLog();
-  private final List<PersistentState> stored = new ArrayList<>();
-  private Raft raft = start();
-
-  private Raft start() {
-    return new Raft(
-        SELF,
-        List.of(LOW, SELF, HIGH),
-        log,
-        new PersistentState(3, null),
-        stored::add,
-        new ElectionTimeout(100, () -> TIMEOUT),
-        -1,
-        TIMEOUT);
-  }
 
   /** The log has an entry of term 1 and one of term 3. */
   @BeforeEach
   void fillLog() {
     log.append(List.of(entry(1, 0), entry(3, 1)));
     log.sync();
-    raft = start();
-  }
-
-  private static LogEntry entry(long term, long index) {
-    return LogEntry.of(term, index, new byte[] {1});
+    raft = start(-1);
   }
 
   private void lead() {

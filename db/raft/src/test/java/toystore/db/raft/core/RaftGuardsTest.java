@@ -3,57 +3,26 @@ package toystore.db.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
-import toystore.db.raft.log.InMemoryEntryLog;
 
 /**
  * Gives a member the late and outdated calls against which {@link Raft} has guards. Simulations
  * rarely produce them.
  */
-class RaftGuardsTest {
+class RaftGuardsTest extends RaftFixture {
   private static final long NOW = 1_000;
-  private static final long TIMEOUT = 150;
-  private static final Member LOW = new Member("member-1", 1, "nowhere", 1);
-  private static final Member SELF = new Member("member-2", 2, "nowhere", 2);
-  private static final Member HIGH = new Member("member-3", 3, "nowhere", 3);
   private static final LogPosition SHORTER_LOG = new LogPosition(1, 1);
-  private static final LogPosition LONGER_LOG = new LogPosition(3, 900);
 
-  private final InMemoryEntryLog log = durableLog();
-  private final List<PersistentState> stored = new ArrayList<>();
-  private Raft raft = start(-1);
-
-  private static InMemoryEntryLog durableLog() {
-    InMemoryEntryLog log = new InMemoryEntryLog();
+  @BeforeEach
+  void fillLog() {
     log.append(List.of(entry(1, 0), entry(1, 1), entry(2, 2), entry(2, 3), entry(3, 4)));
     log.sync();
-    return log;
-  }
-
-  private Raft start(long committed) {
-    return new Raft(
-        SELF,
-        List.of(LOW, SELF, HIGH),
-        log,
-        new PersistentState(3, null),
-        stored::add,
-        new ElectionTimeout(100, () -> TIMEOUT),
-        committed,
-        TIMEOUT);
-  }
-
-  private static LogEntry entry(long term, long index) {
-    return LogEntry.of(term, index, new byte[] {1});
-  }
-
-  private static AppendEntries append(
-      long term, LogPosition prevLog, long leaderCommit, LogEntry... entries) {
-    return new AppendEntries(HIGH.name(), term, prevLog, leaderCommit, List.of(entries));
+    raft = start(-1);
   }
 
   private AppendEntriesResponse receive(AppendEntries request, long syncedIndex) {

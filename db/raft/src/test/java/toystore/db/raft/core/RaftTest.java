@@ -3,7 +3,6 @@ package toystore.db.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -13,43 +12,12 @@ import toystore.db.log.Member;
 import toystore.db.raft.log.InMemoryEntryLog;
 
 /** Tests single decisions of a member. {@code RaftProtocolTest} tests whole groups. */
-class RaftTest {
-  private static final long MIN_TIMEOUT = 100;
-  private static final long TIMEOUT = 150;
-  private static final Member LOW = new Member("member-1", 1, "nowhere", 1);
-  private static final Member MIDDLE = new Member("member-2", 2, "nowhere", 2);
-  private static final Member HIGH = new Member("member-3", 3, "nowhere", 3);
-  private static final LogPosition LONGER_LOG = new LogPosition(3, 900);
-
-  private final InMemoryEntryLog log = new InMemoryEntryLog();
-  private final List<PersistentState> votes = new ArrayList<>();
-  private Raft raft = member(MIDDLE);
-
-  private Raft member(Member self) {
-    return new Raft(
-        self,
-        List.of(LOW, MIDDLE, HIGH),
-        log,
-        new PersistentState(3, null),
-        votes::add,
-        new ElectionTimeout(MIN_TIMEOUT, () -> TIMEOUT),
-        -1,
-        TIMEOUT);
-  }
+class RaftTest extends RaftFixture {
 
   @BeforeEach
   void fillLog() {
     log.append(List.of(entry(1, 0), entry(1, 1), entry(2, 2), entry(2, 3), entry(3, 4)));
-    raft = member(MIDDLE);
-  }
-
-  private static LogEntry entry(long term, long index) {
-    return LogEntry.of(term, index, new byte[] {1});
-  }
-
-  private static AppendEntries append(
-      long term, LogPosition prevLog, long leaderCommit, LogEntry... entries) {
-    return new AppendEntries(HIGH.name(), term, prevLog, leaderCommit, List.of(entries));
+    raft = start(-1);
   }
 
   private AppendEntriesResponse appendAndSync(AppendEntries append, long now) {
@@ -70,13 +38,13 @@ class RaftTest {
   void voteIsDurableAndGivenOncePerTerm() {
     RequestVote first = new RequestVote(LOW.name(), 7, LONGER_LOG, false);
     assertThat(raft.handleRequestVote(first, 0).voteGranted()).isTrue();
-    assertThat(votes).containsExactly(new PersistentState(7, LOW.name()));
+    assertThat(stored).containsExactly(new PersistentState(7, LOW.name()));
     assertThat(raft.handleRequestVote(first, 0).voteGranted()).as("again").isTrue();
     assertThat(
             raft.handleRequestVote(new RequestVote(HIGH.name(), 7, LONGER_LOG, false), 0)
                 .voteGranted())
         .isFalse();
-    assertThat(votes).hasSize(1);
+    assertThat(stored).hasSize(1);
   }
 
   @Test
@@ -103,7 +71,7 @@ class RaftTest {
     RequestVote preVote = new RequestVote(LOW.name(), 4, LONGER_LOG, true);
     assertThat(raft.handleRequestVote(preVote, 1_000 + MIN_TIMEOUT - 1).voteGranted()).isFalse();
     assertThat(raft.handleRequestVote(preVote, 1_000 + MIN_TIMEOUT).voteGranted()).isTrue();
-    assertThat(votes).isEmpty();
+    assertThat(stored).isEmpty();
   }
 
   @Test
@@ -119,7 +87,7 @@ class RaftTest {
         .as("after the member's own election failed")
         .isTrue();
     RequestVote higher = new RequestVote(HIGH.name(), 4, log.lastPosition(), true);
-    assertThat(member(MIDDLE).handleRequestVote(higher, 30).voteGranted()).isTrue();
+    assertThat(start(-1).handleRequestVote(higher, 30).voteGranted()).isTrue();
   }
 
   // Published bug that this test would find:
@@ -185,10 +153,10 @@ class RaftTest {
     Raft leader =
         new Raft(
             HIGH,
-            List.of(LOW, MIDDLE, HIGH),
+            List.of(LOW, SELF, HIGH),
             leaderLog,
             new PersistentState(3, HIGH.name()),
-            votes::add,
+            stored::add,
             new ElectionTimeout(MIN_TIMEOUT, () -> TIMEOUT),
             4,
             0);
@@ -257,13 +225,13 @@ class RaftTest {
     assertThat(raft.commitIndex()).isEqualTo(-1);
     assertThat(raft.electionDeadline()).isEqualTo(TIMEOUT);
     assertThat(log.lastIndex()).isEqualTo(4);
-    assertThat(votes).isEmpty();
+    assertThat(stored).isEmpty();
   }
 
   @Test
   @DisplayName("Messages of senders that are not other members have no effect")
   void unknownSenderHasNoEffect() {
-    for (String sender : List.of("stranger", MIDDLE.name(), "")) {
+    for (String sender : List.of("stranger", SELF.name(), "")) {
       AppendEntries append =
           new AppendEntries(sender, 9, log.lastPosition(), 4, List.of(entry(9, 5)));
       assertThat(appendAndSync(append, 0).success()).isFalse();
@@ -354,6 +322,6 @@ class RaftTest {
     long later = raft.term() + 3;
     raft.stateInstalled(new LogPosition(later, 9), 0);
     assertThat(raft.term()).isEqualTo(later);
-    assertThat(votes).containsExactly(new PersistentState(later, null));
+    assertThat(stored).containsExactly(new PersistentState(later, null));
   }
 }

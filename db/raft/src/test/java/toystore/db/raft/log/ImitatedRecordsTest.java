@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import toystore.db.log.LogPosition;
 import toystore.db.raft.core.LogEntry;
 import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.random.Seeds;
 
 /**
  * Stores commands that contain records of a segment with right checksums, as a buyer's text can.
@@ -30,8 +31,7 @@ class ImitatedRecordsTest {
   private SimulatedDisk disk = new SimulatedDisk();
 
   ImitatedRecordsTest() {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     random = new Random(seed);
   }
 

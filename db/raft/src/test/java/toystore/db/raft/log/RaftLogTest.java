@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,6 +26,7 @@ import toystore.db.log.Member;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
 import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.random.Seeds;
 
 /** Tests the log of one member with real files, and on a simulated disk that fails. */
 @Timeout(60)
@@ -33,16 +34,11 @@ class RaftLogTest {
   private static final int SEGMENT_BYTES = 4_096;
 
   @TempDir private Path directory = Path.of("");
-  private RaftLog log;
+  @AutoClose private RaftLog log;
 
   @BeforeEach
   void open() throws IOException {
     log = open(LogPosition.NONE);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    log.close();
   }
 
   private void reopen(LogPosition durable) throws IOException {
@@ -249,9 +245,7 @@ class RaftLogTest {
   @Test
   @DisplayName("Truncated entries are removed, wherever the truncation starts")
   void truncatedEntriesAreRemoved() throws IOException {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     long term = 1;
     for (int i = 0; i < 60; i++) {
       append(term, random.nextInt(20), random.nextInt(600));

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.tests.support.disk.SimulatedDisk;
+import toystore.tests.support.random.Seeds;
 
 /**
  * Tests the vote and the log of a member on a simulated disk that loses power and fails. The system
@@ -41,9 +42,7 @@ class PowerLossTest {
   }
 
   private void losePower(int times) throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     while (powerLosses < times) {
       LogWorkload member = new LogWorkload(new SimulatedDisk(), random);
       for (int step = 0; step < STEPS; step++) {

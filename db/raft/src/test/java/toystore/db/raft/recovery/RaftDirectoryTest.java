@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +19,8 @@ import toystore.db.log.LogPosition;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.tests.support.conformance.LogSummary;
 import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.files.FileTrees;
+import toystore.tests.support.random.Seeds;
 
 /** Tests the checks of a Raft directory that run before the member starts. */
 @Timeout(60)
@@ -56,9 +57,7 @@ class RaftDirectoryTest {
   @Tag("slow")
   @DisplayName("After a member has stopped, every flipped bit and every truncation is detected")
   void flippedBitsAndTruncationAreDetected() throws IOException {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     TestGroup group = stopped();
     LogSummary intact = (LogSummary) inspect(group);
     assertThat(intact.firstIndex()).isZero();
@@ -129,12 +128,8 @@ class RaftDirectoryTest {
       byte[] damaged = Files.readAllBytes(segment);
       damaged[damaged.length - 1] ^= 1;
       Files.write(segment, damaged);
-      assertThat(inspect(group))
-          .isInstanceOfSatisfying(
-              CheckedLogFiles.Damaged.class,
-              found ->
-                  assertThat(found.reason())
-                      .contains("entry " + intact.lastIndex() + " and all later entries are lost"));
+      assertThat(LogSummary.damage(group, 1))
+          .contains("entry " + intact.lastIndex() + " and all later entries are lost");
 
       CheckedLogFiles.Intact remains =
           new BuiltinLogEngine()
@@ -183,10 +178,7 @@ class RaftDirectoryTest {
     Files.move(directory.resolve("first"), segments.getFirst());
     Files.createFile(segments.getFirst().resolveSibling("log_5000-5001"));
 
-    assertThat(inspect(group))
-        .isInstanceOfSatisfying(
-            CheckedLogFiles.Damaged.class,
-            damaged -> assertThat(damaged.reason()).contains("entry 5000 and all later entries"));
+    assertThat(LogSummary.damage(group, 1)).contains("entry 5000 and all later entries");
   }
 
   @Test
@@ -203,10 +195,7 @@ class RaftDirectoryTest {
     Files.writeString(meta, "garbage");
     assertThat(inspect(group)).isInstanceOf(CheckedLogFiles.Damaged.class);
     Files.delete(meta);
-    assertThat(inspect(group))
-        .isInstanceOfSatisfying(
-            CheckedLogFiles.Damaged.class,
-            damaged -> assertThat(damaged.reason()).contains("is missing"));
+    assertThat(LogSummary.damage(group, 1)).contains("is missing");
   }
 
   @Test
@@ -217,10 +206,7 @@ class RaftDirectoryTest {
     String list = Files.readString(file);
     for (String damaged : List.of("", list.replace("member-1", "member-2"), list.substring(1))) {
       Files.writeString(file, damaged);
-      assertThat(inspect(group))
-          .isInstanceOfSatisfying(
-              CheckedLogFiles.Damaged.class,
-              found -> assertThat(found.reason()).contains("raft-members is damaged"));
+      assertThat(LogSummary.damage(group, 1)).contains("raft-members is damaged");
     }
     Files.writeString(file, list);
     assertThat(inspect(group)).isInstanceOf(LogSummary.class);
@@ -252,12 +238,10 @@ class RaftDirectoryTest {
   }
 
   private static List<Path> segments(TestGroup group) throws IOException {
-    try (Stream<Path> files = Files.list(current(group))) {
-      return files
-          .filter(file -> String.valueOf(file.getFileName()).startsWith("log_"))
-          .sorted()
-          .toList();
-    }
+    return FileTrees.children(current(group)).stream()
+        .filter(file -> String.valueOf(file.getFileName()).startsWith("log_"))
+        .sorted()
+        .toList();
   }
 
   @Test

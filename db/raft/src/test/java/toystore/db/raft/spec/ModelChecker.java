@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.tests.support.files.FileTrees;
 
 /**
  * Runs the model checker TLC on the specification in {@code db/raft/spec}. TLC runs in a process of
@@ -114,10 +114,8 @@ public final class ModelChecker {
    */
   public Result check(String module, String configuration)
       throws IOException, InterruptedException {
-    try (Stream<Path> files = Files.list(SPECIFICATION)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, directory.resolve(file.getFileName()));
-      }
+    for (Path file : FileTrees.children(SPECIFICATION)) {
+      Files.copy(file, directory.resolve(file.getFileName()));
     }
     Files.writeString(directory.resolve("search.cfg"), configuration, UTF_8);
     Path output = directory.resolve("output");

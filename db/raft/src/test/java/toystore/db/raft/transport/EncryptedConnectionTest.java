@@ -30,6 +30,7 @@ import toystore.db.log.tls.ProcessCertificate;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftConnection.Kind;
 import toystore.runtime.authority.CertificateAuthority;
+import toystore.tests.support.polling.Background;
 
 /** Connections between members that have certificates. */
 @Tag("slow")
@@ -81,22 +82,15 @@ class EncryptedConnectionTest {
   private static Ends connect(@Nullable SSLContext opener) throws Exception {
     SSLContext receiver = certificate(SECOND);
     try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      CompletableFuture<RaftConnection> accepted = new CompletableFuture<>();
-      Thread.ofPlatform()
-          .daemon()
-          .start(
+      CompletableFuture<RaftConnection> accepted =
+          Background.call(
               () -> {
+                Socket socket = listener.accept();
                 try {
-                  Socket socket = listener.accept();
-                  try {
-                    accepted.complete(
-                        RaftConnection.accept(socket, GROUP, MemberHistory.of(MEMBERS), receiver));
-                  } catch (IOException e) {
-                    socket.close();
-                    throw e;
-                  }
-                } catch (IOException | RuntimeException e) {
-                  accepted.completeExceptionally(e);
+                  return RaftConnection.accept(socket, GROUP, MemberHistory.of(MEMBERS), receiver);
+                } catch (IOException e) {
+                  socket.close();
+                  throw e;
                 }
               });
       RaftConnection opened =

@@ -15,6 +15,7 @@ import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.core.RequestVoteResponse;
+import toystore.tests.support.random.Seeds;
 
 class RaftMessageCodecTest {
   private static final int DAMAGED_MESSAGES = 20_000;
@@ -72,8 +73,7 @@ class RaftMessageCodecTest {
   @Test
   @DisplayName("A damaged message decodes or is rejected, and causes no other failure")
   void damagedMessageDecodesOrIsRejected() {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     List<Sample> samples = samples();
     int rejected = 0;

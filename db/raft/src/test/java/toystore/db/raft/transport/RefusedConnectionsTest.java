@@ -1,6 +1,7 @@
 package toystore.db.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.support.conformance.TestGroup.get;
 
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -34,6 +34,7 @@ import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.tests.support.conformance.TestGroup;
 import toystore.tests.support.conformance.TestLedger;
+import toystore.tests.support.random.Seeds;
 
 /** Processes that are not members connect to a leader. The leader continues to lead. */
 @Timeout(180)
@@ -88,9 +89,7 @@ class RefusedConnectionsTest {
   @DisplayName("Messages of strangers, and frames with random content, have no effect")
   void strangersHaveNoEffect() throws IOException {
     long term = leader.status().term();
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     for (int i = 0; i < STRANGERS; i++) {
       try (Socket stranger = connect()) {
         stranger.getOutputStream().write(greeting(random));
@@ -223,7 +222,7 @@ class RefusedConnectionsTest {
         idle.add(socket);
         socket.getOutputStream().write(greeting);
       }
-      Awaitility.await()
+      await()
           .until(
               () ->
                   idle.stream().filter(RefusedConnectionsTest::isClosed).count()

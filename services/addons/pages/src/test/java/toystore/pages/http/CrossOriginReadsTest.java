@@ -1,6 +1,7 @@
 package toystore.pages.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -11,8 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +28,8 @@ class CrossOriginReadsTest {
   private static final String SHOP = "https://shop.example";
   private static final String EVENTS = "text/event-stream";
   private static final String ALLOWED = "Access-Control-Allow-Origin";
+
+  @AutoClose
   private static final FrontendFixtures.Server SERVER = new FrontendFixtures.Server(routes());
 
   private static NodeRoutes routes() {
@@ -57,11 +59,6 @@ class CrossOriginReadsTest {
       }
       default -> throw new ApiException(404, "no such product");
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    SERVER.close();
   }
 
   @ParameterizedTest
@@ -127,7 +124,7 @@ class CrossOriginReadsTest {
   @DisplayName("A site can read that it sends too many requests, and its EventSource returns")
   void rateLimitIsReadable() {
     try (var server = new FrontendFixtures.Server(routes(), FrontendFixtures.rateLimited())) {
-      var soon = Awaitility.await().pollInterval(Duration.ofMillis(1));
+      var soon = await().pollInterval(Duration.ofMillis(1));
       HttpResponse<String> read =
           soon.until(
               () -> server.get("/products/body", "Origin", SHOP), got -> got.statusCode() == 429);

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.support.files.FileTrees;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PageFilesTest {
@@ -123,14 +123,12 @@ class PageFilesTest {
     Path folder =
         Path.of(Objects.requireNonNull(PageFiles.class.getResource("/toystore/page/shop")).toURI());
     Path root = Objects.requireNonNull(folder.getParent());
-    try (Stream<Path> present = Files.walk(root)) {
-      assertThat(
-              present
-                  .filter(Files::isRegularFile)
-                  .map(file -> root.relativize(file).toString())
-                  .filter(name -> !name.matches(".*\\.(html|class)")))
-          .containsExactlyInAnyOrderElementsOf(PageContent.OWN_FILES);
-    }
+    assertThat(
+            FileTrees.paths(root).stream()
+                .filter(Files::isRegularFile)
+                .map(file -> root.relativize(file).toString())
+                .filter(name -> !name.matches(".*\\.(html|class)")))
+        .containsExactlyInAnyOrderElementsOf(PageContent.OWN_FILES);
   }
 
   @ParameterizedTest

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,12 +15,9 @@ import toystore.node.http.NodeRoutes;
 
 class PageRoutesTest {
   private static final String BROWSER = "text/html,application/xhtml+xml,*/*;q=0.8";
-  private static final FrontendFixtures.Server SERVER = new FrontendFixtures.Server(routes(false));
 
-  @AfterAll
-  static void stop() {
-    SERVER.close();
-  }
+  @AutoClose
+  private static final FrontendFixtures.Server SERVER = new FrontendFixtures.Server(routes(false));
 
   private static HttpResponse<String> get(String path, String... headers) throws Exception {
     return SERVER.get(path, headers);

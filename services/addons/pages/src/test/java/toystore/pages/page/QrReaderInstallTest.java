@@ -1,15 +1,15 @@
 package toystore.pages.page;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.tests.support.programs.Programs;
 
 class QrReaderInstallTest {
   @ParameterizedTest
@@ -23,11 +23,7 @@ class QrReaderInstallTest {
         new ProcessBuilder("sh", "src/main/npm/install.sh", temp + "/target", seconds);
     builder.environment().put("PATH", temp + ":" + System.getenv("PATH"));
 
-    Process install = builder.redirectErrorStream(true).start();
-
-    assertThat(install.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(install.exitValue()).isZero();
-    assertThat(new String(install.getInputStream().readAllBytes(), UTF_8))
+    assertThat(Programs.run(builder, Duration.ofMinutes(1)))
         .contains("[WARNING] npm ", "no camera");
   }
 }

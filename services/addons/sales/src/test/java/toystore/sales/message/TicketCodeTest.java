@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.InputLimits;
+import toystore.tests.support.random.Seeds;
 
 class TicketCodeTest {
   private static final String CODE = "0123456789ABC1219";
@@ -21,9 +22,7 @@ class TicketCodeTest {
   @DisplayName(
       "Each unit of each order has a code of at most 26 characters, which leads back to it")
   void leadsBack() {
-    long seed = Long.getLong("seed", new Random().nextLong());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     byte[] mac = new byte[32];
     for (long order : List.of(0L, 31L, 32L, random.nextLong(1L << 40), (1L << 40) - 1)) {
       for (int unit : List.of(1, 31, 32, random.nextInt(1, 1_000_000), InputLimits.MAX_QUANTITY)) {

@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -55,16 +55,11 @@ class PublicTlsTest {
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicInteger checked = new AtomicInteger();
 
-  private final ServerSocketChannel listener;
+  @AutoClose private final ServerSocketChannel listener;
 
   PublicTlsTest() throws IOException {
     listener =
         ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    listener.close();
   }
 
   @BeforeAll

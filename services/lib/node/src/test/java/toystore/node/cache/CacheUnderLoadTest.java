@@ -32,6 +32,7 @@ import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.settings.BatchSettings;
 import toystore.settings.CacheSettings;
+import toystore.tests.support.random.Seeds;
 
 /**
  * Runs both sides of the protocol at full speed in many threads and loses some messages. This finds
@@ -164,9 +165,7 @@ class CacheUnderLoadTest {
   @Test
   @DisplayName("Under load, after any reader has seen a state, no reader sees an older one")
   void noReaderSeesAnOlderStateUnderLoad() throws Exception {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     for (String name : NAMES) {
       applied.put(name, new AtomicLong(1));
       seen.put(name, new AtomicLong(1));

@@ -3,6 +3,7 @@ package toystore.node.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
@@ -23,7 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -232,7 +232,7 @@ class EncryptedListenerTest {
     try {
       // The server also closes idle connections, so it may need more than one attempt to have too
       // many of them at a time.
-      Awaitility.await()
+      await()
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(1))
           .until(
@@ -251,7 +251,7 @@ class EncryptedListenerTest {
 
   /** Sends a request until the limits for each client permit it, and returns the answer. */
   private static String answer(SSLContext context, String head) {
-    return Awaitility.await()
+    return await()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(10))
         .until(
@@ -276,7 +276,7 @@ class EncryptedListenerTest {
   void unreadResponseEnds() throws IOException {
     List<Socket> open = new ArrayList<>();
     try {
-      Awaitility.await()
+      await()
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(
               () -> {
@@ -294,7 +294,7 @@ class EncryptedListenerTest {
                 return sending;
               });
 
-      Awaitility.await().untilAsserted(() -> assertThat(running).hasValue(0));
+      await().untilAsserted(() -> assertThat(running).hasValue(0));
     } finally {
       for (Socket socket : open) {
         socket.close();
@@ -323,7 +323,7 @@ class EncryptedListenerTest {
 
     StoreAccess access = new StoreAccess(files.authority(), secret);
     try (ApiHttpClient http = new ApiHttpClient(access)) {
-      Awaitility.await()
+      await()
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(
               () -> http.post(address + "/user", new byte[0], null, Duration.ofSeconds(10)).body(),

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,9 @@ class ErrorFormatTest {
   private static final String ID = "X-Request-Id";
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final int PORT = CONFIG.httpPort(CONFIG.node("frontend"));
-  private static final NodeServer SERVER =
+
+  @AutoClose
+  static final NodeServer SERVER =
       TestServers.start(
           CONFIG,
           "frontend",
@@ -44,11 +46,6 @@ class ErrorFormatTest {
                   (request, response) -> {
                     throw new IllegalStateException("a defect");
                   }));
-
-  @AfterAll
-  static void stop() {
-    SERVER.close();
-  }
 
   private static RawHttp.Response get(String path, String... fields) throws IOException {
     return RawHttp.exchange(

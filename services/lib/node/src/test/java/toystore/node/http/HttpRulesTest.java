@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,9 @@ class HttpRulesTest {
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final int PORT = CONFIG.httpPort(CONFIG.node("frontend"));
   private static final AtomicInteger PURCHASES = new AtomicInteger();
-  private static final NodeServer SERVER =
+
+  @AutoClose
+  static final NodeServer SERVER =
       TestServers.start(
           CONFIG,
           "frontend",
@@ -68,11 +70,6 @@ class HttpRulesTest {
   @BeforeEach
   void resetPurchases() {
     PURCHASES.set(0);
-  }
-
-  @AfterAll
-  static void stop() {
-    SERVER.close();
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
@@ -24,8 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -53,6 +53,7 @@ public class NodeServerTest {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+  @AutoClose
   private static final NodeServer SERVER =
       start(
           CONFIG,
@@ -86,11 +87,6 @@ public class NodeServerTest {
   @BeforeAll
   static void requireServer() {
     assertThat(SERVER).isNotNull();
-  }
-
-  @AfterAll
-  static void stop() {
-    SERVER.close();
   }
 
   private static NodeServer start(StoreConfig config, NodeRoutes routes) {
@@ -360,7 +356,7 @@ public class NodeServerTest {
         waiting.add(socket);
         socket.getOutputStream().write(beginning);
       }
-      Awaitility.await()
+      await()
           .untilAsserted(
               () -> {
                 HttpResponse<String> response = send(whole);
@@ -374,7 +370,7 @@ public class NodeServerTest {
         socket.close();
       }
     }
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(send(whole).body())

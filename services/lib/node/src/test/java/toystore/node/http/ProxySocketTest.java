@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -195,7 +195,7 @@ class ProxySocketTest {
   void buyersWaitAtTheEntrance() throws IOException {
     start(settings(ME));
     List<SocketChannel> buyers = List.of(send(head("POST /orders")), send(head("POST /orders")));
-    Awaitility.await().until(() -> entrance.waiting() == 1);
+    await().until(() -> entrance.waiting() == 1);
 
     assertThat(ask("GET /me")).startsWith("HTTP/1.1 200");
 

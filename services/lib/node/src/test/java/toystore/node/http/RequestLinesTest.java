@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +23,8 @@ class RequestLinesTest {
   private static final Handler FOUND =
       (request, response) -> ApiResponses.sendData(request, response, "x");
 
-  private static final NodeServer SERVER =
+  @AutoClose
+  static final NodeServer SERVER =
       TestServers.start(
           CONFIG,
           "frontend",
@@ -43,11 +44,6 @@ class RequestLinesTest {
               .get("/tickets/{code}", FOUND)
               .get("/page/*", FOUND)
               .post("/orders/{number}/tickets/{unit}/replace", FOUND));
-
-  @AfterAll
-  static void stop() {
-    SERVER.close();
-  }
 
   private static void send(String request) throws IOException {
     assertThat(

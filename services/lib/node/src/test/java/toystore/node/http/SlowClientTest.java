@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -169,7 +169,7 @@ class SlowClientTest {
           (beginning, socket) ->
               assertThatCode(() -> awaitEnd(socket)).as(beginning).doesNotThrowAnyException());
     }
-    Awaitility.await().until(() -> running.get() == 0);
+    await().until(() -> running.get() == 0);
   }
 
   @ParameterizedTest
@@ -184,7 +184,7 @@ class SlowClientTest {
   void closesConnectionOfTricklingClient(String beginning) throws IOException {
     start(SHORT);
     Socket socket = send(port, beginning);
-    Awaitility.await()
+    await()
         .atMost(TRICKLE)
         .pollInterval(SHORT.dividedBy(8))
         .untilAsserted(
@@ -199,7 +199,7 @@ class SlowClientTest {
     start(SHORT);
     Socket socket = send(port, "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
     assertThat(socket.getInputStream().read()).isEqualTo('H');
-    Awaitility.await().until(() -> running.get() == 0);
+    await().until(() -> running.get() == 0);
   }
 
   /** When the client sends a further byte, it notices that the connection is closed. */
@@ -212,7 +212,7 @@ class SlowClientTest {
     start(SHORT);
     Socket socket =
         send(port, new String(MessageFrames.preamble(), ISO_8859_1) + message.repeat(64));
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThatThrownBy(() -> socket.getOutputStream().write(0))
@@ -228,7 +228,7 @@ class SlowClientTest {
     for (long i = Runtime.getRuntime().maxMemory() / 16 / MAX_LONG_BODY; i >= 0; i--) {
       send(port, head + "x".repeat(MemoryBudget.SHORT_BYTES));
     }
-    Awaitility.await()
+    await()
         .ignoreExceptions()
         .untilAsserted(
             () ->
@@ -279,7 +279,7 @@ class SlowClientTest {
 
     // The server's wait for the next request can begin long after the client has its response. Only
     // the connections that arrive after that are younger.
-    Awaitility.await()
+    await()
         .pollInSameThread()
         .until(
             () -> {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.node.failure.OverloadedException;
+import toystore.tests.support.random.Seeds;
 
 class BatcherTest {
   /** A batch that was sent. The test completes {@code end} with the answers. */
@@ -426,9 +427,7 @@ class BatcherTest {
   @Test
   @DisplayName("Under load, each item is sent once and gets its own answer")
   void answersEachItemOnceUnderLoad() throws Exception {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     ConcurrentMap<Integer, Integer> served = new ConcurrentHashMap<>();
     AtomicInteger lanes = new AtomicInteger();
     List<Integer> lanesSeen = new CopyOnWriteArrayList<>();

@@ -3,6 +3,7 @@ package toystore.node.rpc;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -183,7 +183,7 @@ class MessageConnectionSelectorTest {
         socket.setSoTimeout(1);
         socket.getOutputStream().write(announced);
       }
-      Awaitility.await()
+      await()
           .until(
               () ->
                   waiting.stream().filter(MessageConnectionSelectorTest::isEnded).count()
@@ -194,7 +194,7 @@ class MessageConnectionSelectorTest {
         socket.close();
       }
       byte[] longMessage = MessageCodec.toCbor("x".repeat(MessageFrames.MAX_BYTES / 2));
-      Awaitility.await()
+      await()
           .ignoreExceptions()
           .untilAsserted(() -> assertThat(call(caller, url, longMessage).ok()).isTrue());
     } finally {

@@ -3,6 +3,7 @@ package toystore.runtime.call;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.DataInputStream;
@@ -23,8 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,12 +39,7 @@ import toystore.settings.BatchSettings;
 import toystore.tests.support.polling.Background;
 
 class SocketNodeCallerTest {
-  private final SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
-
-  @AfterEach
-  void close() {
-    caller.close();
-  }
+  @AutoClose private final SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
 
   private static InetSocketAddress anyPort() {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -373,7 +368,7 @@ class SocketNodeCallerTest {
               new NodeReply(200, new byte[] {1}, null),
               new NodeReply(200, new byte[] {2}, null));
       NodeReply next =
-          Awaitility.await()
+          await()
               .ignoreExceptions()
               .until(
                   () -> get(caller.call(url, new byte[1], Duration.ofSeconds(1))), NodeReply::ok);

@@ -2,6 +2,7 @@ package toystore.runtime.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -17,7 +18,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -201,7 +201,7 @@ class ClusterStateTest {
     hanging.set("order-3");
     statuses.put("order-2", status("order-2", null, 5));
     ClusterState electing =
-        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).leader() == null);
+        await().until(reader::glance, state -> state.group(Role.ORDER).leader() == null);
     assertThat(electing.verdict().sentence())
         .isEqualTo("Nobody can buy: the order replicas have no leader yet.");
     assertThat(node(electing, "order-3").late()).isTrue();
@@ -210,12 +210,11 @@ class ClusterStateTest {
 
     statuses.put("order-1", status("order-1", "order-2", 5));
     statuses.put("order-2", status("order-2", "order-2", 5));
-    ClusterState elected =
-        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).agreed());
+    ClusterState elected = await().until(reader::glance, state -> state.group(Role.ORDER).agreed());
     assertThat(elected.verdict().sentence()).isEqualTo("People can buy.");
 
     end.countDown();
-    Awaitility.await().until(() -> !node(reader.glance(), "order-3").late());
+    await().until(() -> !node(reader.glance(), "order-3").late());
   }
 
   @Test
@@ -241,7 +240,7 @@ class ClusterStateTest {
     for (int i = 0; i < 10; i++) {
       var _ = reader.glance();
     }
-    Awaitility.await().until(() -> asked.get() == 2);
+    await().until(() -> asked.get() == 2);
     end.countDown();
   }
 
@@ -272,7 +271,7 @@ class ClusterStateTest {
     var _ =
         new ClusterReader(() -> config, client, "test", LIMIT, busy::get, Patience.none()).read();
 
-    Awaitility.await().until(() -> limits.size() == config.nodes().size());
+    await().until(() -> limits.size() == config.nodes().size());
     assertThat(limits).containsOnly(Duration.ofSeconds(3));
   }
 }

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.settings.LogFileSettings;
+import toystore.tests.support.files.FileTrees;
+import toystore.tests.support.programs.Programs;
 
 class OutputRotationTest {
   private static final LogFileSettings SETTINGS = new LogFileSettings(65_536, true);
@@ -63,9 +65,9 @@ class OutputRotationTest {
 
     private static long olderFiles() throws IOException {
       Path log = Path.of(System.getenv(OutputRotation.LOG_FILE));
-      try (Stream<Path> files = Files.list(log.toAbsolutePath().getParent())) {
-        return files.filter(file -> file.toString().matches(".*\\.log\\.\\d+")).count();
-      }
+      return FileTrees.children(log.toAbsolutePath().getParent()).stream()
+          .filter(file -> file.toString().matches(".*\\.log\\.\\d+"))
+          .count();
     }
   }
 
@@ -82,13 +84,7 @@ class OutputRotationTest {
   private static Process start(Class<?> main, Path file) throws IOException {
     ProcessBuilder writer =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName())
+                Programs.java(main, "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()));
     writer.environment().put(OutputRotation.LOG_FILE, file.toString());

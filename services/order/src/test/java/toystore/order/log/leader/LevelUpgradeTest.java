@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ import toystore.replica.PeerReader;
 import toystore.settings.StoreConfig;
 
 class LevelUpgradeTest {
-  private final InstantLog log;
+  @AutoClose private final InstantLog log;
   private final LevelUpgrade upgrade;
   private final StoreConfig config = StoreConfig.load(null);
 
@@ -47,11 +47,6 @@ class LevelUpgradeTest {
                 Integer.parseInt(answer.substring(0, 3)),
                 answer.substring(4).getBytes(UTF_8),
                 null));
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private int levelAfter(@Nullable String answer, int newest) throws Exception {

@@ -21,6 +21,7 @@ import toystore.db.log.LogEngine;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.StartChecks;
+import toystore.tests.support.files.FileTrees;
 
 /** Log files that a crash or a disk has changed. The group has one member. */
 @Timeout(180)
@@ -60,7 +61,7 @@ public abstract class DamagedLogSuite {
       group.submitMany(LAST, 1, 4 * SECTOR);
       // The files of a running member are those of a member that crashes now.
       Path image = directory.resolve("image");
-      copy(group.raftDirectory(1), image);
+      FileTrees.copy(group.raftDirectory(1), image);
       CheckedLogFiles.Intact whole = intact(engine.open(group.asMember(1), image));
       Path segment = segmentWith(image, LAST);
       byte[] content = Files.readAllBytes(segment);
@@ -83,7 +84,7 @@ public abstract class DamagedLogSuite {
       group.submit(FIRST);
       group.submit(LAST);
       Path image = directory.resolve("image");
-      copy(group.raftDirectory(1), image);
+      FileTrees.copy(group.raftDirectory(1), image);
       long last = intact(engine.open(group.asMember(1), image)).lastIndex();
       Path segment = segmentWith(image, LAST);
       byte[] content = Files.readAllBytes(segment);
@@ -119,9 +120,7 @@ public abstract class DamagedLogSuite {
       group.stop(1);
       damage(group.raftDirectory(1), LAST);
 
-      assertThat(LogSummary.read(group, 1))
-          .isInstanceOfSatisfying(
-              CheckedLogFiles.Damaged.class, d -> assertThat(d.reason()).contains("lost"));
+      assertThat(LogSummary.damage(group, 1)).contains("lost");
       assertThat(
               engine
                   .replaceDamaged(group.asMember(1), group.raftDirectory(1), LogPosition.NONE)
@@ -161,9 +160,7 @@ public abstract class DamagedLogSuite {
       try (Stream<Path> files = Files.walk(group.raftDirectory(1))) {
         Files.delete(files.filter(f -> f.endsWith("raft-meta")).findFirst().orElseThrow());
       }
-      assertThat(LogSummary.read(group, 1))
-          .isInstanceOfSatisfying(
-              CheckedLogFiles.Damaged.class, d -> assertThat(d.reason()).contains("vote"));
+      assertThat(LogSummary.damage(group, 1)).contains("vote");
     }
   }
 
@@ -226,12 +223,10 @@ public abstract class DamagedLogSuite {
 
   /** The files with the vote, the members and the entries. */
   private static List<Path> logFiles(Path log) throws IOException {
-    try (Stream<Path> files = Files.walk(log)) {
-      return files
-          .filter(f -> f.getFileName().toString().matches("log_.*|raft-meta|raft-members"))
-          .sorted()
-          .toList();
-    }
+    return FileTrees.paths(log).stream()
+        .filter(f -> f.getFileName().toString().matches("log_.*|raft-meta|raft-members"))
+        .sorted()
+        .toList();
   }
 
   @Test
@@ -262,11 +257,12 @@ public abstract class DamagedLogSuite {
   }
 
   private static Path segmentWith(Path log, long id) throws IOException {
-    try (Stream<Path> files = Files.walk(log)) {
-      for (Path file : files.filter(f -> f.getFileName().toString().startsWith("log_")).toList()) {
-        if (offsetOf(Files.readAllBytes(file), id) >= 0) {
-          return file;
-        }
+    for (Path file :
+        FileTrees.paths(log).stream()
+            .filter(f -> f.getFileName().toString().startsWith("log_"))
+            .toList()) {
+      if (offsetOf(Files.readAllBytes(file), id) >= 0) {
+        return file;
       }
     }
     throw new AssertionError("no file in " + log + " contains the command");
@@ -280,13 +276,5 @@ public abstract class DamagedLogSuite {
       }
     }
     return -1;
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file).toString()));
-      }
-    }
   }
 }

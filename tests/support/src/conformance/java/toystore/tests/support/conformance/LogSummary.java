@@ -1,5 +1,7 @@
 package toystore.tests.support.conformance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import toystore.db.log.CheckedLogFiles;
 
 /** The term and the first and last index of intact log files, as a value that tests can compare. */
@@ -14,5 +16,12 @@ public record LogSummary(long term, long firstIndex, long lastIndex) {
     return files instanceof CheckedLogFiles.Intact intact
         ? new LogSummary(intact.currentTerm(), intact.firstIndex(), intact.lastIndex())
         : files;
+  }
+
+  /** Fails unless the log files of a member are damaged, and returns the reason. */
+  public static String damage(TestGroup group, int member) {
+    Object found = read(group, member);
+    assertThat(found).isInstanceOf(CheckedLogFiles.Damaged.class);
+    return ((CheckedLogFiles.Damaged) found).reason();
   }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -30,17 +30,12 @@ public abstract class SteadyGroupSuite {
     this.engine = engine;
   }
 
-  private TestGroup group;
+  @AutoClose private TestGroup group;
 
   @BeforeAll
   void start(@TempDir Path directory) {
     group = TestGroup.of(engine, directory, 3).steady().startAll();
     group.awaitLeader(3);
-  }
-
-  @AfterAll
-  void stop() {
-    group.close();
   }
 
   @Test

@@ -6,11 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -41,10 +39,8 @@ public final class KeptAfterFailure implements TestExecutionListener {
   public static Closeable logs(Path data) {
     return () -> {
       Path copy = Files.createTempDirectory("toystore-logs");
-      try (Stream<Path> logs = Files.list(data.resolve("logs"))) {
-        for (Path log : logs.toList()) {
-          Files.copy(log, copy.resolve(log.getFileName()));
-        }
+      for (Path log : FileTrees.children(data.resolve("logs"))) {
+        Files.copy(log, copy.resolve(log.getFileName()));
       }
       delete(copy);
     };
@@ -78,10 +74,8 @@ public final class KeptAfterFailure implements TestExecutionListener {
   }
 
   private static void deleteNow(Path directory) {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
+    try {
+      FileTrees.delete(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import toystore.tests.support.random.Seeds;
 
 /**
  * Code that reads bytes from the network or from a disk. It must survive every input: it may reject
@@ -66,9 +67,7 @@ public interface FuzzTarget {
    * @param count the number of changed inputs
    */
   default void readMutations(List<byte[]> valid, int count) {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     valid.forEach(this::readWithinLimits);
     for (int i = 0; i < count; i++) {
       readWithinLimits(mutate(valid, random));

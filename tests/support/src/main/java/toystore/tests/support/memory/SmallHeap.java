@@ -1,11 +1,9 @@
 package toystore.tests.support.memory;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import toystore.tests.support.programs.Programs;
 
 /** Runs a main class of the tests in a JVM of its own with a small heap. */
 public final class SmallHeap {
@@ -21,32 +19,11 @@ public final class SmallHeap {
   public static void run(int megabytes, Class<?> main, Object... arguments)
       throws IOException, InterruptedException {
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx" + megabytes + "m",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
+        Programs.java(
+            main, "-Xmx" + megabytes + "m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC");
     for (Object argument : arguments) {
       command.add(argument.toString());
     }
-    Path output = Files.createTempFile("small-heap", ".log");
-    Process jvm =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      if (!jvm.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) || jvm.exitValue() != 0) {
-        throw new AssertionError(jvm + " has failed:\n" + Files.readString(output));
-      }
-    } finally {
-      jvm.destroyForcibly();
-      Files.delete(output);
-    }
+    Programs.run(new ProcessBuilder(command), Duration.ofMinutes(TIMEOUT_MINUTES));
   }
 }

@@ -20,6 +20,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import toystore.tests.support.files.FileTrees;
 
 /**
  * A fault that a test plants to show that a check finds it. The fault replaces text in a copy of
@@ -71,14 +72,12 @@ public final class PlantedFault {
 
   private static Path find(String file) throws IOException {
     for (String group : List.of("db", "services", "services/addons", "services/lib")) {
-      try (Stream<Path> modules = Files.list(Path.of(System.getProperty("toyctl.home"), group))) {
-        for (Path module : modules.toList()) {
-          Path path =
-              module.resolve(
-                  "src/main", file.endsWith(".java") ? "java" : "resources", "toystore", file);
-          if (Files.exists(path)) {
-            return path;
-          }
+      for (Path module : FileTrees.children(Path.of(System.getProperty("toyctl.home"), group))) {
+        Path path =
+            module.resolve(
+                "src/main", file.endsWith(".java") ? "java" : "resources", "toystore", file);
+        if (Files.exists(path)) {
+          return path;
         }
       }
     }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
@@ -23,6 +22,7 @@ import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.tests.support.files.FileTrees;
 
 /**
  * Measures the time that a replica takes to write an order to its H2 file. A transaction contains
@@ -86,10 +86,8 @@ public class OrderFileBenchmark extends BenchmarkSettings {
   @TearDown
   public void remove() throws IOException {
     database.close();
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.toList()) {
-        Files.delete(file);
-      }
+    for (Path file : FileTrees.children(directory)) {
+      Files.delete(file);
     }
     Files.delete(directory);
   }

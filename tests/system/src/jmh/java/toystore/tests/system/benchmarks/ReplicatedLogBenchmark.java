@@ -8,13 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -32,6 +30,7 @@ import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
 import toystore.db.raft.BuiltinLogEngine;
+import toystore.tests.support.files.FileTrees;
 
 /**
  * Measures barriers and submissions of 16 threads. All members of the group run in this JVM, with
@@ -115,11 +114,7 @@ public class ReplicatedLogBenchmark extends BenchmarkSettings {
   public void stop() throws IOException {
     logs.forEach(ReplicatedLog::close);
     if (directory != null) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+      FileTrees.delete(directory);
     }
   }
 

@@ -1,6 +1,7 @@
 package toystore.tests.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -471,7 +471,7 @@ class ApiContractTest {
     for (String name : List.of("$LATE", "$EXPIRED")) {
       values.put(name, store.post("/checkouts", basket).json().at("/data/id").asText());
     }
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .until(() -> store.product("Gnu").json().at("/data/quantity").asInt() == 9);
     return values;

@@ -1,6 +1,7 @@
 package toystore.tests.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +53,7 @@ class BadInputTest {
   void stateIsUnchanged(TestStore store) {
     assertThat(stateOf(store)).isEqualTo(before);
     // The front end is not ready during an election.
-    Awaitility.await()
+    await()
         .pollDelay(Duration.ZERO)
         .untilAsserted(
             () ->
@@ -335,10 +335,10 @@ class BadInputTest {
 
   /** Waits until all replicas have all orders, and the catalog holds no stock for a purchase. */
   private static void awaitRest(TestStore store) {
-    Awaitility.await()
+    await()
         .pollDelay(Duration.ZERO)
         .until(() -> Stream.of(1, 2, 3).map(id -> orders(store, id)).distinct().count() == 1);
-    Awaitility.await()
+    await()
         .pollDelay(Duration.ZERO)
         .until(
             () ->

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.system.SourceTree;
 
 /** Compiles programs for Java 17, and runs them with only the jars that the client brings. */
@@ -60,9 +61,7 @@ final class ClientPrograms {
     if (!Files.isReadable(directory)) {
       return List.of();
     }
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries.sorted().toList();
-    }
+    return FileTrees.children(directory).stream().sorted().toList();
   }
 
   /**

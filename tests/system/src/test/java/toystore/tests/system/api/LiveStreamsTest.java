@@ -1,6 +1,7 @@
 package toystore.tests.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,7 @@ class LiveStreamsTest {
 
   /** On a busy machine, an election or a slow answer can fail a check for some seconds. */
   private static void eventually(ThrowingRunnable check) {
-    Awaitility.await().atMost(TIMEOUT).untilAsserted(check);
+    await().atMost(TIMEOUT).untilAsserted(check);
   }
 
   private static void checkDegraded(TestStore store) {
@@ -96,7 +96,7 @@ class LiveStreamsTest {
   }
 
   private void awaitOrders(long number) {
-    Awaitility.await().atMost(TIMEOUT).until(() -> lastShown.get() >= number);
+    await().atMost(TIMEOUT).until(() -> lastShown.get() >= number);
   }
 
   /** Buys at another front end than the one that is killed. */

@@ -1,6 +1,7 @@
 package toystore.tests.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -57,12 +57,12 @@ public class MetricsTest {
     String change =
 """
 {"user":"test","changes":[{"action":"add-pool","name":"Measured","quantity":7}]}""";
-    Awaitility.await()
+    await()
         .until(
             () ->
                 store.post("/product-changes", change, "Idempotency-Key", "measured").status()
                     == 200);
-    Awaitility.await()
+    await()
         .until(
             () ->
                 sum(store, "toystore_pool_units{pool=\"Measured\",state=\"free\"}", store.catalog())
@@ -113,7 +113,7 @@ public class MetricsTest {
     nodes(store)
         .forEach(
             (role, url) ->
-                Awaitility.await()
+                await()
                     .pollInterval(Duration.ofMillis(10))
                     .untilAsserted(
                         () ->
@@ -141,7 +141,7 @@ public class MetricsTest {
             "toystore_reads_seconds_count{kind=\"product\",outcome=\"not_found\"}",
             "toystore_batch_size_sum{hop=\"purchases\"}",
             "toystore_batch_items_total{step=\"purchases\"}")) {
-      Awaitility.await()
+      await()
           .untilAsserted(
               () ->
                   assertThat(scrape(store, store.frontEnd()))
@@ -162,8 +162,8 @@ public class MetricsTest {
     TestStore.Answer reserved =
         store.post("/checkouts", "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}");
     String checkout = "/checkouts/" + reserved.json().at("/data/id").asText();
-    Awaitility.await().until(() -> sum(store, "toystore_reservations_open", replicas) >= 3);
-    Awaitility.await()
+    await().until(() -> sum(store, "toystore_reservations_open", replicas) >= 3);
+    await()
         .until(
             () ->
                 sum(store, "toystore_stock{product=\"Tux\",state=\"reserved\"}", store.catalog())
@@ -177,10 +177,10 @@ public class MetricsTest {
             "toystore_checkout_requests_total{outcome=\"ok\",step=\"release\"}",
             "toystore_checkout_requests_total{outcome=\"refused\",step=\"confirm\"}",
             "toystore_checkout_seconds_count{step=\"confirm\"}")) {
-      Awaitility.await(series).until(() -> sum(store, series, store.frontEnd()) >= 1);
+      await(series).until(() -> sum(store, series, store.frontEnd()) >= 1);
     }
-    Awaitility.await().until(() -> sum(store, released, replicas) == releasedBefore + 1);
-    Awaitility.await()
+    await().until(() -> sum(store, released, replicas) == releasedBefore + 1);
+    await()
         .untilAsserted(
             () -> assertThat(sum(store, refused, store.frontEnd())).isEqualTo(refusedBefore + 1));
   }
@@ -211,7 +211,7 @@ public class MetricsTest {
     String series = "toystore_door_scans_total{outcome=\"" + outcome + "\"}";
     double before = sum(store, series, store.frontEnd());
     store.post("/admissions", scan.replace('\'', '"'), "Idempotency-Key", key);
-    Awaitility.await(series).until(() -> sum(store, series, store.frontEnd()) == before + 1);
+    await(series).until(() -> sum(store, series, store.frontEnd()) == before + 1);
   }
 
   private static double sum(TestStore store, String series, String... nodeUrls) {
@@ -228,7 +228,7 @@ public class MetricsTest {
     long order = store.buy("Tux", 1);
     // The front end records a purchase after it has sent the response.
     TestStore.Answer answer =
-        Awaitility.await()
+        await()
             .until(
                 () ->
                     store.send(
@@ -258,7 +258,7 @@ public class MetricsTest {
   public static void awaitMeasurementsOfTheLog(TestStore store) {
     // Another replica may have become the leader since the purchase.
     for (String step : List.of("commit", "sync", "apply")) {
-      Awaitility.await()
+      await()
           .until(
               () ->
                   IntStream.rangeClosed(1, 3)

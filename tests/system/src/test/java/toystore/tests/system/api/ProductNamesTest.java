@@ -89,14 +89,13 @@ class ProductNamesTest {
         assertThat(
                 store
                     .toyctl()
-                    .run("product", "get", "-o", "json", "--", name)
-                    .succeeded()
+                    .succeeds("product", "get", "-o", "json", "--", name)
                     .json()
                     .get("name")
                     .asText())
             .isEqualTo(shown(name));
       }
-      assertThat(store.toyctl().run("product", "list").succeeded().out())
+      assertThat(store.toyctl().succeeds("product", "list").out())
           .contains(NAMES.stream().map(ProductNamesTest::shown).toList());
       assertThat(store.verify().succeeded().out()).contains("back\\\\slash");
     }

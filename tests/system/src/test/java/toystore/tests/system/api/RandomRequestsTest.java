@@ -27,6 +27,7 @@ import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.tests.support.http.RawHttp;
+import toystore.tests.support.random.Seeds;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;
 
@@ -76,8 +77,7 @@ class RandomRequestsTest {
   @Test
   @DisplayName("Each request gets one response, and a refused request changes nothing")
   void eachRequestGetsOneResponse(TestStore store) throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     RequestGrammar grammar = new RequestGrammar(new Random(seed));
     Map<String, Long> before = store.quantities();
     int purchases = 0;
@@ -114,8 +114,7 @@ class RandomRequestsTest {
   @Test
   @DisplayName("Messages with random content are refused, and change nothing")
   void randomMessagesChangeNothing(TestStore store) throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     Map<String, Long> before = store.quantities();
 

@@ -2,13 +2,12 @@ package toystore.tests.system.crashes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,13 +27,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.Draw;
+import toystore.tests.support.files.FileTrees;
+import toystore.tests.support.random.Seeds;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.BoxOffice;
 import toystore.tests.system.DatabaseFiles;
@@ -78,8 +77,7 @@ class CatalogGroupTest {
   @Test
   @DisplayName("Clients do not notice that a catalog node is killed or loses all its data")
   void clientsDoNotNoticeTheLossOfACatalogNode() throws Exception {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     try (TestStore store = TestStore.startWithSettings(SETTINGS, NAMES.toArray(String[]::new))) {
       List<Thread> clients = new ArrayList<>();
       for (int i = 0; i < CLIENTS; i++) {
@@ -97,11 +95,11 @@ class CatalogGroupTest {
 
       String next = catalogLeader(store);
       store.kill(next);
-      deleteAll(store.data().resolve(next));
+      FileTrees.delete(store.data().resolve(next));
       awaitPurchases();
       // Without its files, the node does not know its votes, so an operator must heal the node.
-      assertThat(store.toyctl().run("start", next).exitCode()).isEqualTo(1);
-      store.toyctl().run("heal", next).succeeded();
+      store.toyctl().run("start", next).exitedWith(1);
+      store.toyctl().succeeds("heal", next);
       awaitPurchases();
       assertThat(Files.readString(store.data().resolve("logs/" + next + ".log"), UTF_8))
           .as("the leader's log no longer contains the entries that the node missed")
@@ -194,11 +192,11 @@ class CatalogGroupTest {
 
   private void awaitPurchases() {
     int before = acknowledged.size();
-    Awaitility.await().atMost(TIMEOUT).until(() -> acknowledged.size() > before + 5 * CLIENTS);
+    await().atMost(TIMEOUT).until(() -> acknowledged.size() > before + 5 * CLIENTS);
   }
 
   private static String catalogLeader(TestStore store) {
-    return Awaitility.await()
+    return await()
         .atMost(TIMEOUT)
         .until(() -> store.status().get("catalog_leader"), JsonNode::isTextual)
         .asText();
@@ -229,20 +227,12 @@ class CatalogGroupTest {
     }
   }
 
-  private static void deleteAll(Path directory) throws IOException {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
-  }
-
   private void check(TestStore store) {
     JsonNode verified = store.verify().succeeded().json();
     assertThat(verified.get("result").asText()).isEqualTo("equal");
     assertThat(verified.get("catalogs")).hasSize(3);
     verified.get("stock").forEach(s -> assertThat(s.get("exact").asBoolean()).isTrue());
-    Awaitility.await()
+    await()
         .untilAsserted(
             () -> assertThat(store.status().get("health").asText()).isEqualTo("healthy"));
     store.down();

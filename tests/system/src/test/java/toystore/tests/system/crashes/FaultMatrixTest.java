@@ -2,6 +2,7 @@ package toystore.tests.system.crashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -300,7 +300,7 @@ class FaultMatrixTest {
    * database can also shrink, so the disk is filled again and again.
    */
   private void buyUntilHalt(String node, Fault fullDisk) {
-    Awaitility.await("end of " + node)
+    await("end of " + node)
         .atMost(Duration.ofMinutes(4))
         .pollInSameThread()
         .until(
@@ -361,7 +361,7 @@ class FaultMatrixTest {
   }
 
   private void awaitHalt(String node) {
-    Awaitility.await("end of " + node).atMost(TIMEOUT).until(() -> !store.isRunning(node));
+    await("end of " + node).atMost(TIMEOUT).until(() -> !store.isRunning(node));
   }
 
   // Published bug that this test would find:

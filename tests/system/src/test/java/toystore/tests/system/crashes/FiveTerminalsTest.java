@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.lab.recorded.RecordedRun;
 import toystore.order.log.table.OrderFileDump;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 import toystore.tests.system.operating.DocumentedCommandsTest;
@@ -131,7 +132,7 @@ class FiveTerminalsTest {
   private void bringBack(String node) throws IOException {
     Map<Path, String> files = files(node);
     assertThat(listOf(node)).isEqualTo(firstOrders(boughtBeforeCrash));
-    String behind = store.toyctl().run("order", "list", "--replica", "all").succeeded().out();
+    String behind = store.toyctl().succeeds("order", "list", "--replica", "all").out();
     assertThat(behind)
         .contains("missing", node + " does not run")
         .contains("it lacks orders " + boughtBeforeCrash + " to " + (bought.size() - 1));
@@ -151,13 +152,13 @@ class FiveTerminalsTest {
       await()
           .untilAsserted(() -> assertThat(listOf(replica)).isEqualTo(firstOrders(bought.size())));
     }
-    assertThat(store.toyctl().run("order", "list", "--replica", "all").succeeded().out())
+    assertThat(store.toyctl().succeeds("order", "list", "--replica", "all").out())
         .doesNotContain("missing", "lacks");
   }
 
   private List<String> listOf(String replica) {
     ToyctlProcess.Outcome list =
-        store.toyctl().run("order", "list", "--replica", replica, "-o", "csv").succeeded();
+        store.toyctl().succeeds("order", "list", "--replica", replica, "-o", "csv");
     return list.out().lines().skip(1).toList();
   }
 
@@ -171,11 +172,9 @@ class FiveTerminalsTest {
   /** The time and a hash of each file and directory of a node. */
   private Map<Path, String> files(String node) throws IOException {
     Map<Path, String> files = new HashMap<>();
-    try (Stream<Path> paths = Files.walk(store.data().resolve(node))) {
-      for (Path path : paths.toList()) {
-        int hash = Files.isDirectory(path) ? 0 : Arrays.hashCode(Files.readAllBytes(path));
-        files.put(path, Files.getLastModifiedTime(path) + " " + hash);
-      }
+    for (Path path : FileTrees.paths(store.data().resolve(node))) {
+      int hash = Files.isDirectory(path) ? 0 : Arrays.hashCode(Files.readAllBytes(path));
+      files.put(path, Files.getLastModifiedTime(path) + " " + hash);
     }
     return files;
   }
@@ -201,20 +200,19 @@ class FiveTerminalsTest {
     assertThat(store.get(store.frontEnd() + "/orders/0").status()).isEqualTo(200);
     assertThat(store.product("a-secret").status()).isEqualTo(404);
     assertThat(store.get(store.catalog() + "/products/Giraffe").status()).isEqualTo(200);
-    String merged = store.toyctl().run("logs").succeeded().out();
+    String merged = store.toyctl().succeeds("logs").out();
     assertThat(merged)
         .contains("read order 0: 10 Tux", "read an unknown product", "read Giraffe: 100 left")
         .doesNotContain("a-secret");
     assertThat(merged).contains(orders.stream().map(order -> "committed" + order).toList());
     for (String replica : TestStore.ORDER_NODES) {
-      assertThat(store.toyctl().run("logs", replica).succeeded().out()).contains(orders);
+      assertThat(store.toyctl().succeeds("logs", replica).out()).contains(orders);
     }
   }
 
   private void stopInEachWay() throws IOException, InterruptedException {
-    ToyctlProcess.Outcome twice = store.toyctl().run("run", "order-1");
-    assertThat(twice.exitCode()).isEqualTo(6);
-    assertThat(twice.err()).contains("order-1: the node already runs");
+    assertThat(store.toyctl().run("run", "order-1").exitedWith(6).err())
+        .contains("order-1: the node already runs");
 
     // The signal of Ctrl-C has the same effect, but a test that runs in the background ignores it.
     requireNonNull(terminals.get("order-1")).destroy();

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.files.DurableFiles;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.ports.TestPorts;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.SourceTree;
@@ -53,10 +54,11 @@ class GradeTest {
 
   @BeforeEach
   void copyThePythonStore() throws IOException {
-    try (Stream<Path> files = Files.list(EXAMPLES.resolve("python-store"))) {
-      for (Path each : files.filter(Files::isRegularFile).toList()) {
-        Files.copy(each, folder.resolve(each.getFileName()));
-      }
+    for (Path each :
+        FileTrees.children(EXAMPLES.resolve("python-store")).stream()
+            .filter(Files::isRegularFile)
+            .toList()) {
+      Files.copy(each, folder.resolve(each.getFileName()));
     }
     file = folder.resolve("store.yaml");
     movePorts(12_800);
@@ -103,10 +105,8 @@ class GradeTest {
 
   private Map<Path, String> contents() throws IOException {
     Map<Path, String> contents = new TreeMap<>();
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path each : files.toList()) {
-        contents.put(each, Files.readString(each));
-      }
+    for (Path each : FileTrees.children(folder)) {
+      contents.put(each, Files.readString(each));
     }
     return contents;
   }

@@ -68,9 +68,7 @@ class HashAlarmTest {
       buy(shop, 7);
 
       JsonNode named =
-          await()
-              .atMost(Duration.ofMinutes(1))
-              .until(() -> status(toyctl), status -> !status.get("warnings").isEmpty());
+          await().until(() -> status(toyctl), status -> !status.get("warnings").isEmpty());
       assertThat(named.get("health").asText()).isEqualTo("degraded");
       assertThat(named.get("warnings").valueStream().map(JsonNode::asText))
           .singleElement()

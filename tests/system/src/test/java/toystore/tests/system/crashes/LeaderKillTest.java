@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
@@ -52,16 +52,11 @@ class LeaderKillTest {
   /** All acknowledged orders by number, each as number, product and quantity. */
   private static final Map<Long, String> ACKNOWLEDGED = new TreeMap<>();
 
-  private static TestStore store;
+  @AutoClose private static TestStore store;
 
   @BeforeAll
   static void start() {
     store = TestStore.startWithSettings(SETTINGS, PRODUCTS.toArray(String[]::new));
-  }
-
-  @AfterAll
-  static void stop() {
-    store.close();
   }
 
   @Test
@@ -97,8 +92,7 @@ class LeaderKillTest {
   @Order(2)
   @DisplayName("After a crash of all nodes, the store moves to Ratis, also after an interruption")
   void storeMovesToRatis() throws IOException {
-    ToyctlProcess.Outcome running = convert("ratis");
-    assertThat(running.exitCode()).as(running.toString()).isEqualTo(IN_USE);
+    convert("ratis").exitedWith(IN_USE);
     for (String node : List.of("frontend", "catalog", "order-1", "order-2", "order-3")) {
       store.kill(node);
     }
@@ -106,17 +100,15 @@ class LeaderKillTest {
     // One of the logs cannot be moved, so the change stops in the middle.
     Path vote = voteOf("order-1");
     Path aside = Files.move(vote, vote.resolveSibling("aside"));
-    ToyctlProcess.Outcome damaged = convert("ratis", "--skip-verify");
-    assertThat(damaged.exitCode()).as(damaged.toString()).isEqualTo(FAILED);
-    assertThat(damaged.err()).contains("order-1", "vote", "engine convert --to builtin");
-    ToyctlProcess.Outcome refused = store.toyctl().run("up");
-    assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(FAILED);
-    assertThat(refused.err()).contains("engine convert --to ratis");
+    assertThat(convert("ratis", "--skip-verify").exitedWith(FAILED).err())
+        .contains("order-1", "vote", "engine convert --to builtin");
+    assertThat(store.toyctl().run("up").exitedWith(FAILED).err())
+        .contains("engine convert --to ratis");
 
     Files.move(aside, vote);
     convert("ratis").succeeded();
     assertThat(store.data().resolve("order-1/raft.previous")).doesNotExist();
-    store.toyctl().run("up", "--skip-cache").succeeded();
+    store.toyctl().succeeds("up", "--skip-cache");
   }
 
   private static Path voteOf(String node) throws IOException {
@@ -138,7 +130,7 @@ class LeaderKillTest {
   void storeMovesBackWithExactlyTheAcknowledgedOrders() {
     store.down();
     convert("builtin", "--skip-verify").succeeded();
-    store.toyctl().run("up", "--skip-cache").succeeded();
+    store.toyctl().succeeds("up", "--skip-cache");
     long last = store.buy("Tux", 1);
     ACKNOWLEDGED.put(last, last + " Tux 1");
     store.assertExact();

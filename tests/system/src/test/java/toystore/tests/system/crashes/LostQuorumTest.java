@@ -1,11 +1,11 @@
 package toystore.tests.system.crashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -26,22 +26,17 @@ class LostQuorumTest {
 
   private static final long STOCKED = 1_000_000_000;
 
-  private static TestStore store;
+  @AutoClose private static TestStore store;
 
   @BeforeAll
   static void start() {
     store = TestStore.startWithSettings(SETTINGS, "Tux", "Fox");
   }
 
-  @AfterAll
-  static void stop() {
-    store.close();
-  }
-
   /** A test that fails can leave nodes down. The other test must not fail because of this. */
   @BeforeEach
   void startAllNodes() {
-    store.toyctl().run("up", "--skip-cache").succeeded();
+    store.toyctl().succeeds("up", "--skip-cache");
   }
 
   private static void assertAllEqual() {
@@ -54,7 +49,7 @@ class LostQuorumTest {
     long number = store.buy("Tux", 1);
     // The two other replicas are a majority, so they can commit the order without order-1. Without
     // a leader, order-1 would never learn that the order is committed.
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .until(() -> store.status("order-1").get("orders").asLong() > number);
     store.kill("order-2");
@@ -68,19 +63,19 @@ class LostQuorumTest {
     assertThat(refused.header("Retry-After")).isNotEmpty();
     assertThat(refused.json().at("/error/message").asText()).contains("is safe");
     ApiDocument.read(store).check(new ApiDocument.Operation("POST", "/orders"), refused);
-    Awaitility.await()
+    await()
         .untilAsserted(
             () -> {
-              ToyctlProcess.Outcome status = store.toyctl().run("status", "-o", "json");
-              assertThat(status.exitCode()).isEqualTo(11);
+              ToyctlProcess.Outcome status =
+                  store.toyctl().run("status", "-o", "json").exitedWith(11);
               assertThat(status.json().get("health").asText()).isEqualTo("no-quorum");
             });
     // On a busy machine, the only replica can take longer to answer than the front end waits.
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .until(() -> store.get(store.frontEnd() + "/orders/" + number).status() == 200);
     TestStore.Answer full =
-        Awaitility.await()
+        await()
             .until(
                 () -> store.get(store.frontEnd() + "/orders/" + number + "?view=full"),
                 answer -> answer.status() == 200);
@@ -88,7 +83,7 @@ class LostQuorumTest {
 
     store.startNode("order-2");
     TestStore.Answer placed =
-        Awaitility.await()
+        await()
             .atMost(Duration.ofSeconds(90))
             .until(
                 () -> store.post("/orders", TestStore.purchase("Tux", 2), "Idempotency-Key", key),
@@ -96,7 +91,7 @@ class LostQuorumTest {
     assertThat(placed.json().at("/data/order_number").asLong()).isEqualTo(number + 1);
     store.startNode("order-3");
     assertAllEqual();
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .untilAsserted(() -> assertThat(store.quantities()).containsEntry("Tux", STOCKED - 3));
   }
@@ -112,7 +107,7 @@ class LostQuorumTest {
       store.kill(node);
     }
 
-    store.toyctl().run("up").succeeded();
+    store.toyctl().succeeds("up");
 
     for (long number = first; number < first + 10; number++) {
       assertThat(store.get(store.frontEnd() + "/orders/" + number).status()).isEqualTo(200);

@@ -2,13 +2,13 @@ package toystore.tests.system.crashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,7 +214,7 @@ class PlantedBugsTest {
     Violations violations = new Violations();
     try (ThrowawayStore store = startKeepingFiles(plan);
         RandomExchanges hall = new RandomExchanges(store.frontEnds(), violations, plan.seed())) {
-      Awaitility.await()
+      await()
           .atMost(Duration.ofMinutes(3))
           .until(() -> violations.count() > 0 || hall.totals().exchanged() > 100);
       // A store that is so wrong may have halted, and the last checks would wait for it.

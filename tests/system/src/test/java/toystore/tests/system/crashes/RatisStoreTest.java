@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -24,16 +24,11 @@ import toystore.tests.system.api.RecordedCasesTest;
 @Order(4)
 @Tag("slow")
 class RatisStoreTest {
-  private static TestStore store;
+  @AutoClose private static TestStore store;
 
   @BeforeAll
   static void start() {
     store = TestStore.startOnEngine("ratis");
-  }
-
-  @AfterAll
-  static void stop() {
-    store.close();
   }
 
   @Test

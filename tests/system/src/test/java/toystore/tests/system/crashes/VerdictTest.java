@@ -1,6 +1,7 @@
 package toystore.tests.system.crashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -9,9 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class VerdictTest {
 
   private static final Duration PURCHASE_LIMIT = Duration.ofSeconds(1);
 
-  private static TestStore store;
+  @AutoClose private static TestStore store;
 
   private enum Fault {
     DEAD,
@@ -46,11 +46,6 @@ class VerdictTest {
   @BeforeAll
   static void start() {
     store = TestStore.startWithSettings("", "Tux");
-  }
-
-  @AfterAll
-  static void stop() {
-    store.close();
   }
 
   @AfterEach
@@ -72,12 +67,12 @@ class VerdictTest {
     toggle("frontend", Fault.SILENT);
     toggle("order-3", Fault.SILENT);
     toggle("order-1", Fault.SILENT);
-    Awaitility.await()
+    await()
         .untilAsserted(
             () -> assertThat(store.status("order-2").get("state").asText()).isEqualTo("waiting"));
     toggle("order-1", Fault.SILENT);
     toggle("catalog", Fault.DEAD);
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(store.toyctl().run("status").out())
@@ -107,7 +102,7 @@ class VerdictTest {
   }
 
   private void startAll() {
-    store.toyctl().run("up", "--skip-cache").succeeded();
+    store.toyctl().succeeds("up", "--skip-cache");
     awaitAgreement();
   }
 
@@ -134,7 +129,7 @@ class VerdictTest {
         !faulty.contains("frontend")
             && !faulty.contains("catalog")
             && TestStore.ORDER_NODES.stream().filter(faulty::contains).count() < 2;
-    Awaitility.await("with " + faults)
+    await("with " + faults)
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(
             () -> {
@@ -165,7 +160,7 @@ class VerdictTest {
 
   private static void checkFrontEnd(boolean sells) {
     JsonNode cluster =
-        Awaitility.await("the front end listens")
+        await("the front end listens")
             .ignoreExceptions()
             .until(() -> store.get(store.frontEnd() + "/cluster"), answer -> answer.status() == 200)
             .json();

@@ -1,14 +1,14 @@
 package toystore.tests.system.crashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -58,7 +58,7 @@ class WrongClockTest {
           Duration.ofDays(-400));
 
   private static ClockShim clocks;
-  private static TestStore store;
+  @AutoClose private static TestStore store;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -66,11 +66,6 @@ class WrongClockTest {
     store =
         TestStore.startWithEnvironment(
             clocks.environment(), SETTINGS, PRODUCTS.toArray(String[]::new));
-  }
-
-  @AfterAll
-  static void stop() {
-    store.close();
   }
 
   @BeforeEach
@@ -110,7 +105,7 @@ class WrongClockTest {
         }
         if (group.size() == 1) {
           String warning = group.getFirst() + ": its clock is 400 days behind the others";
-          Awaitility.await()
+          await()
               .untilAsserted(
                   () -> assertThat(store.toyctl().run("status").out()).contains(warning));
         } else {

@@ -86,7 +86,7 @@ class AccessTokensTest {
   }
 
   private void awaitStatus(String secret, int status) {
-    await().atMost(PATIENCE).until(() -> statuses(secret), List.of(status, status)::equals);
+    await().until(() -> statuses(secret), List.of(status, status)::equals);
   }
 
   /**

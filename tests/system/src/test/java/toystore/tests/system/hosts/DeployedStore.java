@@ -2,6 +2,7 @@ package toystore.tests.system.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import toystore.client.StoreAccess;
 import toystore.client.StoreException;
 import toystore.client.ToyStore;
@@ -182,7 +182,7 @@ public final class DeployedStore {
 
   /** Waits until all nodes are ready, and both leaders are on the third host. */
   void awaitLeadersOnThirdHost() {
-    Awaitility.await("both leaders on the third host")
+    await("both leaders on the third host")
         .atMost(SOON)
         .untilAsserted(
             () -> {
@@ -232,7 +232,7 @@ public final class DeployedStore {
 
   public void awaitRefusal(String secret, int host) throws Exception {
     try (ToyStore client = client(secret, host)) {
-      Awaitility.await("host " + host + " refuses the token")
+      await("host " + host + " refuses the token")
           .atMost(SOON)
           .untilAsserted(
               () ->
@@ -245,7 +245,7 @@ public final class DeployedStore {
 
   public void awaitAcceptance(String secret, int host) throws Exception {
     try (ToyStore client = client(secret, host)) {
-      Awaitility.await("host " + host + " accepts the token")
+      await("host " + host + " accepts the token")
           .atMost(SOON)
           .ignoreExceptionsInstanceOf(StoreException.class)
           .until(() -> client.product("Tux").isPresent());
@@ -277,7 +277,7 @@ public final class DeployedStore {
   void awaitEnd(int host, Set<Long> pids) {
     assertThat(pids).isNotEmpty();
     for (long pid : pids) {
-      Awaitility.await("the nodes of host " + host + " end")
+      await("the nodes of host " + host + " end")
           .atMost(SOON)
           .untilAsserted(() -> shell(host, "! grep -qs java /proc/" + pid + "/cmdline"));
     }

@@ -1,6 +1,7 @@
 package toystore.tests.system.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.hosts.DeployedStore.BASKET;
 import static toystore.tests.system.hosts.DeployedStore.PAUSE;
 import static toystore.tests.system.hosts.DeployedStore.TUX;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,7 +198,7 @@ class DeployedStoreTest {
                   .json()
                   .findValuesAsText("node"))
           .containsExactly("catalog", "catalog-2", "catalog-5");
-      Awaitility.await("a healthy store")
+      await("a healthy store")
           .atMost(DeployedStore.SOON)
           .untilAsserted(
               () -> assertThat(store.on(5, "status").succeeded().out()).doesNotContain("settings"));
@@ -228,7 +228,7 @@ class DeployedStoreTest {
         assertThat(store.on(3, "start", "order-3").err()).contains("no node 'order-3' any more");
         store.finishStep(buyers, "return of the lost host");
 
-        Awaitility.await("a healthy store").until(() -> store.on(4, "status").exitCode() == 0);
+        await("a healthy store").until(() -> store.on(4, "status").exitCode() == 0);
         Set<Long> running = store.pids(4);
         store.install(5, "--replaces=" + hosts.address(4));
         assertThat(store.replace(4, 5, 1).exitCode())

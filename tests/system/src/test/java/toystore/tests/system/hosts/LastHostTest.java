@@ -1,6 +1,7 @@
 package toystore.tests.system.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
@@ -23,8 +24,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -41,6 +40,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.message.MessageFrames;
 import toystore.settings.RecoveryFiles;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.ports.TestPorts;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.Buyers;
@@ -123,7 +123,7 @@ class LastHostTest {
   }
 
   private void awaitEnd(int... hosts) {
-    Awaitility.await("the nodes end").atMost(SOON).until(() -> processes(hosts).isEmpty());
+    await("the nodes end").atMost(SOON).until(() -> processes(hosts).isEmpty());
   }
 
   @AfterEach
@@ -382,7 +382,7 @@ class LastHostTest {
                 });
       }
       try {
-        Awaitility.await("orders").atMost(SOON).until(() -> acknowledged.size() >= 300);
+        await("orders").atMost(SOON).until(() -> acknowledged.size() >= 300);
       } finally {
         signal("STOP", 3, 1);
       }
@@ -401,7 +401,7 @@ class LastHostTest {
     on(SURVIVOR, "stop", "order-2").succeeded();
     on(1, "stop", "catalog").succeeded();
     on(1, "buy", "Tux", "3").succeeded();
-    Awaitility.await("the catalog has settled the hold")
+    await("the catalog has settled the hold")
         .atMost(SOON)
         .until(() -> on(1, "product", "list", "-o", "wide").out().matches("(?s).*Tux.* 5 .*"));
     kill(1, 3);
@@ -489,8 +489,7 @@ class LastHostTest {
   }
 
   private static Map<Path, Long> modificationTimes(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      return files.collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
-    }
+    return FileTrees.paths(directory).stream()
+        .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
   }
 }

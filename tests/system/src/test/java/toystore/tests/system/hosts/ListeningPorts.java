@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import toystore.tests.support.files.FileTrees;
 
 /** Finds the ports on which a process listens, as the kernel reports them. */
 final class ListeningPorts {
@@ -24,13 +24,11 @@ final class ListeningPorts {
   static Set<Integer> of(long pid) throws IOException {
     Path process = Path.of("/proc", Long.toString(pid));
     Set<String> own = new HashSet<>();
-    try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
-      for (Path descriptor : descriptors.toList()) {
-        try {
-          own.add(Files.readSymbolicLink(descriptor).toString());
-        } catch (NoSuchFileException _) {
-          // The process has closed this descriptor in the meantime.
-        }
+    for (Path descriptor : FileTrees.children(process.resolve("fd"))) {
+      try {
+        own.add(Files.readSymbolicLink(descriptor).toString());
+      } catch (NoSuchFileException _) {
+        // The process has closed this descriptor in the meantime.
       }
     }
     Set<Integer> ports = new TreeSet<>();

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +27,7 @@ import toystore.db.log.files.DurableFiles;
 import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
 import toystore.settings.RememberedSettings;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess.Outcome;
 import toystore.tests.system.hosts.OperatorPlan.Hosts;
@@ -134,7 +133,7 @@ final class Operator implements AutoCloseable {
           && Files.notExists(copyOf(host, copy))) {
         // Like the snapshot of a virtual machine.
         network.setSilent(host, true);
-        copy(data(host), copyOf(host, copy));
+        FileTrees.copy(data(host), copyOf(host, copy));
         network.setSilent(host, false);
         awaitSales(hosts);
       }
@@ -167,7 +166,7 @@ final class Operator implements AutoCloseable {
       case OperatorPlan.On(int host) -> launch(host);
       case OperatorPlan.OldCopy(int host, int copy) -> {
         moveAway(host);
-        copy(copyOf(host, copy), data(host));
+        FileTrees.copy(copyOf(host, copy), data(host));
         launch(host);
       }
       case OperatorPlan.Restore restore -> restore(restore, before);
@@ -224,7 +223,7 @@ final class Operator implements AutoCloseable {
         .ifPresent(since -> receipts.reportedAsLost(Instant.parse(since.group(1)), now));
     for (int host : step.restored().reversed()) {
       if (host != first) {
-        copy(data(first), data(host));
+        FileTrees.copy(data(first), data(host));
       }
       for (JsonNode replica : restored.json().get("replicas")) {
         if (!List.of(node("order", host), node("catalog", host)).contains(replica.asText())) {
@@ -436,15 +435,6 @@ final class Operator implements AutoCloseable {
     if (Files.exists(data(host))) {
       Path kept = Files.createTempDirectory(temp, "until-step-" + index + "-");
       Files.move(data(host), kept.resolve(data(host).getFileName()));
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Path target = to.resolve(from.relativize(file));
-        Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
-      }
     }
   }
 

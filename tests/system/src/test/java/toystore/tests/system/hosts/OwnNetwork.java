@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.TestStore;
@@ -61,11 +62,13 @@ public final class OwnNetwork {
   }
 
   private static void printLogs(Path temp) throws IOException {
-    try (var files = Files.walk(temp)) {
-      for (Path log : files.filter(file -> file.toString().endsWith(".log")).sorted().toList()) {
-        String text = Files.readString(log, UTF_8);
-        System.out.println("--- " + log + "\n" + text.substring(Math.max(0, text.length() - 8000)));
-      }
+    for (Path log :
+        FileTrees.paths(temp).stream()
+            .filter(file -> file.toString().endsWith(".log"))
+            .sorted()
+            .toList()) {
+      String text = Files.readString(log, UTF_8);
+      System.out.println("--- " + log + "\n" + text.substring(Math.max(0, text.length() - 8000)));
     }
   }
 

@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.tests.support.programs.Programs;
 import toystore.tests.system.SourceTree;
 
 /** Checks the alerts in config/prometheus-rules.yml and their tests. */
@@ -46,14 +47,7 @@ class AlertRulesTest {
     assumeTrue(
         new ProcessBuilder("sh", "-c", "command -v promtool").start().waitFor() == 0,
         "promtool is not installed (Debian: apt-get install prometheus)");
-    Process promtool =
-        new ProcessBuilder("promtool", "test", "rules", TESTS)
-            .directory(CONFIG.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
-
-    assertThat(promtool.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(promtool.exitValue()).as(output).isZero();
+    ProcessBuilder promtool = new ProcessBuilder("promtool", "test", "rules", TESTS);
+    Programs.run(promtool.directory(CONFIG.toFile()), Duration.ofMinutes(5));
   }
 }

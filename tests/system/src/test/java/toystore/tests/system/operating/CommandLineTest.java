@@ -2,6 +2,7 @@ package toystore.tests.system.operating;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class CommandLineTest {
   void secondUpChangesNothing(TestStore store) {
     JsonNode before = store.status().get("nodes");
 
-    store.toyctl().run("up").succeeded();
+    store.toyctl().succeeds("up");
 
     assertThat(store.status().get("nodes").findValuesAsText("pid"))
         .isEqualTo(before.findValuesAsText("pid"));
@@ -72,7 +72,7 @@ class CommandLineTest {
   @Tag("slow")
   @DisplayName("A node that is stopped logs that it stops")
   void stoppedNodeLogsItsStop(TestStore store) throws IOException {
-    store.toyctl().run("restart", "order-1").succeeded();
+    store.toyctl().succeeds("restart", "order-1");
 
     assertThat(store.data().resolve("logs").resolve("order-1.log"))
         .content()
@@ -87,10 +87,7 @@ class CommandLineTest {
         new ToyctlInTest(
             List.of("--data", data.toString(), "--port-base", Integer.toString(store.portBase())));
 
-    ToyctlProcess.Outcome outcome = other.run("up");
-
-    assertThat(outcome.exitCode()).isEqualTo(6);
-    assertThat(outcome.err()).contains("port in use").contains("try:");
+    assertThat(other.run("up").exitedWith(6).err()).contains("port in use").contains("try:");
     assertThat(other.run("status", "-o", "json").json().get("nodes"))
         .hasSize(5)
         .noneMatch(node -> node.hasNonNull("pid"));
@@ -108,10 +105,7 @@ class CommandLineTest {
                 "--port-base",
                 Integer.toString(store.portBase() + 300)));
 
-    ToyctlProcess.Outcome outcome = other.run("up");
-
-    assertThat(outcome.exitCode()).isEqualTo(6);
-    assertThat(outcome.err()).contains(Integer.toString(store.portBase()));
+    assertThat(other.run("up").exitedWith(6).err()).contains(Integer.toString(store.portBase()));
   }
 
   @Test
@@ -122,10 +116,7 @@ class CommandLineTest {
         new ToyctlInTest(
             List.of("--data", temp.resolve("d").toString(), "--config", config.toString()));
 
-    ToyctlProcess.Outcome outcome = toyctl.run("up");
-
-    assertThat(outcome.exitCode()).isEqualTo(2);
-    assertThat(outcome.err()).contains("cache.sise");
+    assertThat(toyctl.run("up").exitedWith(2).err()).contains("cache.sise");
     assertThat(temp.resolve("d")).doesNotExist();
   }
 
@@ -138,10 +129,9 @@ class CommandLineTest {
     ToyctlInTest toyctl =
         new ToyctlInTest(List.of("--data", temp.resolve("d").toString(), "--port-base", "21000"));
 
-    ToyctlProcess.Outcome outcome = toyctl.run("up", "--catalog", catalog.toString());
-
-    assertThat(outcome.exitCode()).isEqualTo(2);
-    assertThat(outcome.err()).contains("c.csv:3").contains("cheap");
+    assertThat(toyctl.run("up", "--catalog", catalog.toString()).exitedWith(2).err())
+        .contains("c.csv:3")
+        .contains("cheap");
     assertThat(temp.resolve("d")).doesNotExist();
   }
 
@@ -152,10 +142,7 @@ class CommandLineTest {
     ToyctlProcess toyctl =
         new ToyctlProcess("--data", temp.resolve("d").toString(), "--port-base", "21000");
 
-    ToyctlProcess.Outcome outcome = toyctl.run("buy", "Tux", "1");
-
-    assertThat(outcome.exitCode()).isEqualTo(3);
-    assertThat(outcome.err()).contains("toyctl up");
+    assertThat(toyctl.run("buy", "Tux", "1").exitedWith(3).err()).contains("toyctl up");
   }
 
   @Test
@@ -163,7 +150,7 @@ class CommandLineTest {
   @DisplayName("toyctl load reads every order back, and its report has all documented fields")
   void loadReportsDocumentedFieldsAndVerifies(TestStore store) {
     ToyctlProcess.Outcome outcome =
-        store.toyctl().run("load", "--requests", "200", "--seed", "1", "-o", "json").succeeded();
+        store.toyctl().succeeds("load", "--requests", "200", "--seed", "1", "-o", "json");
 
     JsonNode report = outcome.json();
     assertThat(report.get("queries").asLong()).isEqualTo(200);
@@ -184,15 +171,14 @@ class CommandLineTest {
     // The catalog learns the outcome of the first hold together with a later purchase.
     store.buy("Fox", 1);
 
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .untilAsserted(
             () -> {
               JsonNode origin =
                   store
                       .toyctl()
-                      .run("order", "why", Long.toString(number), "-o", "json")
-                      .succeeded()
+                      .succeeds("order", "why", Long.toString(number), "-o", "json")
                       .json();
               assertThat(origin.at("/order/number").asLong()).isEqualTo(number);
               assertThat(origin.get("placed_by").asText()).isIn(TestStore.ORDER_NODES);
@@ -201,30 +187,29 @@ class CommandLineTest {
               assertThat(origin.get("replicas").findValuesAsText("way"))
                   .containsExactly("applied", "applied", "applied");
             });
-    ToyctlProcess.Outcome unknown = store.toyctl().run("order", "why", "987654321");
-    assertThat(unknown.exitCode()).isEqualTo(1);
-    assertThat(unknown.err()).contains("order 987654321: order not found").contains("order list");
+    assertThat(store.toyctl().run("order", "why", "987654321").exitedWith(1).err())
+        .contains("order 987654321: order not found")
+        .contains("order list");
   }
 
   @Test
   @DisplayName("Products are changed while the store runs, and caches show each change at once")
   void productsAreChanged(TestStore store) {
-    store.toyctl().run("product", "add", "Owl", "--price", "12.50", "--quantity", "9").succeeded();
+    store.toyctl().succeeds("product", "add", "Owl", "--price", "12.50", "--quantity", "9");
     assertThat(store.product("Owl").json().at("/data/price").asText()).isEqualTo("12.5");
-    ToyctlProcess.Outcome price = store.toyctl().run("product", "price", "Owl", "13").succeeded();
+    ToyctlProcess.Outcome price = store.toyctl().succeeds("product", "price", "Owl", "13");
     assertThat(price.out()).contains("Owl: price 13.00, 9 in stock, version 2");
     assertThat(store.product("Owl").json().at("/data/price").asText()).isEqualTo("13.0");
     store.buy("Owl", 2);
 
-    store.toyctl().run("product", "retire", "Owl").succeeded();
+    store.toyctl().succeeds("product", "retire", "Owl");
     assertThat(store.product("Owl").status()).isEqualTo(410);
     assertThat(store.quantities()).doesNotContainKey("Owl");
-    ToyctlProcess.Outcome refused = store.toyctl().run("buy", "Owl", "1");
-    assertThat(refused.exitCode()).isEqualTo(1);
-    assertThat(refused.err()).contains("the product 'Owl' is no longer sold");
-    assertThat(store.toyctl().run("product", "history", "Owl", "-o", "csv").succeeded().out())
+    assertThat(store.toyctl().run("buy", "Owl", "1").exitedWith(1).err())
+        .contains("the product 'Owl' is no longer sold");
+    assertThat(store.toyctl().succeeds("product", "history", "Owl", "-o", "csv").out())
         .contains(",add,Owl,12.50,9,1", ",price,Owl,13.00,,2", ",retire,Owl,,,4");
-    store.toyctl().run("verify").succeeded();
+    store.toyctl().succeeds("verify");
   }
 
   @Test
@@ -233,10 +218,10 @@ class CommandLineTest {
       "Leadership moves on request, and returns if a change of the leader is not completed")
   void leadershipMovesAndReturns(TestStore store) {
     // Each transfer must succeed, but an election can undo it before the status shows it.
-    Awaitility.await()
+    await()
         .until(
             () -> {
-              store.toyctl().run("leader", "transfer", "order-1").succeeded();
+              store.toyctl().succeeds("leader", "transfer", "order-1");
               return store.status().get("leader").asText().equals("order-1");
             });
 
@@ -247,7 +232,7 @@ class CommandLineTest {
             .POST(HttpRequest.BodyPublishers.noBody());
     assertThat(store.send(declines).status()).isEqualTo(200);
 
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .until(() -> store.status().path("leader").asText().equals(TestStore.LEADER));
   }
@@ -259,7 +244,7 @@ class CommandLineTest {
     long left = store.product("Giraffe").json().at("/data/quantity").asLong();
     store.buy("Giraffe", (int) left);
 
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .untilAsserted(() -> assertThat(store.quantities()).containsEntry("Giraffe", 100L));
   }

@@ -1,6 +1,5 @@
 package toystore.tests.system.operating;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.codec.Json;
+import toystore.tests.support.programs.Programs;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.hosts.TestHosts;
@@ -60,18 +61,8 @@ class ContainerImageTest {
   @TempDir private Path temp = Path.of("");
 
   private String run(String... command) throws IOException, InterruptedException {
-    Path output = Files.createTempFile(temp, "command", ".out");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(temp.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
-    process.destroyForcibly();
-    String printed = Files.readString(output, UTF_8);
-    assertThat(ended && process.exitValue() == 0).as(printed).isTrue();
-    return printed;
+    return Programs.run(
+        new ProcessBuilder(command).directory(temp.toFile()), Duration.ofSeconds(LIMIT_SECONDS));
   }
 
   private JsonNode json(String file) throws IOException {

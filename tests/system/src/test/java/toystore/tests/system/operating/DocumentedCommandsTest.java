@@ -2,6 +2,7 @@ package toystore.tests.system.operating;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
+import toystore.tests.support.programs.Programs;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.TestStore;
@@ -236,9 +237,7 @@ public class DocumentedCommandsTest {
   private static void check(Command documented, Path work, @Nullable ToyctlInTest toyctl)
       throws IOException, InterruptedException {
     if (OBSERVING.matcher(documented.line()).matches()) {
-      Awaitility.await()
-          .pollDelay(Duration.ZERO)
-          .untilAsserted(() -> checkOnce(documented, work, toyctl));
+      await().pollDelay(Duration.ZERO).untilAsserted(() -> checkOnce(documented, work, toyctl));
     } else {
       checkOnce(documented, work, toyctl);
     }
@@ -264,20 +263,7 @@ public class DocumentedCommandsTest {
 
   public static String runWithBash(Path work, String command)
       throws IOException, InterruptedException {
-    Path output = work.resolve("output");
-    Process process =
-        new ProcessBuilder("bash", "-c", command)
-            .directory(work.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    process.getOutputStream().close();
-    boolean ended = process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
-    process.destroyForcibly();
-    String printed = Files.readString(output, UTF_8);
-    assertThat(ended).as("%s ends; it printed %s", command, printed).isTrue();
-    assertThat(process.exitValue()).as("%s; it printed %s", command, printed).isZero();
-    return printed;
+    return Programs.run(new ProcessBuilder("bash", "-c", command).directory(work.toFile()), LIMIT);
   }
 
   /**

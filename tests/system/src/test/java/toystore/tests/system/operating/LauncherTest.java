@@ -29,7 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
+import toystore.tests.system.ToyctlProcess.Outcome;
 import toystore.tests.system.conventions.DocumentLinksTest;
 
 /** Runs {@code bin/toyctl} in unusual environments, from other directories, and as a copy. */
@@ -44,10 +46,8 @@ class LauncherTest {
 
   @TempDir private Path temp = Path.of("");
 
-  private record Result(int exitCode, String out, String err) {}
-
   /** Runs a program with only the given environment variables. */
-  private Result run(Path directory, Map<String, String> environment, String... command)
+  private Outcome run(Path directory, Map<String, String> environment, String... command)
       throws IOException, InterruptedException {
     Path out = temp.resolve("out");
     Path err = temp.resolve("err");
@@ -60,8 +60,11 @@ class LauncherTest {
     builder.environment().putAll(environment);
     Process process = builder.start();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("%s ends", List.of(command)).isTrue();
-    return new Result(
-        process.exitValue(), Files.readString(out, UTF_8), Files.readString(err, UTF_8));
+    return new Outcome(
+        List.of(command),
+        process.exitValue(),
+        Files.readString(out, UTF_8),
+        Files.readString(err, UTF_8));
   }
 
   private static String toyctl() {
@@ -94,19 +97,19 @@ class LauncherTest {
   void environmentChangesNothing(Map<String, String> environment) throws Exception {
     Path data = Files.createDirectories(temp.resolve("\u00fc;\u732b: %41#b"));
 
-    Result status =
+    Outcome status =
         run(
-            temp,
-            environment,
-            toyctl(),
-            "--port-base",
-            UNUSED_PORTS,
-            "--data",
-            data.toString(),
-            "start",
-            "B\u00e4r");
+                temp,
+                environment,
+                toyctl(),
+                "--port-base",
+                UNUSED_PORTS,
+                "--data",
+                data.toString(),
+                "start",
+                "B\u00e4r")
+            .exitedWith(2);
 
-    assertThat(status.exitCode()).as(status.err()).isEqualTo(2);
     assertThat(status.out()).isEmpty();
     assertThat(status.err()).startsWith("toyctl: ").contains("'B\u00e4r'");
   }
@@ -117,9 +120,9 @@ class LauncherTest {
   void atSignNamesNoFile(String argument) throws Exception {
     Files.writeString(temp.resolve("words"), "--help");
 
-    Result result = run(temp, Map.of(), toyctl(), "--port-base", UNUSED_PORTS, "start", argument);
+    Outcome result =
+        run(temp, Map.of(), toyctl(), "--port-base", UNUSED_PORTS, "start", argument).exitedWith(2);
 
-    assertThat(result.exitCode()).isEqualTo(2);
     assertThat(result.err()).contains("'" + argument + "'");
   }
 
@@ -133,8 +136,8 @@ class LauncherTest {
     Files.writeString(work.resolve("mine.yaml"), "cluster: 'not valid'\n");
     Map<String, String> path = Map.of("PATH", bin + ":" + System.getenv("PATH"));
 
-    Result version = run(work, path, "/bin/sh", "-c", "toyctl version");
-    Result relative = run(work, path, "/bin/sh", "-c", "toyctl --config mine.yaml status");
+    Outcome version = run(work, path, "/bin/sh", "-c", "toyctl version");
+    Outcome relative = run(work, path, "/bin/sh", "-c", "toyctl --config mine.yaml status");
 
     assertThat(version.exitCode()).as(version.err()).isZero();
     assertThat(relative.exitCode()).isEqualTo(2);
@@ -148,10 +151,8 @@ class LauncherTest {
     Files.createDirectories(home.resolve(LIB));
     Files.createDirectories(home.resolve("bin"));
     Files.copy(HOME.resolve("bin/toyctl"), home.resolve("bin/toyctl"));
-    try (Stream<Path> jars = Files.list(HOME.resolve(LIB))) {
-      for (Path jar : jars.toList()) {
-        Files.createSymbolicLink(home.resolve(LIB).resolve(jar.getFileName()), jar);
-      }
+    for (Path jar : FileTrees.children(HOME.resolve(LIB))) {
+      Files.createSymbolicLink(home.resolve(LIB).resolve(jar.getFileName()), jar);
     }
     for (String module :
         List.of(
@@ -178,16 +179,16 @@ class LauncherTest {
   }
 
   private String warning(Path home) throws IOException, InterruptedException {
-    Result result = run(temp, Map.of(), home.resolve("bin/toyctl").toString(), "version");
-    assertThat(result.exitCode()).as(result.err()).isZero();
+    Outcome result =
+        run(temp, Map.of(), home.resolve("bin/toyctl").toString(), "version").succeeded();
     return result.err();
   }
 
   private static void setTimes(Path directory, Instant time) throws IOException {
     List<Path> files = new ArrayList<>();
-    try (Stream<Path> all = Files.walk(directory)) {
-      all.filter(file -> !Files.isSymbolicLink(file)).forEach(files::add);
-    }
+    FileTrees.paths(directory).stream()
+        .filter(file -> !Files.isSymbolicLink(file))
+        .forEach(files::add);
     for (Path file : files) {
       Files.setLastModifiedTime(file, FileTime.from(time));
     }
@@ -244,10 +245,9 @@ class LauncherTest {
   private static void writeJarThatRefersToAll(Path file) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    try (Stream<Path> jars = Files.list(HOME.resolve(LIB))) {
-      List<String> addresses = jars.map(jar -> jar.toUri().toString()).toList();
-      manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, String.join(" ", addresses));
-    }
+    List<String> addresses =
+        FileTrees.children(HOME.resolve(LIB)).stream().map(jar -> jar.toUri().toString()).toList();
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, String.join(" ", addresses));
     new JarOutputStream(Files.newOutputStream(file), manifest).close();
   }
 
@@ -304,10 +304,7 @@ class LauncherTest {
       "setpriv", "--bounding-set", "-fowner", "--inh-caps", "-fowner", script, "version"
     };
 
-    Result result = run(temp, Map.of(), command);
-
-    assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.err())
+    assertThat(run(temp, Map.of(), command).succeeded().err())
         .contains("start-up caches")
         .contains("sudo " + script + " version")
         .doesNotContain("other jars", "build");
@@ -348,8 +345,8 @@ class LauncherTest {
     Map<String, String> environment =
         Map.of("JAVA_HOME", tools.toString(), "PATH", tools + ":" + System.getenv("PATH"));
 
-    Result built = run(home, environment, toyctl, "build");
-    Result used = run(home, environment, toyctl, "version");
+    Outcome built = run(home, environment, toyctl, "build");
+    Outcome used = run(home, environment, toyctl, "version");
 
     assertThat(built.exitCode()).as(built.err()).isZero();
     assertThat(built.err()).contains(" 2 of 9: toystore-config", "start-up caches", "built in ");
@@ -375,9 +372,9 @@ class LauncherTest {
         Files.createDirectory(home.resolve(".mvn")).resolve("maven.config"),
         Files.readString(HOME.resolve(".mvn/maven.config")) + "--settings=../settings.xml\n");
 
-    Result result = run(home, Map.of("PATH", System.getenv("PATH")), "bin/toyctl", "build");
+    Outcome result =
+        run(home, Map.of("PATH", System.getenv("PATH")), "bin/toyctl", "build").exitedWith(1);
 
-    assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.err())
         .contains("downloading libraries", "could not download", "try: connect to the network");
   }
@@ -390,7 +387,7 @@ class LauncherTest {
     script(temp.resolve("tools/bin/java"), "echo $MALLOC_ARENA_MAX");
     String toyctl = copy("limited").resolve("bin/toyctl").toString();
 
-    Result result =
+    Outcome result =
         run(temp, environment, "/bin/sh", "-c", "ulimit -v $1 && \"$0\" up", toyctl, kilobytes);
 
     assertThat(result.out()).isEqualTo("2\n");
@@ -404,7 +401,7 @@ class LauncherTest {
     Map<String, String> environment = withEchoingJava();
     Files.writeString(temp.resolve("tools/release"), "JAVA_VERSION=\"" + version + "\"\n");
 
-    Result result = run(temp, environment, copy("later").resolve("bin/toyctl").toString(), "up");
+    Outcome result = run(temp, environment, copy("later").resolve("bin/toyctl").toString(), "up");
 
     assertThat(result.out().contains("+IgnoreUnrecognizedVMOptions")).isEqualTo(ignores);
   }
@@ -441,9 +438,8 @@ class LauncherTest {
     script(tools.resolve("mvn"), "npm; : >toyctl/target/dist/bom.json");
 
     script(tools.resolve("npm"), "exit 1");
-    Result without = run(home, environment, pack);
-    assertThat(without.exitCode()).as(without.err()).isZero();
-    assertThat(without.err()).contains("the archive has no QR reader", "install npm");
+    assertThat(run(home, environment, pack).succeeded().err())
+        .contains("the archive has no QR reader", "install npm");
 
     script(tools.resolve("npm"), "echo " + QR_READER + " >" + PAGES);
     assertThat(run(home, environment, pack).err()).contains("built in").doesNotContain("QR");
@@ -458,22 +454,20 @@ class LauncherTest {
     String toyctl = home.resolve("bin/toyctl").toString();
     assertThat(run(temp, environment, toyctl, "record-sources").exitCode()).isZero();
 
-    Result packed = run(home, environment, toyctl, "build", "--archive");
-    assertThat(packed.exitCode()).as(packed.err()).isZero();
+    Outcome packed = run(home, environment, toyctl, "build", "--archive").succeeded();
     Path unpacked = Files.createDirectories(temp.toRealPath().resolve("unpacked"));
     String archive = packed.out().strip();
-    Result tar = run(unpacked, environment, "tar", "-xzf", archive, "--strip-components=1");
-    assertThat(tar.exitCode()).as(tar.err()).isZero();
+    run(unpacked, environment, "tar", "-xzf", archive, "--strip-components=1").succeeded();
     assertThat(unpacked.resolve("bom.json")).exists();
     assertThat(DocumentLinksTest.IN_ARCHIVE)
         .as("the files to which documents may link")
         .allSatisfy(name -> assertThat(unpacked.resolve(name)).exists());
 
-    Result used = run(temp, environment, unpacked.resolve("bin/toyctl").toString(), "status");
+    Outcome used = run(temp, environment, unpacked.resolve("bin/toyctl").toString(), "status");
     assertThat(used.err()).isEmpty();
     assertThat(used.out()).contains("-cp " + unpacked.resolve("lib") + "/*", "ToyctlMain status");
-    Result built = run(temp, environment, unpacked.resolve("bin/toyctl").toString(), "build");
-    assertThat(built.exitCode()).isEqualTo(2);
+    Outcome built =
+        run(temp, environment, unpacked.resolve("bin/toyctl").toString(), "build").exitedWith(2);
     assertThat(built.err()).contains("no sources", "toyctl train");
   }
 
@@ -482,19 +476,19 @@ class LauncherTest {
   void deletedDirectoryIsNamed() throws Exception {
     Path gone = Files.createDirectories(temp.resolve("gone"));
 
-    Result result =
-        run(gone, Map.of(), "/bin/sh", "-c", "rmdir ../gone; '" + toyctl() + "' status");
+    Outcome result =
+        run(gone, Map.of(), "/bin/sh", "-c", "rmdir ../gone; '" + toyctl() + "' status")
+            .exitedWith(1);
 
-    assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.err()).contains("current directory was deleted").doesNotContain("java.lang");
   }
 
   @Test
   @DisplayName("A checkout whose path contains a colon is refused with the reason")
   void colonInThePathIsRefused() throws Exception {
-    Result result = run(temp, Map.of(), copy("a:b").resolve("bin/toyctl").toString(), "status");
+    Outcome result =
+        run(temp, Map.of(), copy("a:b").resolve("bin/toyctl").toString(), "status").exitedWith(1);
 
-    assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.err()).contains("a:b contains a colon").contains("try: ");
   }
 
@@ -509,10 +503,10 @@ class LauncherTest {
     // Git leaves the build directory of a removed module behind.
     Files.createDirectories(home.resolve("services/lib/removed/target"));
 
-    Result before = run(temp, withEchoingJava(), toyctl, "status");
+    Outcome before = run(temp, withEchoingJava(), toyctl, "status");
     Files.createFile(Files.createDirectories(home.resolve(LIB)).resolve("toyctl-1-cli.jar"));
     assertThat(run(temp, Map.of(), toyctl, "record-sources").exitCode()).isZero();
-    Result after = run(temp, withEchoingJava(), toyctl, "status");
+    Outcome after = run(temp, withEchoingJava(), toyctl, "status");
 
     assertThat(before.out()).contains(earlier + "/dist/lib/*");
     assertThat(before.err()).contains("sources have changed", "toyctl build");

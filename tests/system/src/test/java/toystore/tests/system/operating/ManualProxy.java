@@ -3,6 +3,7 @@ package toystore.tests.system.operating;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -13,10 +14,8 @@ import java.net.URI;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import toystore.tests.support.ports.TestPorts;
 import toystore.tests.system.SourceTree;
@@ -163,8 +162,7 @@ final class ManualProxy implements AutoCloseable {
     builder.environment().put("HOME", directory.toString());
     Process started = builder.start();
     process = started;
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
+    await()
         .failFast(() -> assertThat(started.isAlive()).as(logs()).isTrue())
         .ignoreExceptions()
         .untilAsserted(() -> connect().close());

@@ -1,13 +1,13 @@
 package toystore.tests.system.operating;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class OneServerTest {
   }
 
   private static void awaitAnswer(RentedServers servers, String host, String request, String part) {
-    Awaitility.await()
+    await()
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(() -> assertThat(curl(servers, host, request)).contains(part));
@@ -86,7 +86,7 @@ class OneServerTest {
 
       var _ = servers.run("one", "systemctl start toystore-backup");
       buy(servers, "one", 2);
-      Awaitility.await("the follower")
+      await("the follower")
           .untilAsserted(
               () ->
                   assertThat(

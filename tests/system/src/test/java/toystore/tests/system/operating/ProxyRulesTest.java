@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -26,9 +27,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -78,7 +78,7 @@ class ProxyRulesTest {
 
   private static final String PURCHASE = "{\"name\":\"Tux\",\"quantity\":1}";
 
-  private static TestStore store;
+  @AutoClose private static TestStore store;
   private static Path certificates;
   private static String token;
 
@@ -99,11 +99,6 @@ class ProxyRulesTest {
     toyctl("up --skip-cache");
   }
 
-  @AfterAll
-  static void stopStore() {
-    store.close();
-  }
-
   @BeforeEach
   void prepare() throws IOException {
     proxy = new ManualProxy(certificates);
@@ -120,7 +115,7 @@ class ProxyRulesTest {
   private static String toyctl(String command) {
     List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
     words.add("--config=" + store.directory().resolve("store.yaml"));
-    return store.toyctl().run(words.toArray(String[]::new)).succeeded().out();
+    return store.toyctl().succeeds(words.toArray(String[]::new)).out();
   }
 
   private static Path socket() {
@@ -305,7 +300,7 @@ class ProxyRulesTest {
 
     // Caddy logs no error that a route has handled, and nginx writes its line later.
     if (program.equals(ManualProxy.NGINX)) {
-      Awaitility.await().untilAsserted(() -> assertThat(proxy.logs()).contains("GET /tickets 502"));
+      await().untilAsserted(() -> assertThat(proxy.logs()).contains("GET /tickets 502"));
     }
     assertThat(proxy.logs()).doesNotContain("THE-CODE", token);
   }
@@ -366,7 +361,7 @@ class ProxyRulesTest {
       assertThat(data(purchase.copy().uri(encrypted)).path("order_number")).isEqualTo(order);
     }
     purchase.setHeader("Authorization", "Bearer " + other);
-    Awaitility.await()
+    await()
         .untilAsserted(() -> assertThat(data(purchase).path("order_number")).isNotEqualTo(order));
   }
 
@@ -386,7 +381,7 @@ class ProxyRulesTest {
                 .status())
         .isEqualTo(401);
 
-    Awaitility.await().until(() -> loggedRefusals(way) == before + 1);
+    await().until(() -> loggedRefusals(way) == before + 1);
     assertThat(toyctl("logs frontend")).doesNotContain(token);
   }
 
@@ -398,7 +393,7 @@ class ProxyRulesTest {
       assertThat(status(page)).endsWith("200");
     }
 
-    Awaitility.await().untilAsserted(() -> assertThat(proxy.logs()).contains("\"method\":\"GET\""));
+    await().untilAsserted(() -> assertThat(proxy.logs()).contains("\"method\":\"GET\""));
     assertThat(proxy.logs()).doesNotContain("/streams/products", "Content-Type");
   }
 

@@ -9,12 +9,12 @@ import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import toystore.db.log.files.DurableFiles;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 
@@ -32,7 +32,7 @@ class RatisCacheTest {
     try (TestStore store = TestStore.startOnEngine("ratis")) {
       store.down();
       DurableFiles.deleteTree(CACHE);
-      store.toyctl().run("up").succeeded();
+      store.toyctl().succeeds("up");
       Map<Path, FileTime> created = filesOfTheCache();
       assertThat(created)
           .containsKeys(
@@ -40,7 +40,7 @@ class RatisCacheTest {
               CACHE.resolve("order.aot"),
               CACHE.resolve("frontend.aot"));
       store.down();
-      store.toyctl().run("up").succeeded();
+      store.toyctl().succeeds("up");
       assertThat(filesOfTheCache()).isEqualTo(created);
       assertThat(store.buy("Tux", 1)).isZero();
     }
@@ -48,10 +48,8 @@ class RatisCacheTest {
 
   private static Map<Path, FileTime> filesOfTheCache() throws IOException {
     Map<Path, FileTime> times = new TreeMap<>();
-    try (Stream<Path> files = Files.list(CACHE)) {
-      for (Path file : files.toList()) {
-        times.put(file, Files.getLastModifiedTime(file));
-      }
+    for (Path file : FileTrees.children(CACHE)) {
+      times.put(file, Files.getLastModifiedTime(file));
     }
     return times;
   }

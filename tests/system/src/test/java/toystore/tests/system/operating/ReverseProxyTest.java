@@ -2,6 +2,7 @@ package toystore.tests.system.operating;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -63,7 +63,7 @@ class ReverseProxyTest {
     nginx.startNginxBelowPrefix(store.frontEnd(1), store.frontEnd(2));
     encrypted = "https://127.0.0.1:" + nginx.encryptedPort + "/store/";
     plain = "http://127.0.0.1:" + nginx.plainPort + "/store/";
-    Awaitility.await().atMost(LIMIT).until(() -> store.get(plain + "products").status() == 200);
+    await().atMost(LIMIT).until(() -> store.get(plain + "products").status() == 200);
   }
 
   private static String toyctl(String command) {
@@ -73,7 +73,7 @@ class ReverseProxyTest {
   private static String toyctl(List<String> words) {
     String settings = "--config=" + store.directory().resolve("store.yaml");
     String[] all = Stream.concat(words.stream(), Stream.of(settings)).toArray(String[]::new);
-    return store.toyctl().run(all).succeeded().out();
+    return store.toyctl().succeeds(all).out();
   }
 
   @AfterAll

@@ -14,8 +14,8 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ForcedColors;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -59,31 +59,20 @@ class BrowserHabitsTest {
       }
       """;
 
-  private final TestStore store = TestStore.prepare();
+  @AutoClose private final TestStore store = TestStore.prepare();
   private final BoxOffice shop = new BoxOffice(store);
-  private TestBrowser browser;
+  @AutoClose private TestBrowser browser;
 
   @BeforeAll
   void start() {
     browser = TestBrowser.launch();
-    store.toyctl().run("up", "--empty", "--skip-cache").succeeded();
-  }
-
-  @AfterAll
-  void stop() {
-    try (store) {
-      if (browser != null) {
-        browser.close();
-      }
-    }
+    store.toyctl().succeeds("up", "--empty", "--skip-cache");
   }
 
   @AfterEach
   void closePages() {
-    List<String> errors = browser.takeErrors();
-    browser.closePages();
     shop.close();
-    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
+    browser.closePagesWithoutScriptErrors();
   }
 
   private Page open(String path) {

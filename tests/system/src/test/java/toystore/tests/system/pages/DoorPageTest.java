@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -141,10 +141,10 @@ class DoorPageTest {
       };
       """;
 
-  private final TestStore store = TestStore.prepare();
+  @AutoClose private final TestStore store = TestStore.prepare();
   private FakeCamera camera;
-  private TestBrowser browser;
-  private ApiHttpClient seller;
+  @AutoClose private TestBrowser browser;
+  @AutoClose private ApiHttpClient seller;
   private String boss;
   private String north;
   private String south;
@@ -173,29 +173,15 @@ class DoorPageTest {
     }
   }
 
-  @AfterAll
-  void stop() {
-    // Both are null if the tests were skipped.
-    if (browser != null) {
-      browser.close();
-    }
-    if (seller != null) {
-      seller.close();
-    }
-    store.close();
-  }
-
   @AfterEach
   void closePages() throws IOException {
-    List<String> errors = browser.takeErrors();
-    browser.closePages();
     camera.clear();
-    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
+    browser.closePagesWithoutScriptErrors();
   }
 
   private String toyctl(String command) {
     String options = " --config " + store.directory().resolve("store.yaml");
-    return store.toyctl().run((command + options).split(" ", -1)).succeeded().out().strip();
+    return store.toyctl().succeeds((command + options).split(" ", -1)).out().strip();
   }
 
   private String url(int frontEnd, String path) {

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
@@ -90,8 +90,8 @@ public abstract class OfficeSuite {
   private final String store;
   private final String apiUrl;
   private FakeCamera camera;
-  private TestBrowser browser;
-  private TokenApi api;
+  @AutoClose private TestBrowser browser;
+  @AutoClose private TokenApi api;
   private String clerk;
   private String manager;
 
@@ -121,22 +121,9 @@ public abstract class OfficeSuite {
     post("/product-changes", Map.of("changes", changes));
   }
 
-  @AfterAll
-  void stop() {
-    // Both are null if the tests were skipped.
-    if (browser != null) {
-      browser.close();
-    }
-    if (api != null) {
-      api.close();
-    }
-  }
-
   @AfterEach
   void closePages() {
-    List<String> errors = browser.takeErrors();
-    browser.closePages();
-    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
+    browser.closePagesWithoutScriptErrors();
   }
 
   private static Map<String, Object> product(String name, String price, int quantity, String pool) {

@@ -47,7 +47,7 @@ class OverviewBenchmark {
     }
     csv.append("Programme,no,4,500,,,,,,\n");
     Path file = Files.writeString(store.directory().resolve("season.csv"), csv);
-    store.toyctl().run("up", "--skip-cache", "--catalog=" + file).succeeded();
+    store.toyctl().succeeds("up", "--skip-cache", "--catalog=" + file);
   }
 
   private static double loadMs(Page page, TestStore store) {

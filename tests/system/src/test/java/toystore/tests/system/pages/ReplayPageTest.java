@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class ReplayPageTest {
   private static final int SEED = 23;
 
   @TempDir private static Path directory;
-  private static TestBrowser browser;
+  @AutoClose private static TestBrowser browser;
   private static Path file;
 
   @BeforeAll
@@ -37,14 +37,6 @@ class ReplayPageTest {
     new ToyctlProcess()
         .run("simulate", "--seed", Integer.toString(SEED), "--report", file.toString())
         .succeeded();
-  }
-
-  @AfterAll
-  static void closeBrowser() {
-    // The browser is null if the tests were skipped.
-    if (browser != null) {
-      browser.close();
-    }
   }
 
   @AfterEach

@@ -12,8 +12,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
@@ -36,34 +36,19 @@ import toystore.tests.system.TestStore;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 class ShowOfficeTest {
-  private final TestStore store = TestStore.prepare();
+  @AutoClose private final TestStore store = TestStore.prepare();
   private final BoxOffice shop = new BoxOffice(store);
-  private TestBrowser browser;
+  @AutoClose private TestBrowser browser;
 
   @BeforeAll
   void start() {
     browser = TestBrowser.launch();
-    toyctl("up", "--empty", "--skip-cache");
-  }
-
-  @AfterAll
-  void stop() {
-    try (store) {
-      if (browser != null) {
-        browser.close();
-      }
-    }
+    store.toyctl().succeeds("up", "--empty", "--skip-cache");
   }
 
   @AfterEach
   void closePages() {
-    List<String> errors = browser.takeErrors();
-    browser.closePages();
-    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
-  }
-
-  private void toyctl(String... words) {
-    store.toyctl().run(words).succeeded();
+    browser.closePagesWithoutScriptErrors();
   }
 
   private Page open(String view) {
@@ -85,10 +70,10 @@ class ShowOfficeTest {
   void storeStaysEmpty() {
     String backups = "--dir=" + store.directory().resolve("backups");
     store.assertExact();
-    toyctl("backup", "create", backups);
-    toyctl("down", "--wipe", "--yes");
-    toyctl("backup", "restore", backups);
-    toyctl("up", "--skip-cache");
+    store.toyctl().succeeds("backup", "create", backups);
+    store.toyctl().succeeds("down", "--wipe", "--yes");
+    store.toyctl().succeeds("backup", "restore", backups);
+    store.toyctl().succeeds("up", "--skip-cache");
     assertThat(data(shop.get("/products"))).isEmpty();
     assertThat(open("").locator("main")).containsText("Nothing is for sale");
     for (String query :
@@ -193,7 +178,7 @@ class ShowOfficeTest {
         "add Late 'title':'Adult','price':25,'quantity':99,'uses':[{'name':'Owl2','quantity':1}]");
     long order = data(shop.order("Early", 1, "ada")).path("order_number").asLong();
     String code = data(shop.get("/orders/" + order + "/tickets")).at("/0/code").asText();
-    toyctl("ticket", "admit", code, "--at", "Owl1");
+    store.toyctl().succeeds("ticket", "admit", code, "--at", "Owl1");
     Page page = open("");
     shop.await("/admissions?at=Owl1", "tickets", "1");
     ShowForms.open(page, "Owl1").getByLabel("begins").fill("2099-06-30T20:00");

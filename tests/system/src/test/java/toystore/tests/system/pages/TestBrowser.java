@@ -151,6 +151,13 @@ public final class TestBrowser implements AutoCloseable {
     errors.clear();
   }
 
+  /** Closes all pages, and fails if one has logged any error except that of a failed request. */
+  void closePagesWithoutScriptErrors() {
+    List<String> taken = takeErrors();
+    closePages();
+    assertThat(taken).allMatch(error -> error.startsWith("Failed to load resource"));
+  }
+
   /** Saves a picture of the whole page, if Maven runs with {@code -Dscreenshots}. */
   static void screenshot(Page page, String name) {
     if (System.getProperty("screenshots") != null) {

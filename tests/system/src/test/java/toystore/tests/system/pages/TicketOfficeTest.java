@@ -169,9 +169,7 @@ class TicketOfficeTest {
 
   @AfterEach
   void takingsAgree() throws IOException {
-    List<String> errors = browser.takeErrors();
-    browser.closePages();
-    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
+    browser.closePagesWithoutScriptErrors();
     assertThat(takings()).isEqualTo(shown);
   }
 

@@ -3,6 +3,7 @@ package toystore.tests.system.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
@@ -25,7 +26,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -309,7 +309,7 @@ class WebPagesTest {
 
   /** Only the thread of the test may use the browser. */
   private static ConditionFactory poll() {
-    return Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO);
+    return await().pollInSameThread().pollDelay(Duration.ZERO);
   }
 
   /** The status lacks the process id of a node that answers late. */
@@ -874,7 +874,7 @@ class WebPagesTest {
         }
         """;
     // A restock can change the tag between two requests.
-    Awaitility.await()
+    await()
         .pollInSameThread()
         .untilAsserted(
             () -> assertThat(page.evaluate(pages, store.frontEnd())).isEqualTo("200 1 304"));

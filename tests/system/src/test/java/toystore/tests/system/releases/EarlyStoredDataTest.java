@@ -57,7 +57,7 @@ class EarlyStoredDataTest {
       ZipFiles.unpack(ReleaseFiles.DIRECTORY.resolveSibling("stored-1.0.zip"), store.data());
       RecordedStore.adoptPorts(store);
 
-      store.toyctl().run("up").succeeded();
+      store.toyctl().succeeds("up");
 
       JsonNode verified = store.verify().succeeded().json();
       assertThat(verified.get("replicas"))
@@ -149,8 +149,8 @@ class EarlyStoredDataTest {
       ZipFiles.unpack(zip("builtin"), store.directory());
       Files.move(store.data(), store.data().resolveSibling("lost"));
 
-      store.toyctl().run("backup", "restore").succeeded();
-      store.toyctl().run("up").succeeded();
+      store.toyctl().succeeds("backup", "restore");
+      store.toyctl().succeeds("up");
 
       assertContinues(store, "at-backup.txt", WRITTEN_ORDERS);
       assertThat(store.get(store.frontEnd() + "/restores").json().findValuesAsText("first_order"))
@@ -212,7 +212,7 @@ class EarlyStoredDataTest {
         .isNotEmpty()
         .isEqualTo(store.get(store.frontEnd() + "/orders?limit=1000").json().findValues("number"));
     assertThat(store.buy("Tux", 1)).isEqualTo(orders);
-    store.toyctl().run("order", "cancel", "" + (orders - 1), "1", "--restock").succeeded();
+    store.toyctl().succeeds("order", "cancel", "" + (orders - 1), "1", "--restock");
     store.assertExact();
     assertThat(RecordedStore.setAside(store)).isEmpty();
   }

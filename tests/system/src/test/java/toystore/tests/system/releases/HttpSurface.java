@@ -1,5 +1,7 @@
 package toystore.tests.system.releases;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -16,7 +18,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import toystore.protocol.codec.Json;
 import toystore.tests.system.TestStore;
 
@@ -329,7 +330,7 @@ final class HttpSurface {
     if (!path.endsWith("/call-off")) {
       return store.post(path, body);
     }
-    return Awaitility.await(path)
+    return await(path)
         .until(() -> store.post(path, body), made -> made.json().at("/data/done").asBoolean(true));
   }
 

@@ -2,6 +2,7 @@ package toystore.tests.system.releases;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
@@ -156,10 +156,7 @@ public final class PoolUpgrade implements AutoCloseable {
   }
 
   private static ConditionFactory poll(Call call) {
-    return Awaitility.await(call.toString())
-        .atMost(TIMEOUT)
-        .pollDelay(Duration.ZERO)
-        .pollInSameThread();
+    return await(call.toString()).pollDelay(Duration.ZERO).pollInSameThread();
   }
 
   /** The number of pools after all checks: the hall, the box, and one for each queue. */

@@ -1,13 +1,13 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import org.awaitility.Awaitility;
 import toystore.protocol.api.Draw;
 import toystore.tests.system.releases.Transcript.Request;
 
@@ -52,7 +52,7 @@ final class RecordedQueues {
     String opening = "{'changes':[{'action':'set','name':'%s','opens_at':'none'}]}".formatted(pool);
     transcript.data(Request.post(operator, "/product-changes", pool + " opens", opening));
 
-    Draw draw = Awaitility.await().until(() -> draws(pool), found -> !found.isEmpty()).getFirst();
+    Draw draw = await().until(() -> draws(pool), found -> !found.isEmpty()).getFirst();
     assertThat(draw.entries()).isEqualTo(entries.size());
     entries.sort(Comparator.comparing(draw::lot, Arrays::compareUnsigned));
     awaitTurn(entries.removeFirst());
@@ -78,7 +78,7 @@ final class RecordedQueues {
   }
 
   private void awaitTurn(String checkout) {
-    Awaitility.await("the turn of " + checkout).until(() -> state(checkout), "reserved"::equals);
+    await("the turn of " + checkout).until(() -> state(checkout), "reserved"::equals);
   }
 
   private List<Draw> draws(String pool) {

@@ -1,10 +1,12 @@
 package toystore.tests.system.releases;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.awaitility.Awaitility;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.system.TestStore;
 
 /** Steps that the tests of all recorded stores share. */
@@ -26,7 +28,7 @@ public final class RecordedStore {
   /** Like {@link TestStore#awaitHealthy}, also for a store that has only one order replica. */
   static void awaitHealthy(TestStore store) {
     if (isForOneServer(store)) {
-      Awaitility.await().until(() -> store.status().get("health").asText(), "healthy"::equals);
+      await().until(() -> store.status().get("health").asText(), "healthy"::equals);
     } else {
       store.awaitHealthy();
     }
@@ -36,8 +38,7 @@ public final class RecordedStore {
   static long checkArchive(TestStore store) {
     return store
         .toyctl()
-        .run("archive", "check", "-o", "json")
-        .succeeded()
+        .succeeds("archive", "check", "-o", "json")
         .json()
         .get("archived")
         .asLong();
@@ -45,15 +46,16 @@ public final class RecordedStore {
 
   /** The files that nodes have found damaged. */
   static List<Path> setAside(TestStore store) throws IOException {
-    try (var files = Files.walk(store.data())) {
-      return files.filter(file -> file.toString().contains(".quarantine-")).toList();
-    }
+    return FileTrees.paths(store.data()).stream()
+        .filter(file -> file.toString().contains(".quarantine-"))
+        .toList();
   }
 
   /** The backup with the highest name in a directory of backups. */
   static Path newestBackup(Path backups) throws IOException {
-    try (var entries = Files.list(backups)) {
-      return entries.filter(Files::isDirectory).max(Path::compareTo).orElseThrow();
-    }
+    return FileTrees.children(backups).stream()
+        .filter(Files::isDirectory)
+        .max(Path::compareTo)
+        .orElseThrow();
   }
 }

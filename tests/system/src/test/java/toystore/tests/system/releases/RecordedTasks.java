@@ -1,11 +1,11 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.UUID;
-import org.awaitility.Awaitility;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.releases.Transcript.Request;
@@ -118,8 +118,7 @@ final class RecordedTasks {
     // A repetition of the call-off must refund nothing more.
     Request callOff =
         Request.post(operator, "/pools/" + pool + "/call-off", null, "{'fair_share':true}");
-    JsonNode sums =
-        Awaitility.await().until(() -> transcript.data(callOff), s -> s.get("done").asBoolean());
+    JsonNode sums = await().until(() -> transcript.data(callOff), s -> s.get("done").asBoolean());
     assertThat(sums.get("amount").asDouble()).as("%s", sums).isEqualTo(118.5);
     assertThat(amounts(seats)).containsExactly(3.0, 18.5, 18.5);
     assertThat(amounts(passes)).containsExactly(100.0);

@@ -1,6 +1,7 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import org.awaitility.Awaitility;
 
 /**
  * The files that record what releases have stored and offered. A text file has one fact in each
@@ -67,7 +67,7 @@ public final class ReleaseFiles {
   /** Does the same as {@link #assertKept} for facts that a store does not show at every moment. */
   static void awaitKept(String name, Callable<Set<String>> observation) {
     Set<String> seen = new TreeSet<>();
-    Awaitility.await()
+    await()
         .atMost(Duration.ofSeconds(90))
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(1))

@@ -12,7 +12,6 @@ import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.system.SourceTree;
 
 /** Compares the published classes with those of each release; see {@link ReleaseFiles}. */
@@ -89,8 +89,6 @@ class ReleasedClientTest {
   }
 
   private static List<Path> libraries() throws IOException {
-    try (Stream<Path> jars = Files.list(SourceTree.HOME.resolve("toyctl/target/dist/lib"))) {
-      return jars.toList();
-    }
+    return FileTrees.children(SourceTree.HOME.resolve("toyctl/target/dist/lib"));
   }
 }

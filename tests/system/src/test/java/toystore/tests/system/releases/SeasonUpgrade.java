@@ -1,6 +1,7 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.releases.PoolUpgrade.change;
 import static toystore.tests.system.releases.PoolUpgrade.checkout;
 import static toystore.tests.system.releases.PoolUpgrade.get;
@@ -8,7 +9,6 @@ import static toystore.tests.system.releases.PoolUpgrade.get;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
-import org.awaitility.Awaitility;
 import toystore.tests.system.releases.PoolUpgrade.Call;
 import toystore.tests.system.releases.PoolUpgrade.FrontEnd;
 
@@ -107,7 +107,7 @@ final class SeasonUpgrade {
     second.assertLeft(seat, 0);
 
     Call callOff = new Call("/pools/" + pool + "/call-off", "{'fair_share':true}");
-    Awaitility.await().until(() -> first.data(callOff).get("done").asBoolean());
+    await().until(() -> first.data(callOff).get("done").asBoolean());
     assertThat(second.data(get(exchanged + "/payouts")).get("owed").asInt()).isEqualTo(40);
     Call payout = new Call(sold + "/payouts", "{'paid_by':'cash'}");
     JsonNode paid = first.data(payout);
@@ -131,7 +131,7 @@ final class SeasonUpgrade {
     old.data(new Call(orderOf(exchanged) + "/cancellations", "{'quantity':0,'amount':1}"));
     old.data(change("{'action':'price','name':'Stalls','price':21}"));
 
-    Awaitility.await().until(() -> upgraded.data(CALL_OFF).get("done").asBoolean());
+    await().until(() -> upgraded.data(CALL_OFF).get("done").asBoolean());
     JsonNode paid = upgraded.data(new Call(orderOf(cash) + "/payouts", "{'paid_by':'cash'}"));
     assertThat(paid.get("amount").asInt()).isEqualTo(20);
     assertThat(old.data(get("/pools/Opera")).get("state").asText()).isEqualTo("closed");

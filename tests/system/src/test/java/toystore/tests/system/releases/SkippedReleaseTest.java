@@ -1,6 +1,7 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,11 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
@@ -35,7 +35,7 @@ class SkippedReleaseTest {
   /** Repeats the request while its outcome is unknown. In the body, ' stands for a double quote. */
   private static TestStore.Answer post(TestStore store, String path, String body) {
     String key = UUID.randomUUID().toString();
-    return Awaitility.await()
+    return await()
         .until(
             () -> store.post(path, body.replace('\'', '"'), "Idempotency-Key", key),
             answer -> answer.status() != 503 || answer.body().contains("all replicas upgraded"));
@@ -43,10 +43,8 @@ class SkippedReleaseTest {
 
   private static Map<Path, String> sizesAndTimes(Path directory) throws IOException {
     Map<Path, String> found = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.toList()) {
-        found.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
-      }
+    for (Path file : FileTrees.paths(directory)) {
+      found.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
     }
     return found;
   }
@@ -61,10 +59,7 @@ class SkippedReleaseTest {
       long first = store.buy("Tux", 1);
       List<String> pids = old.run("status", "-o", "json").json().findValuesAsText("pid");
 
-      ToyctlProcess.Outcome rolling = store.toyctl().run("restart", "--rolling");
-
-      assertThat(rolling.exitCode()).isEqualTo(1);
-      assertThat(rolling.err())
+      assertThat(store.toyctl().run("restart", "--rolling").exitedWith(1).err())
           .contains("catalog", "order-1", "frontend", "a release before 1.4.0", "toyctl down");
       assertThat(old.run("status", "-o", "json").json().findValuesAsText("pid"))
           .isNotEmpty()
@@ -73,15 +68,13 @@ class SkippedReleaseTest {
       old.run("stop", "order-1").succeeded();
       Map<Path, String> files = sizesAndTimes(store.data().resolve("order-1"));
 
-      ToyctlProcess.Outcome start = store.toyctl().run("start", "order-1");
-
-      assertThat(start.exitCode()).isEqualTo(2);
-      assertThat(start.err()).contains("order-1 cannot join", "before 1.4.0", "toyctl down");
+      assertThat(store.toyctl().run("start", "order-1").exitedWith(2).err())
+          .contains("order-1 cannot join", "before 1.4.0", "toyctl down");
       assertThat(sizesAndTimes(store.data().resolve("order-1"))).isEqualTo(files);
       old.run("start", "order-1", WAIT).succeeded();
 
       old.run("down").succeeded();
-      store.toyctl().run("up", "--skip-cache").succeeded();
+      store.toyctl().succeeds("up", "--skip-cache");
       assertThat(store.buy("Tux", 1)).isEqualTo(first + 1);
       store.assertExact();
     }
@@ -101,13 +94,13 @@ class SkippedReleaseTest {
       store.startNode("frontend").succeeded();
       assertSellsWithoutLabels(store);
 
-      store.toyctl().run("stop", "frontend", "order-2", "order-3").succeeded();
-      store.toyctl().run("start", "order-2", "order-3").succeeded();
+      store.toyctl().succeeds("stop", "frontend", "order-2", "order-3");
+      store.toyctl().succeeds("start", "order-2", "order-3");
       last.run("start", "frontend", WAIT).succeeded();
       assertSellsWithoutLabels(store);
 
       store.startNode("order-1").succeeded();
-      Awaitility.await()
+      await()
           .until(
               () ->
                   post(store, "/checkouts", BASKET.formatted(",'paid_by':'cash'")).status() == 200);

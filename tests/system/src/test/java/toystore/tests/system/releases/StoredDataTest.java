@@ -136,16 +136,16 @@ class StoredDataTest {
       if (RecordedStore.isForOneServer(store)) {
         Path settings = store.directory().resolve(StoredDataRecorder.ONE_SERVER_SETTINGS);
         Files.writeString(settings, withNewCertificates(settings));
-        store.toyctl().run("up", "--skip-cache", "--config=" + settings).succeeded();
+        store.toyctl().succeeds("up", "--skip-cache", "--config=" + settings);
       } else {
         assertStoppedReplicasLackTheSecondSale(copy);
-        store.toyctl().run("up", "--skip-cache").succeeded();
+        store.toyctl().succeeds("up", "--skip-cache");
       }
       List<Request> requests = assertOpened(store, transcript, StoredDataRecorder.AT_KILL);
       Path earlier = store.directory().resolve(StoredDataRecorder.BACKUPS_BEFORE_RESTORE);
       if (Files.exists(earlier)) {
         // The store lacks an order of these backups, but its restore has listed that one.
-        store.toyctl().run("backup", "compare", "--dir=" + earlier).succeeded();
+        store.toyctl().succeeds("backup", "compare", "--dir=" + earlier);
       }
 
       Path released = backup(copy, StoredDataRecorder.BACKUP_AT_KILL);
@@ -170,7 +170,7 @@ class StoredDataTest {
       next += assertTasksEnd(store, transcript, requests, true);
       assertSells(store, transcript, requests, next);
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
-      store.toyctl().run("archive", "create", "--keep=1").succeeded();
+      store.toyctl().succeeds("archive", "create", "--keep=1");
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(next);
     }
   }
@@ -245,8 +245,8 @@ class StoredDataTest {
     String[] command =
         Stream.concat(Stream.of("backup", "restore", "--config=" + settings), Stream.of(options))
             .toArray(String[]::new);
-    store.toyctl().run(command).succeeded();
-    store.toyctl().run("up", "--skip-cache").succeeded();
+    store.toyctl().succeeds(command);
+    store.toyctl().succeeds("up", "--skip-cache");
   }
 
   /** The restored store must have all that this backup has, and no reservation. */
@@ -313,7 +313,7 @@ class StoredDataTest {
 
   /** A backup has every field of the orders and of the journal, with their running hashes. */
   private static void assertBackupBeginsWith(TestStore store, Path released) throws IOException {
-    store.toyctl().run("backup", "create", "--dir=" + store.directory().resolve("new")).succeeded();
+    store.toyctl().succeeds("backup", "create", "--dir=" + store.directory().resolve("new"));
     Path today = backup(store.directory(), "new");
     assertThat(manifest(today).at("/orders/hash")).isEqualTo(manifest(released).at("/orders/hash"));
     assertThat(journal(today)).startsWith(journal(released).toArray(String[]::new));
@@ -407,7 +407,7 @@ class StoredDataTest {
     Request old = withKey(requests, WRITTEN + "-at-once");
     JsonNode bought = transcript.data(new Request(old.secret(), old.path(), "new", old.body()));
     assertThat(bought.findValuesAsText("order_number")).containsExactly("" + next);
-    store.toyctl().run("order", "cancel", "" + (next - 1), "1", "--restock").succeeded();
+    store.toyctl().succeeds("order", "cancel", "" + (next - 1), "1", "--restock");
     store.assertExact();
     assertThat(RecordedStore.setAside(store)).isEmpty();
   }

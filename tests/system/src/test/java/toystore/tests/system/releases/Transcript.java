@@ -2,6 +2,7 @@ package toystore.tests.system.releases;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
@@ -74,7 +74,7 @@ final class Transcript implements AutoCloseable {
       message.POST(HttpRequest.BodyPublishers.ofString(request.body()));
     }
     ApiHttpClient.Response response =
-        Awaitility.await("an answer to " + request)
+        await("an answer to " + request)
             .pollDelay(Duration.ZERO)
             .pollInSameThread()
             .until(() -> http.send(message, TIMEOUT), answer -> answer.status() != 503);

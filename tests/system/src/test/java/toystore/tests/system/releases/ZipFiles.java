@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import toystore.tests.support.files.FileTrees;
 
 /** Packs and unpacks test data. */
 public final class ZipFiles {
@@ -34,19 +34,17 @@ public final class ZipFiles {
   }
 
   private static void copy(Path from, Path to, Predicate<String> wanted) throws IOException {
-    try (Stream<Path> paths = Files.walk(from)) {
-      for (Path path : paths.sorted().toList()) {
-        String name = from.relativize(path).toString();
-        if (!wanted.test(name)) {
-          continue;
-        }
-        Path target = to.resolve(name);
-        if (Files.isDirectory(path)) {
-          Files.createDirectories(target);
-        } else {
-          Files.createDirectories(Objects.requireNonNull(target.getParent()));
-          Files.copy(path, target);
-        }
+    for (Path path : FileTrees.paths(from).stream().sorted().toList()) {
+      String name = from.relativize(path).toString();
+      if (!wanted.test(name)) {
+        continue;
+      }
+      Path target = to.resolve(name);
+      if (Files.isDirectory(path)) {
+        Files.createDirectories(target);
+      } else {
+        Files.createDirectories(Objects.requireNonNull(target.getParent()));
+        Files.copy(path, target);
       }
     }
   }

@@ -63,8 +63,7 @@ class ArchiveTest {
   private static long archive(TestStore store) {
     return store
         .toyctl()
-        .run("archive", "create", "--keep", "5", "-o", "json")
-        .succeeded()
+        .succeeds("archive", "create", "--keep", "5", "-o", "json")
         .json()
         .get("archived")
         .asLong();
@@ -139,7 +138,7 @@ class ArchiveTest {
     TestStore.Answer page = store.get(store.frontEnd() + "/orders?limit=2");
     assertThat(page.json().at("/data/0/number").asLong()).isEqualTo(first);
     assertThat(page.header("Link")).contains("after=" + (first + 1) + "&");
-    assertThat(store.toyctl().run("order", "export").succeeded().err())
+    assertThat(store.toyctl().succeeds("order", "export").err())
         .contains("the orders before " + first + " are archived");
   }
 

@@ -2,6 +2,7 @@ package toystore.tests.system.rescues;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.codec.Json;
@@ -53,7 +53,7 @@ class BackupRoundTripTest {
 
   private static void awaitObserved(TestStore store, String path, String pattern) {
     int port = URI.create(store.orderReplica(1)).getPort() + TestStore.OBSERVE_OFFSET;
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(store.get("http://127.0.0.1:" + port + path).body())

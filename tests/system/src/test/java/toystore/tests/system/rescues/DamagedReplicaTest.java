@@ -13,16 +13,15 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
-import toystore.tests.system.ToyctlProcess;
 import toystore.toyctl.cluster.ExitCode;
 
 /**
@@ -40,7 +39,7 @@ class DamagedReplicaTest {
   static void up() {
     TestStore store = TestStore.prepare();
     shared = store;
-    store.toyctl().run("up", "--supervise").succeeded();
+    store.toyctl().succeeds("up", "--supervise");
     buy(store, 20);
   }
 
@@ -66,7 +65,7 @@ class DamagedReplicaTest {
     Path raft = home().resolve("raft");
 
     store().kill(NODE);
-    deleteTree(raft);
+    FileTrees.delete(raft);
     assertRefusesToStart("its Raft log is gone");
     buy(store(), 2);
     String healed = heal();
@@ -82,7 +81,7 @@ class DamagedReplicaTest {
     assertThat(quarantined("raft")).hasSize(1);
 
     store().kill(NODE);
-    deleteTree(home());
+    FileTrees.delete(home());
     assertRefusesToStart("its files are gone");
     buy(store(), 1);
     assertThat(heal())
@@ -96,12 +95,11 @@ class DamagedReplicaTest {
   void doesNotHealWhileAnotherReplicaIsDown() throws IOException {
     store().kill(NODE);
     store().kill("order-1");
-    deleteTree(home().resolve("raft"));
+    FileTrees.delete(home().resolve("raft"));
 
-    ToyctlProcess.Outcome refused = store().toyctl().run("heal", NODE);
-
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
-    assertThat(refused.err()).contains("order-1 does not run").contains("toyctl start order-1");
+    assertThat(store().toyctl().run("heal", NODE).exitedWith(ExitCode.NOT_RUNNING).err())
+        .contains("order-1 does not run")
+        .contains("toyctl start order-1");
     store().startNode("order-1");
     assertThat(heal()).contains("is ready");
     assertAllEqual();
@@ -111,10 +109,8 @@ class DamagedReplicaTest {
   @LongSuite.Rescues
   @DisplayName("A running node is not healed")
   void doesNotHealRunningNode() {
-    ToyctlProcess.Outcome refused = store().toyctl().run("heal", "order-1");
-
-    assertThat(refused.exitCode()).isEqualTo(6);
-    assertThat(refused.err()).contains("toyctl stop order-1");
+    assertThat(store().toyctl().run("heal", "order-1").exitedWith(6).err())
+        .contains("toyctl stop order-1");
   }
 
   @Test
@@ -132,7 +128,7 @@ class DamagedReplicaTest {
               return now.get("state").asText().equals("ready") && now.get("pid").asLong() != pid;
             });
     assertThat(store().status("order-1").get("restarts").asInt()).isPositive();
-    store().toyctl().run("stop", "order-1").succeeded();
+    store().toyctl().succeeds("stop", "order-1");
     assertThat(store().status("order-1").get("state").asText()).isEqualTo("stopped");
     store().startNode("order-1");
   }
@@ -151,7 +147,7 @@ class DamagedReplicaTest {
       buy(store(), 3);
       awaitReason("the Raft log cannot be written: No space left on device");
       disk.freeSpace();
-      store().toyctl().run("start", NODE).succeeded();
+      store().toyctl().succeeds("start", NODE);
 
       // Now the Raft log has reserved space, so the database is the first file that needs more
       // space.
@@ -161,7 +157,7 @@ class DamagedReplicaTest {
       buy(store(), 3);
       awaitReason("the database cannot be written");
       disk.freeSpace();
-      store().toyctl().run("start", NODE).succeeded();
+      store().toyctl().succeeds("start", NODE);
       assertAllEqual();
     }
     store().startNode(NODE);
@@ -198,13 +194,13 @@ class DamagedReplicaTest {
   }
 
   private static void assertRefusesToStart(String reason) {
-    ToyctlProcess.Outcome refused = store().toyctl().run("start", NODE);
-    assertThat(refused.exitCode()).isEqualTo(1);
-    assertThat(refused.err()).contains(reason).contains("toyctl heal " + NODE);
+    assertThat(store().toyctl().run("start", NODE).exitedWith(1).err())
+        .contains(reason)
+        .contains("toyctl heal " + NODE);
   }
 
   private static String heal() {
-    return store().toyctl().run("heal", NODE).succeeded().out();
+    return store().toyctl().succeeds("heal", NODE).out();
   }
 
   private static void assertAllEqual() {
@@ -216,20 +212,16 @@ class DamagedReplicaTest {
   }
 
   private static List<Path> quarantined(String name) throws IOException {
-    try (Stream<Path> files = Files.list(home())) {
-      return files
-          .filter(f -> String.valueOf(f.getFileName()).startsWith(name + ".quarantine-"))
-          .toList();
-    }
+    return FileTrees.children(home()).stream()
+        .filter(f -> String.valueOf(f.getFileName()).startsWith(name + ".quarantine-"))
+        .toList();
   }
 
   private static Path segment(Path raft) throws IOException {
-    try (Stream<Path> files = Files.walk(raft)) {
-      return files
-          .filter(f -> String.valueOf(f.getFileName()).startsWith("log_"))
-          .min(Comparator.comparing(Path::toString))
-          .orElseThrow();
-    }
+    return FileTrees.paths(raft).stream()
+        .filter(f -> String.valueOf(f.getFileName()).startsWith("log_"))
+        .min(Comparator.comparing(Path::toString))
+        .orElseThrow();
   }
 
   private static void overwrite(Path path, long at, int bytes) throws IOException {
@@ -242,14 +234,6 @@ class DamagedReplicaTest {
       }
       file.seek(at);
       file.write(part);
-    }
-  }
-
-  private static void deleteTree(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 
@@ -273,7 +257,7 @@ class DamagedReplicaTest {
               "toys",
               directory.toString());
       if (exit != 0) {
-        deleteTree(hidden);
+        FileTrees.delete(hidden);
       }
       assumeThat(exit).as("this system does not allow mounts").isZero();
       run("cp", "-a", hidden + "/.", directory.toString());
@@ -310,9 +294,9 @@ class DamagedReplicaTest {
       Path copy = directory.resolveSibling("copy");
       run("cp", "-a", directory.toString(), copy.toString());
       run("umount", directory.toString());
-      deleteTree(directory);
+      FileTrees.delete(directory);
       Files.move(copy, directory);
-      deleteTree(hidden);
+      FileTrees.delete(hidden);
     }
 
     private static void run(String... command) throws IOException {

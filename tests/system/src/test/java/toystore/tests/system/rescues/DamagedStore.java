@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -15,13 +16,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ToyStore;
 import toystore.lab.faults.LoopDisk;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Restore;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.system.Concert;
 import toystore.tests.system.TestStore;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -82,7 +82,7 @@ final class DamagedStore {
   }
 
   void run(String command) {
-    store.toyctl().run(command.split(" ", -1)).succeeded();
+    store.toyctl().succeeds(command.split(" ", -1));
   }
 
   private ToyStore client() {
@@ -102,7 +102,7 @@ final class DamagedStore {
       long number = client.buy("Ticket", 10).orderNumber();
       var _ = client.buy(mark, 1);
       for (String file : List.of("catalog/catalog.mv.db", "order-1/orders.mv.db")) {
-        Awaitility.await(mark + " in " + file)
+        await(mark + " in " + file)
             .until(() -> Files.readString(store.data().resolve(file), ISO_8859_1).contains(mark));
       }
       return number;
@@ -118,7 +118,7 @@ final class DamagedStore {
               .filter(order -> order.name().equals("Ticket"))
               .mapToLong(order -> order.quantity() - requireNonNull(order.cancelled()))
               .sum();
-      Awaitility.await()
+      await()
           .pollDelay(Duration.ZERO)
           .untilAsserted(
               () ->
@@ -150,18 +150,16 @@ final class DamagedStore {
   /** Ends the process of a node without toyctl, so that its run file stays. */
   void crash(String node) {
     process(node).ifPresent(ProcessHandle::destroyForcibly);
-    Awaitility.await("the end of " + node).until(() -> process(node).isEmpty());
+    await("the end of " + node).until(() -> process(node).isEmpty());
   }
 
   /** The newest file in the data directory that matches a glob pattern. */
   Path file(String glob) throws IOException {
     PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob);
-    try (Stream<Path> files = Files.walk(store.data().resolve(glob.split("/", -1)[0]))) {
-      return files
-          .filter(file -> matcher.matches(store.data().relativize(file)))
-          .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
-          .orElseThrow();
-    }
+    return FileTrees.paths(store.data().resolve(glob.split("/", -1)[0])).stream()
+        .filter(file -> matcher.matches(store.data().relativize(file)))
+        .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
+        .orElseThrow();
   }
 
   /** Also works if a fault has left files with which toyctl cannot stop the nodes. */

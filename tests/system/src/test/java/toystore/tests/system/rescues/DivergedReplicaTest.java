@@ -1,9 +1,9 @@
 package toystore.tests.system.rescues;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.tests.support.suites.LongSuite;
@@ -28,8 +28,8 @@ class DivergedReplicaTest {
       ZipFiles.unpack(ReleaseFiles.DIRECTORY.resolve("diverged-1.1.0.zip"), store.data());
       RecordedStore.adoptPorts(store);
       store.allowDivergence();
-      store.toyctl().run("up").succeeded();
-      Awaitility.await()
+      store.toyctl().succeeds("up");
+      await()
           .until(
               store::status,
               status ->
@@ -38,11 +38,11 @@ class DivergedReplicaTest {
       assertThat(store.verify().json().get("replicas").findValuesAsText("result"))
           .containsExactlyInAnyOrder("diverged", "equal", "equal");
 
-      store.toyctl().run("heal", "order-1").succeeded();
+      store.toyctl().succeeds("heal", "order-1");
 
       store.assertExact();
-      store.toyctl().run("pool", "restock", "Hall", "6").succeeded();
-      Awaitility.await()
+      store.toyctl().succeeds("pool", "restock", "Hall", "6");
+      await()
           .until(
               () -> store.get(store.frontEnd() + "/pools/Hall").json().at("/data/reserved").asInt(),
               reserved -> reserved == 6);

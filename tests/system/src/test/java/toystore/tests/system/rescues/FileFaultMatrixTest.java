@@ -2,6 +2,7 @@ package toystore.tests.system.rescues;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.rescues.DamagedStore.OLD_PRODUCT;
 import static toystore.tests.system.rescues.FileFaultMatrixTest.Risk.NOTHING;
 import static toystore.tests.system.rescues.FileFaultMatrixTest.Risk.PRICES;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
@@ -248,7 +248,7 @@ class FileFaultMatrixTest {
     LoopDisk disk = store().disk();
     ToyctlInTest impatient =
         new ToyctlInTest(List.of("--data=" + store().store().data(), "--timeout=2"));
-    Awaitility.await("a halt")
+    await("a halt")
         .pollInSameThread()
         .until(
             () -> {
@@ -268,7 +268,7 @@ class FileFaultMatrixTest {
     disk.fill();
     FutureTask<String> typed = new FutureTask<>(() -> operator().type(command).out());
     Thread.ofPlatform().start(typed);
-    Awaitility.await("the end of " + command)
+    await("the end of " + command)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(5))
         .until(
@@ -340,7 +340,7 @@ class FileFaultMatrixTest {
         new ToyctlProcess("--data=" + data)
             .start(data.resolveSibling("follower.log"), "backup", "follow");
     try {
-      Awaitility.await("a piece").until(() -> LostServerTest.reportedMs(data) > 0);
+      await("a piece").until(() -> LostServerTest.reportedMs(data) > 0);
     } finally {
       follower.destroyForcibly().onExit().join();
     }

@@ -1,6 +1,7 @@
 package toystore.tests.system.rescues;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,14 +9,13 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.db.log.files.DurableFiles;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.toyctl.cluster.ExitCode;
@@ -54,7 +54,7 @@ class LostFilesTest {
 
       // The leader has its files, but needs the follower without them for a majority.
       if (!oneProcess) {
-        store.toyctl().run("stop", "order-1").succeeded();
+        store.toyctl().succeeds("stop", "order-1");
         assertStopsSelling(store, "follower", () -> deleteSegments(data.resolve("order-2")));
         store.toyctl().run("start", "order-1");
         operator.follow(awaitStatus(operator, "order-2 crashed: .*has lost.*"));
@@ -72,15 +72,14 @@ class LostFilesTest {
   }
 
   private static void deleteSegments(Path node) throws Exception {
-    try (Stream<Path> files = Files.walk(node)) {
-      for (Path file : files.filter(path -> path.toString().contains("/log_")).toList()) {
-        Files.delete(file);
-      }
+    for (Path file :
+        FileTrees.paths(node).stream().filter(path -> path.toString().contains("/log_")).toList()) {
+      Files.delete(file);
     }
   }
 
   private static String awaitStatus(ObedientOperator operator, String line) {
-    return Awaitility.await()
+    return await()
         .until(
             () -> operator.type("status").out(),
             out -> out.lines().anyMatch(one -> one.matches(line)))
@@ -107,7 +106,7 @@ class LostFilesTest {
                     }
                   }
                 });
-    Awaitility.await().until(() -> acknowledged.get() > before + 20);
+    await().until(() -> acknowledged.get() > before + 20);
     loss.execute();
     long lossNanos = System.nanoTime();
     lost.set(true);

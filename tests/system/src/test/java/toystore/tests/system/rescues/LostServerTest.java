@@ -3,6 +3,7 @@ package toystore.tests.system.rescues;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,7 @@ public class LostServerTest {
       long saleMs = 3_000L + random.nextInt(2_000);
       evening.act(random);
       long firstMs = System.currentTimeMillis();
-      Awaitility.await("the first backup").until(() -> reportedMs(store.data()) > firstMs);
+      await("the first backup").until(() -> reportedMs(store.data()) > firstMs);
       FutureTask<Void> sale =
           new FutureTask<>(
               () -> {
@@ -137,8 +137,8 @@ public class LostServerTest {
       store.down();
       DurableFiles.deleteTree(store.data());
 
-      store.toyctl().run(backup("restore", place)).succeeded();
-      store.toyctl().run("up", "--skip-cache").succeeded();
+      store.toyctl().succeeds(backup("restore", place));
+      store.toyctl().succeeds("up", "--skip-cache");
       store.assertExact();
       Duration lost = evening.check(deathNanos);
       assertThat(lost).isLessThanOrEqualTo(reported);

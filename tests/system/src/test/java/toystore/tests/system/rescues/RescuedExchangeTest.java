@@ -1,6 +1,7 @@
 package toystore.tests.system.rescues;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.time.LocalTime;
@@ -8,8 +9,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,15 +35,10 @@ class RescuedExchangeTest {
           "product export",
           EXCHANGE);
 
-  private final TestStore store = TestStore.startWithSettings("", "Tux");
-
-  @AfterEach
-  void stop() {
-    store.close();
-  }
+  @AutoClose private final TestStore store = TestStore.startWithSettings("", "Tux");
 
   private String run(String command) {
-    return store.toyctl().run(command.split(" ", -1)).succeeded().out();
+    return store.toyctl().succeeds(command.split(" ", -1)).out();
   }
 
   private List<String> read(List<String> commands) {
@@ -52,7 +47,7 @@ class RescuedExchangeTest {
 
   private void assertKept(List<String> commands, List<String> before) {
     store.assertExact();
-    Awaitility.await().untilAsserted(() -> assertThat(read(commands)).isEqualTo(before));
+    await().untilAsserted(() -> assertThat(read(commands)).isEqualTo(before));
   }
 
   @Test
@@ -71,7 +66,7 @@ class RescuedExchangeTest {
     assertThat(run(EXCHANGE)).contains("worth 8.00; collect 12.00");
     run("pool draw Hall");
     run("checkout release " + waiting);
-    String base = backUp();
+    String base = store.backUp();
     exchangeBesideAFollower();
     assertThat(run(takings + " -o csv").lines())
         .containsExactly(
@@ -113,24 +108,14 @@ class RescuedExchangeTest {
   /** The store owes this money again, and would let the counter pay it twice. */
   private void assertLostPayoutIsNamed() {
     run("pool call-off Hall --cancel-others --yes");
-    String owing = backUp();
+    String owing = store.backUp();
     run("order payout 4 --paid-by=cash");
     store.assertExact();
     run("backup create");
     run("down --wipe --yes");
-    assertThat(store.toyctl().run("backup", "restore", owing).succeeded().err())
+    assertThat(store.toyctl().succeeds("backup", "restore", owing).err())
         .contains("1 payout for 20.00");
     assertThat(store.data().resolve("dropped-by-restore.csv")).content().contains("payout,4,");
-  }
-
-  private String backUp() {
-    return store
-        .toyctl()
-        .run("backup", "create", "-o", "json")
-        .succeeded()
-        .json()
-        .get("name")
-        .asText();
   }
 
   /** Only pieces have these changes. The exchange keeps a unit of its product too. */
@@ -144,7 +129,7 @@ class RescuedExchangeTest {
           .contains("return 6.00");
       assertThat(run("order cancel 1 1 --restock --paid-by=cash")).contains("refunded 8.00");
       long soldMs = System.currentTimeMillis();
-      Awaitility.await("the copy").until(() -> LostServerTest.reportedMs(store.data()) > soldMs);
+      await("the copy").until(() -> LostServerTest.reportedMs(store.data()) > soldMs);
     } finally {
       follower.destroyForcibly().waitFor();
     }

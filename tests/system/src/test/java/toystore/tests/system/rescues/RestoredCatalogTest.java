@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.Sales;
@@ -17,6 +13,7 @@ import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.Concert;
 import toystore.tests.system.TestStore;
@@ -33,9 +30,9 @@ class RestoredCatalogTest {
       var _ = store.buy("Tux", 2);
       Path files = store.data().resolve("catalog");
       Path copy = store.data().resolveSibling("copy");
-      store.toyctl().run("backup", "create").succeeded();
-      store.toyctl().run("stop", "catalog").succeeded();
-      copy(files, copy);
+      store.toyctl().succeeds("backup", "create");
+      store.toyctl().succeeds("stop", "catalog");
+      FileTrees.copy(files, copy);
       store.startNode("catalog");
       for (int i = 0; i < 20; i++) {
         var _ = store.buy("Tux", 1);
@@ -45,8 +42,8 @@ class RestoredCatalogTest {
       long fox = store.quantities().getOrDefault("Fox", -1L);
 
       store.kill("catalog");
-      delete(files);
-      copy(copy, files);
+      FileTrees.delete(files);
+      FileTrees.copy(copy, files);
       store.startNode("catalog");
       long number = store.buy("Tux", 1);
 
@@ -61,8 +58,8 @@ class RestoredCatalogTest {
       store.assertExact();
 
       store.kill("catalog");
-      delete(files);
-      store.toyctl().run("backup", "restore", "--catalog").succeeded();
+      FileTrees.delete(files);
+      store.toyctl().succeeds("backup", "restore", "--catalog");
       store.startNode("catalog");
       assertThat(store.buy("Tux", 1)).isEqualTo(43);
       assertThat(store.quantities()).containsEntry("Tux", tux - 3).containsEntry("Fox", fox);
@@ -78,15 +75,15 @@ class RestoredCatalogTest {
         ToyStore client = new ToyStore(List.of(store.frontEnd()), Concert.PATIENCE)) {
       Sales sales = client.sales();
       Concert concert =
-          new Concert(sales, command -> store.toyctl().run(command.split(" ", -1)).succeeded());
+          new Concert(sales, command -> store.toyctl().succeeds(command.split(" ", -1)));
       concert.addTicket();
-      String beforePool = backup(store);
+      String beforePool = store.backUp();
       concert.addHall();
       concert.toyctl().accept("pool restock Hall 2");
-      String beforeUses = backup(store);
+      String beforeUses = store.backUp();
       concert.joinHall();
       concert.toyctl().accept("pool adjust Hall -2");
-      String beforeOpening = backup(store);
+      String beforeOpening = store.backUp();
       List<String> fans = concert.draw(5);
       var _ = concert.sell(fans.subList(0, 2));
 
@@ -111,7 +108,7 @@ class RestoredCatalogTest {
       assertThat(store.quantities()).containsEntry("Ticket", 0L).doesNotContainKey("Hall");
       assertThat(sales.pool("Hall").state()).isEqualTo(SaleState.CLOSED);
       Concert.assertVerified(store.verify().succeeded().json(), 0, 3);
-      var _ = backup(store);
+      var _ = store.backUp();
 
       // The steps that the manual gives for such a pool.
       concert.toyctl().accept("pool restock Hall 4");
@@ -122,39 +119,10 @@ class RestoredCatalogTest {
     }
   }
 
-  private static String backup(TestStore store) {
-    return store
-        .toyctl()
-        .run("backup", "create", "-o", "json")
-        .succeeded()
-        .json()
-        .get("name")
-        .asText();
-  }
-
   private static void restoreCatalog(TestStore store, String backup) throws IOException {
     store.kill("catalog");
-    delete(store.data().resolve("catalog"));
-    store.toyctl().run("backup", "restore", "--catalog", backup).succeeded();
+    FileTrees.delete(store.data().resolve("catalog"));
+    store.toyctl().succeeds("backup", "restore", "--catalog", backup);
     store.startNode("catalog");
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> paths = Files.walk(from)) {
-      for (Path path : (Iterable<Path>) paths::iterator) {
-        Files.copy(path, to.resolve(from.relativize(path).toString()));
-      }
-    }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      List<Path> deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();
-      for (Path path : deepestFirst) {
-        Files.delete(path);
-      }
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
   }
 }

@@ -44,7 +44,7 @@ class ReusedNumbersTest {
   }
 
   private String run(String command) {
-    return store.toyctl().run(command.split(" ", -1)).succeeded().out();
+    return store.toyctl().succeeds(command.split(" ", -1)).out();
   }
 
   private Checkout.Line sell(String customer) throws InterruptedException {

@@ -2,6 +2,7 @@ package toystore.tests.system.rescues;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -31,6 +31,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.ExchangeRequest;
 import toystore.protocol.api.RefundRequest;
+import toystore.tests.support.programs.Programs;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
@@ -89,9 +90,11 @@ class TimeTravelTest {
 
   private void play(int rounds) throws Exception {
     System.out.println("TimeTravelTest: -Dseed=" + seed);
-    run("pool", "add", "Hall", "--quantity=10000");
+    store.toyctl().succeeds("pool", "add", "Hall", "--quantity=10000");
     for (String product : List.of("Seat", "Box")) {
-      run("product", "add", product, "--price=20", "--quantity=10000", "--uses=Hall");
+      store
+          .toyctl()
+          .succeeds("product", "add", product, "--price=20", "--quantity=10000", "--uses=Hall");
     }
     follow();
     copyRunningStore();
@@ -106,10 +109,6 @@ class TimeTravelTest {
       repeatRequests();
     }
     store.assertExact();
-  }
-
-  private ToyctlProcess.Outcome run(String... command) {
-    return store.toyctl().run(command).succeeded();
   }
 
   private void work() throws Exception {
@@ -193,7 +192,7 @@ class TimeTravelTest {
 
   private void awaitCopy() {
     long askedMs = System.currentTimeMillis();
-    Awaitility.await("the copy").until(() -> LostServerTest.reportedMs(store.data()) > askedMs);
+    await("the copy").until(() -> LostServerTest.reportedMs(store.data()) > askedMs);
     copied.addAll(live);
   }
 
@@ -218,11 +217,7 @@ class TimeTravelTest {
     long[] pids = {store.status("order-1").get("pid").asLong(), requireNonNull(follower).pid()};
     LongStream.of(pids).forEach(pid -> TestStore.signal(pid, "STOP"));
     try {
-      assertThat(
-              new ProcessBuilder("cp", "-a", store.data().toString(), copy.toString())
-                  .start()
-                  .waitFor())
-          .isZero();
+      Programs.run("cp", "-a", store.data().toString(), copy.toString());
     } finally {
       LongStream.of(pids).forEach(pid -> TestStore.signal(pid, "CONT"));
     }
@@ -242,7 +237,7 @@ class TimeTravelTest {
     List<Sale> lost = start();
     if (lost.stream()
         .anyMatch(sale -> copied.contains(sale) && !listed.contains(sale.customer()))) {
-      Awaitility.await("the warning of status")
+      await("the warning of status")
           .untilAsserted(
               () ->
                   assertThat(store.status().at("/backup/losses/0").asText())
@@ -257,7 +252,7 @@ class TimeTravelTest {
           .forEach(found -> listed.add(found.group(1)));
       assertListed(lost);
     }
-    note(run("backup", "compare", "--accept", "-o", "json").json());
+    note(store.toyctl().succeeds("backup", "compare", "--accept", "-o", "json").json());
   }
 
   private void restore() throws Exception {
@@ -275,7 +270,9 @@ class TimeTravelTest {
     Matcher other = SUGGESTED.matcher(restored.err());
     boolean isAtTime = !other.find();
     restored =
-        isAtTime ? restored.succeeded() : run("backup", "restore", "-o", "json", other.group(1));
+        isAtTime
+            ? restored.succeeded()
+            : store.toyctl().succeeds("backup", "restore", "-o", "json", other.group(1));
     List<Sale> lost = start();
     List<String> dropped = note(restored.json().get("dropped"));
     assertListed(lost);
@@ -296,12 +293,14 @@ class TimeTravelTest {
         assertThat(!isAtTime || sale.soldMs() >= atMs).as("%s is from after --at", sale).isTrue();
       }
     }
-    assertThat(run("backup", "compare", "-o", "json").json()).as("unlisted losses").isEmpty();
+    assertThat(store.toyctl().succeeds("backup", "compare", "-o", "json").json())
+        .as("unlisted losses")
+        .isEmpty();
   }
 
   /** Starts the store and its follower, and returns the sales that it has lost. */
   private List<Sale> start() throws Exception {
-    run("up", "--skip-cache");
+    store.toyctl().succeeds("up", "--skip-cache");
     List<Sale> before = live;
     live = new ArrayList<>(sales);
     live.removeIf(

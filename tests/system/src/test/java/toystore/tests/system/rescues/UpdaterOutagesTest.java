@@ -1,6 +1,7 @@
 package toystore.tests.system.rescues;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,7 +38,7 @@ class UpdaterOutagesTest {
   private void sellAndAwaitTheCopy() {
     run("buy Tux 1");
     long soldMs = System.currentTimeMillis();
-    Awaitility.await("the copy")
+    await("the copy")
         .atMost(Duration.ofMinutes(3))
         .until(() -> LostServerTest.reportedMs(temp.resolve("data")) > soldMs);
   }
@@ -101,7 +101,7 @@ class UpdaterOutagesTest {
         updater.destroyForcibly().waitFor();
         long killedMs = System.currentTimeMillis();
         updater = toyctl.start(log, "backup", "follow", "--every=1h", "--dir=" + S3Server.BUCKET);
-        Awaitility.await().until(() -> LostServerTest.reportedMs(temp.resolve("data")) > killedMs);
+        await().until(() -> LostServerTest.reportedMs(temp.resolve("data")) > killedMs);
         // Only the last round, at the signal, can copy this sale.
         run("buy Tux 1");
         updater.destroy();

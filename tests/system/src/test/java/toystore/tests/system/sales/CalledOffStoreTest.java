@@ -1,6 +1,7 @@
 package toystore.tests.system.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.BoxOffice.data;
 import static toystore.tests.system.BoxOffice.refused;
 
@@ -14,7 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +36,7 @@ class CalledOffStoreTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static ToyctlProcess.Outcome toyctl(TestStore store, String command) {
-    return store.toyctl().run(command.split(" ", -1)).succeeded();
+    return store.toyctl().succeeds(command.split(" ", -1));
   }
 
   @ParameterizedTest
@@ -79,7 +79,7 @@ class CalledOffStoreTest {
       assertThat(client.sales().product("K1").availability()).isEqualTo(Availability.CALLED_OFF);
       String day = client.sales().tickets().payouts(0).payouts().getFirst().time().substring(0, 10);
       String takings = "/reports/takings?zone=UTC&day=" + day;
-      Awaitility.await()
+      await()
           .atMost(PATIENCE)
           .untilAsserted(
               () -> assertThat(office.show(takings, "0/paid_by 0/net")).isEqualTo("card -10.0"));
@@ -118,7 +118,7 @@ class CalledOffStoreTest {
     String leader = store.awaitLeader();
     Callable<CallOff> caller =
         () ->
-            Awaitility.await()
+            await()
                 .atMost(PATIENCE)
                 .until(
                     () -> sales.callOff("Fri", new CallOffRequest(List.of(), false, true, false)),
@@ -126,7 +126,7 @@ class CalledOffStoreTest {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       List<Future<CallOff>> answers =
           Stream.generate(() -> threads.submit(caller)).limit(3).toList();
-      Awaitility.await()
+      await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofMillis(10))
           .until(() -> !sales.tickets().refunds(0).isEmpty());

@@ -33,7 +33,7 @@ class DescribedStoreTest {
       """;
 
   private static String toyctl(TestStore store, String... words) {
-    return store.toyctl().run(words).succeeded().out();
+    return store.toyctl().succeeds(words).out();
   }
 
   private static TestStore.Answer scan(TestStore store, String code, String at) {

@@ -1,6 +1,7 @@
 package toystore.tests.system.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -93,7 +93,7 @@ class ExchangeChaosTest {
 
   private static void awaitExchanges(RandomExchanges hall, Violations violations) {
     long goal = hall.totals().exchanged() + 10;
-    Awaitility.await("more exchanges")
+    await("more exchanges")
         .atMost(PATIENCE)
         .until(() -> hall.totals().exchanged() >= goal || violations.count() > 0);
   }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
@@ -55,7 +55,7 @@ class ExportSumsTest {
 
   private static LocalDate firstDay;
   private static ClockShim clocks;
-  private static TestStore store;
+  @AutoClose private static TestStore store;
 
   @BeforeAll
   static void sell(@TempDir Path directory) throws Exception {
@@ -117,11 +117,6 @@ class ExportSumsTest {
         order cancel 8 1 --restock --paid-by=cash
         order cancel 0 0 --amount=1
         """);
-  }
-
-  @AfterAll
-  static void stop() {
-    store.close();
   }
 
   /** Runs commands at an hour of UTC. */

@@ -19,7 +19,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -41,16 +41,11 @@ class PoolRulesTest {
   private static final String PAST = "'2001-01-01T00:00:00Z'";
   private static final String FUTURE = "'2999-01-08T10:00:00+01:00'";
 
-  private BoxOffice shop;
+  @AutoClose private BoxOffice shop;
 
   @BeforeEach
   void open(TestStore store) {
     shop = new BoxOffice(store);
-  }
-
-  @AfterEach
-  void close() {
-    shop.close();
   }
 
   private long version(String product) {

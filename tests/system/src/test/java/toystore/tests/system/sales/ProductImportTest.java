@@ -15,7 +15,7 @@ import toystore.tests.system.ToyctlProcess;
 @LongSuite.Browsers
 class ProductImportTest {
   private static ToyctlProcess.Outcome run(TestStore store, String command) {
-    return store.toyctl().run(command.split(" ", -1)).succeeded();
+    return store.toyctl().succeeds(command.split(" ", -1));
   }
 
   @Test

@@ -66,14 +66,13 @@ public class RandomCheckoutsTest {
       assertThat(
               store
                   .toyctl()
-                  .run(
+                  .succeeds(
                       "checkout",
                       "list",
                       "--customer=" + RandomCheckouts.REGULAR,
                       "--limit=999",
                       "-o",
                       "json")
-                  .succeeded()
                   .json()
                   .findValuesAsText("id"))
           .isEqualTo(

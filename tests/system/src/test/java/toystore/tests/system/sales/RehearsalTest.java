@@ -13,11 +13,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.codec.Json;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
@@ -46,14 +46,15 @@ class RehearsalTest {
 
   /** Whether the order log of the copy names a product of the rehearsed sale. */
   private boolean copyHasSold() throws IOException {
-    try (Stream<Path> files = Files.walk(data.resolve("order-3/rehearsal"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("Ticket")) {
-          return true;
-        }
+    for (Path file :
+        FileTrees.paths(data.resolve("order-3/rehearsal")).stream()
+            .filter(Files::isRegularFile)
+            .toList()) {
+      if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("Ticket")) {
+        return true;
       }
-      return false;
     }
+    return false;
   }
 
   private JsonNode rehearsal() throws IOException {

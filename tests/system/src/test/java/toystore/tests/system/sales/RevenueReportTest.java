@@ -73,16 +73,12 @@ class RevenueReportTest {
       assertRow(sales, 6, 2, "7.51", "0.20");
       assertThat(sales.orders(order - 1, 9)).map(FullOrder::cancelled).containsExactly(2, 0, 0);
       assertThat(
-              store
-                  .toyctl()
-                  .run("order", "export", "--full", "--after=" + (order - 1))
-                  .succeeded()
-                  .out())
+              store.toyctl().succeeds("order", "export", "--full", "--after=" + (order - 1)).out())
           .containsPattern(
               "reference,cancelled,paid_by,exchange_of,revenue,refunded,net\n"
                   + order
                   + ",Kiwi,3,0.10,[^,]+,,,,2,,,0.30,0.20,0.10\n");
-      assertThat(store.toyctl().run("report", "--bookings").succeeded().out())
+      assertThat(store.toyctl().succeeds("report", "--bookings").out())
           .startsWith("day,time,kind,order,name,")
           .contains(
               ",sale," + order + ",Kiwi,3,0,0.30,0.00,0.30,",

@@ -3,6 +3,7 @@ package toystore.tests.system.sales;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 import static toystore.tests.system.sales.RandomCheckoutsTest.feed;
 
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class SaleOperationsTest {
   }
 
   private static String run(TestStore store, String command) {
-    return store.toyctl().run(command.split(" ", -1)).succeeded().out().strip();
+    return store.toyctl().succeeds(command.split(" ", -1)).out().strip();
   }
 
   @Test
@@ -81,7 +81,7 @@ class SaleOperationsTest {
       assertThat(run(store, "order why 0")).contains(paid.id(), "back in stock");
       String open = run(store, "checkout create Seat 2 --customer bob -q");
       String lapsed = sales.create(seats("cy", 1).expiringIn(1), "lapsed").id();
-      Awaitility.await().atMost(PATIENCE).until(() -> sales.product("Seat").quantity() == 5);
+      await().until(() -> sales.product("Seat").quantity() == 5);
       String early = sales.events(null, 1).getFirst().id();
       store.buy("Tux", 1);
       Tickets tickets = sales.tickets();
@@ -148,7 +148,7 @@ class SaleOperationsTest {
       store.down();
       run(store, "engine convert --to ratis");
       run(store, "up --skip-cache --wait-timeout=180");
-      Awaitility.await().atMost(PATIENCE).until(() -> sales.product("Seat").quantity() == 7);
+      await().until(() -> sales.product("Seat").quantity() == 7);
       expect("confirmed", () -> sales.confirm(waiting, true).state());
       assertThat(tickets.ticket(renewed.code())).isEqualTo(renewed);
       assertThat(tickets.ofOrder(1))
@@ -210,7 +210,7 @@ class SaleOperationsTest {
 
       store.down();
       Files.move(store.data(), store.directory().resolve("lost"));
-      assertThat(store.toyctl().run("backup", "restore").succeeded().err())
+      assertThat(store.toyctl().succeeds("backup", "restore").err())
           .contains("5 waiting checkouts have expired", "1 reservation is closed");
       run(store, "up --skip-cache --wait-timeout=180");
 
@@ -233,8 +233,7 @@ class SaleOperationsTest {
   }
 
   private static JsonNode awaitData(TestStore store, String url) {
-    return Awaitility.await(url)
-        .atMost(PATIENCE)
+    return await(url)
         .until(() -> store.get(url), answer -> answer.status() != 503)
         .json()
         .required("data");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -104,7 +104,7 @@ class TicketApiTest {
         "{'user':'ada','changes':[" + changes.formatted(friday, saturday, pass, poster) + "]}";
     String key = UUID.randomUUID().toString();
     TestStore.Answer answer =
-        Awaitility.await()
+        await()
             .pollDelay(Duration.ZERO)
             .until(
                 () -> post("/product-changes", body, "Idempotency-Key", key),

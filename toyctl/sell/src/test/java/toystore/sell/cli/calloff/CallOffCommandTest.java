@@ -94,8 +94,7 @@ class CallOffCommandTest {
     CliHarness cli = CliHarness.onFreePorts(directory);
     try (FakeServer _ = new FakeServer(cli.portBase + 3, this::handle)) {
       CliHarness.Result result =
-          cli.runWithoutPauses(("pool call-off " + arguments).split(" ", -1));
-      assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(exitCode);
+          cli.runWithoutPauses(("pool call-off " + arguments).split(" ", -1)).exitedWith(exitCode);
       return result;
     }
   }

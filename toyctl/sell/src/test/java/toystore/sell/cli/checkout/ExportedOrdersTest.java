@@ -27,8 +27,8 @@ class ExportedOrdersTest {
   private CliHarness.Result export(FakeServer frontEnd) {
     CliHarness.Result result =
         new CliHarness(directory.resolve("data"), frontEnd.port() - 3)
-            .run("order", "export", "--full", "--timeout=60");
-    assertThat(result.exitCode()).as(result.err()).isZero();
+            .run("order", "export", "--full", "--timeout=60")
+            .succeeded();
     return result;
   }
 

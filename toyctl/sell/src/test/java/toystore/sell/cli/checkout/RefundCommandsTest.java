@@ -77,10 +77,7 @@ class RefundCommandsTest {
   }
 
   private CliHarness.Result run(String command) throws IOException {
-    CliHarness cli = CliHarness.onFreePorts(directory);
-    try (FakeServer _ = new FakeServer(cli.portBase + 3, this::answer)) {
-      return cli.runWithoutPauses(command.split(" ", -1));
-    }
+    return CliHarness.runAgainst(this::answer, directory, command);
   }
 
   @Test
@@ -141,9 +138,8 @@ class RefundCommandsTest {
     options = Reply.data(Map.of("amounts", false));
 
     for (String option : List.of("--amount=5", "--no-pay-back", "--paid-by=cash")) {
-      CliHarness.Result refused = run("order cancel 41 2 --restock " + option);
-      assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-      assertThat(refused.err()).contains("office.amounts");
+      assertThat(run("order cancel 41 2 --restock " + option).exitedWith(ExitCode.FAILED).err())
+          .contains("office.amounts");
     }
     assertThat(sent).isEmpty();
     assertThat(run("order cancel 41 2 --restock --units 1,3").exitCode()).isZero();

@@ -79,10 +79,7 @@ class ValueCommandsTest {
   }
 
   private CliHarness.Result run(String command) throws IOException {
-    CliHarness cli = CliHarness.onFreePorts(directory);
-    try (FakeServer _ = new FakeServer(cli.portBase + 3, this::answer)) {
-      return cli.runWithoutPauses(command.split(" ", -1));
-    }
+    return CliHarness.runAgainst(this::answer, directory, command);
   }
 
   @ParameterizedTest
@@ -90,9 +87,8 @@ class ValueCommandsTest {
   @DisplayName(
       "A cancellation warns if its default amount exceeds the value, but not when repeated")
   void warnsOfTheValue(String option) throws IOException {
-    CliHarness.Result first = run("order cancel 41 1 --restock --key k" + option);
-    assertThat(first.exitCode()).isZero();
-    assertThat(first.err()).contains("refunded 60.00", "worth only 40.00", "--amount");
+    assertThat(run("order cancel 41 1 --restock --key k" + option).succeeded().err())
+        .contains("refunded 60.00", "worth only 40.00", "--amount");
     assertThat(sent).singleElement().asString().doesNotContain("amount");
     assertThat(run("order cancel 41 1 --restock --key k" + option).err()).isEmpty();
   }

@@ -135,10 +135,7 @@ class PoolCommandsTest {
   }
 
   private CliHarness.Result run(String command) throws IOException {
-    CliHarness cli = CliHarness.onFreePorts(directory);
-    try (FakeServer _ = new FakeServer(cli.portBase + 3, this::answer)) {
-      return cli.runWithoutPauses(command.split(" ", -1));
-    }
+    return CliHarness.runAgainst(this::answer, directory, command);
   }
 
   @Test
@@ -291,13 +288,11 @@ class PoolCommandsTest {
     event("waiting", "b");
     assertThat(run("pool draw Hall").exitCode()).isZero();
     statusOfFirstOrder = 410;
-    CliHarness.Result cut = run("pool draw Hall");
-    assertThat(cut.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
-    assertThat(cut.out()).contains("archiving has cut");
+    assertThat(run("pool draw Hall").exitedWith(ExitCode.STATE_UNKNOWN).out())
+        .contains("archiving has cut");
     event("reserved", "b");
-    CliHarness.Result wrong = run("pool draw Hall");
-    assertThat(wrong.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
-    assertThat(wrong.out()).contains("checkout b had its turn before checkout a");
+    assertThat(run("pool draw Hall").exitedWith(ExitCode.VERIFICATION_FAILED).out())
+        .contains("checkout b had its turn before checkout a");
   }
 
   private void draw(int entries) {
@@ -337,9 +332,7 @@ class PoolCommandsTest {
     event("waiting", "a");
     draw(1);
     event("reserved", "friend");
-    CliHarness.Result result = run("pool draw Hall");
-    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
-    assertThat(result.out())
+    assertThat(run("pool draw Hall").exitedWith(ExitCode.VERIFICATION_FAILED).out())
         .contains("checkout friend stood before draw 1, and had its turn")
         .doesNotContain("followed the draw");
   }
@@ -351,9 +344,8 @@ class PoolCommandsTest {
     event("waiting", "first");
     now = "2030-01-31T09:00:01Z";
     event("reserved", "first");
-    CliHarness.Result result = run("pool draw Hall");
-    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
-    assertThat(result.out()).contains("checkout first entered before the opening at " + NINE);
+    assertThat(run("pool draw Hall").exitedWith(ExitCode.STATE_UNKNOWN).out())
+        .contains("checkout first entered before the opening at " + NINE);
   }
 
   @ParameterizedTest

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,8 +41,8 @@ class EditedEventTest {
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private final Path file;
   private final CliHarness cli;
-  private final FakeServer frontEnd;
-  private final FakeServer catalog;
+  @AutoClose final FakeServer frontEnd;
+  @AutoClose private final FakeServer catalog;
   private volatile @Nullable String opens = "2020-06-01T10:00:00Z";
   private volatile @Nullable String closes;
   private volatile boolean seatIsRetired;
@@ -59,12 +59,6 @@ class EditedEventTest {
                 Reply.ok(
                     new Stock.Report(
                         1, Stream.concat(stock().stream(), others.stream()).toList(), null)));
-  }
-
-  @AfterEach
-  void close() {
-    frontEnd.close();
-    catalog.close();
   }
 
   private List<Stock> stock() {
@@ -229,9 +223,7 @@ class EditedEventTest {
   void oversellingNeedsAnOption(String rows, String option, String why) throws IOException {
     assertRefused(imports(rows, option), "f.csv:", why, "--allow-oversell");
 
-    CliHarness.Result dry = imports(rows, option + " --dry-run");
-    assertThat(dry.exitCode()).isZero();
-    assertThat(dry.err()).contains(why);
+    assertThat(imports(rows, option + " --dry-run").succeeded().err()).contains(why);
     assertThat(sent).isEmpty();
 
     assertThat(imports(rows, option + " --allow-oversell").exitCode()).isZero();

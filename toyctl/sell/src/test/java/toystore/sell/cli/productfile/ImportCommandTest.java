@@ -340,9 +340,9 @@ class ImportCommandTest {
   @Test
   @DisplayName("A refused file shows each bad row in a line of its own, with its hidden characters")
   void badRowsAreShown() throws IOException {
-    CliHarness.Result result = imports(HEADER + "Day\u200bpass,1,1\nB,,1\n\"C\nD\",1,1\n");
+    CliHarness.Result result =
+        imports(HEADER + "Day\u200bpass,1,1\nB,,1\n\"C\nD\",1,1\n").exitedWith(ExitCode.USAGE);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err().lines().filter(line -> line.contains("f.csv:")))
         .satisfiesExactly(
             line -> assertThat(line).contains(":2: ", "Day\\u200bpass"),

@@ -12,7 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +29,7 @@ import toystore.toyctl.cluster.ExitCode;
 class ReportCommandTest {
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
-  private final FakeServer frontEnd;
+  @AutoClose private final FakeServer frontEnd;
   private final CliHarness cli;
 
   ReportCommandTest(@TempDir Path directory) throws IOException {
@@ -44,11 +44,6 @@ class ReportCommandTest {
               return replies.size() > 1 ? replies.remove() : replies.element();
             });
     cli = new CliHarness(directory.resolve("data"), frontEnd.port() - 3);
-  }
-
-  @AfterEach
-  void close() {
-    frontEnd.close();
   }
 
   private static SalesRow row(@Nullable String day, String name, String revenue, String refunded) {
@@ -130,9 +125,8 @@ class ReportCommandTest {
         new Reply(
             status, Map.of("error", Map.of("message", "because", field, "2027-01-09")), Map.of()));
 
-    CliHarness.Result result = run(given);
+    CliHarness.Result result = run(given).exitedWith(ExitCode.FAILED);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(result.out()).isEmpty();
     assertThat(result.err())
         .contains("report: because", " report --by day " + possible + " --zone UTC");
@@ -141,10 +135,8 @@ class ReportCommandTest {
   @Test
   @DisplayName("A misspelt zone is corrected, and nothing is sent")
   void invalidOption() {
-    CliHarness.Result result = run("--zone Asia/Tokio");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(result.err()).contains("--zone must be the name of an IANA", "--zone Asia/Tokyo");
+    assertThat(run("--zone Asia/Tokio").exitedWith(ExitCode.USAGE).err())
+        .contains("--zone must be the name of an IANA", "--zone Asia/Tokyo");
     assertThat(asked).isEmpty();
   }
 

@@ -124,9 +124,10 @@ class TicketCommandsTest {
     Reply copy =
         Reply.refused("already admitted", Refusal.of(Refusal.Reason.ALREADY_ADMITTED, ADMITTED));
 
-    CliHarness.Result result = run("ticket admit " + ADMITTED.code() + " --at Friday", _ -> copy);
+    CliHarness.Result result =
+        run("ticket admit " + ADMITTED.code() + " --at Friday", _ -> copy)
+            .exitedWith(ExitCode.FAILED);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(result.err())
         .contains("it is ticket 2 of order 41, admitted at Friday (", "by door-north")
         .contains("try: toyctl ticket list 41")
@@ -137,9 +138,9 @@ class TicketCommandsTest {
   @DisplayName("Without an answer, an admission is unknown, and the message has its key")
   void unansweredAdmissionNamesItsKey() throws IOException {
     CliHarness.Result result =
-        run("ticket admit q --at Friday", _ -> Reply.problem(503, "no leader"));
+        run("ticket admit q --at Friday", _ -> Reply.problem(503, "no leader"))
+            .exitedWith(ExitCode.TIMED_OUT);
 
-    assertThat(result.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(sent.removeLast().path())
         .as("asks what the store lacks")
         .isEqualTo(ApiPaths.CLUSTER);
@@ -191,8 +192,7 @@ class TicketCommandsTest {
 
     assertThat(run("ticket count --at Friday -o csv", store).out().lines())
         .containsExactly("at,tickets,places", "Friday,0,0");
-    CliHarness.Result mistyped = run("ticket count --at Fridya", store);
-    assertThat(mistyped.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(mistyped.err()).contains("did you mean Friday?");
+    assertThat(run("ticket count --at Fridya", store).exitedWith(ExitCode.FAILED).err())
+        .contains("did you mean Friday?");
   }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +55,7 @@ class CheckoutSenderTest {
   private final Queue<CompletableFuture<NodeReply>> replies = new ConcurrentLinkedQueue<>();
 
   /** Its leader first gives the prepared replies, and then final answers. */
+  @AutoClose
   private final CheckoutSender sender =
       new CheckoutSender(
           orderLeader(
@@ -72,11 +73,6 @@ class CheckoutSenderTest {
                             Collections.nCopies(batch.requests().size(), FINAL)));
               }),
           patient());
-
-  @AfterEach
-  void close() {
-    sender.close();
-  }
 
   private static CompletableFuture<NodeReply> answer(CheckoutAnswer answer) {
     return message(new CheckoutAnswer.Batch(List.of(answer)));

@@ -3,6 +3,7 @@ package toystore.sales.frontend.report;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static toystore.frontend.FrontendFixtures.message;
 import static toystore.frontend.FrontendFixtures.status;
 
@@ -28,8 +29,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -46,6 +46,7 @@ import toystore.protocol.checkout.RevenuePage;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.runtime.call.NodeCaller;
+import toystore.tests.support.random.Seeds;
 
 /** The report over a real connection. The test plays the replicas, which have one line a page. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -56,6 +57,8 @@ class RevenueReportRouteTest {
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private volatile NodeCaller replicas = (url, _, _) -> page(url);
   private volatile RevenueReports reports = reports(Duration.ofMinutes(1));
+
+  @AutoClose
   private final FrontendFixtures.Server server =
       new FrontendFixtures.Server(
           new NodeRoutes()
@@ -94,11 +97,6 @@ class RevenueReportRouteTest {
     asked.clear();
     replicas = (url, _, _) -> page(url);
     reports = reports(Duration.ofMinutes(1));
-  }
-
-  @AfterAll
-  void stop() {
-    server.close();
   }
 
   private void happens(long day, String name, long cents, long sold, long cancelled) {
@@ -167,8 +165,7 @@ class RevenueReportRouteTest {
   @Test
   @DisplayName("Money stays exact far beyond the range of a long")
   void largeSums() {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     RevenueSum sum = new RevenueSum(0, "Tux");
     BigDecimal revenue = BigDecimal.ZERO;
@@ -228,7 +225,7 @@ class RevenueReportRouteTest {
     Iterator<String> zones =
         ZoneId.getAvailableZoneIds().stream().filter(zone -> zone.startsWith("A")).iterator();
     AtomicReference<String> path = new AtomicReference<>();
-    Awaitility.await()
+    await()
         .pollDelay(Duration.ZERO)
         .until(
             () ->
@@ -238,7 +235,7 @@ class RevenueReportRouteTest {
                     .contains("not ready yet"));
     replicas = (url, _, _) -> url.endsWith("after=1") ? page(url) : status(500);
 
-    Awaitility.await()
+    await()
         .pollDelay(Duration.ZERO)
         .until(() -> server.get(requireNonNull(path.get())).body().contains(":11,"));
   }
@@ -274,7 +271,7 @@ class RevenueReportRouteTest {
         for (String zone : List.of("Asia/Tokyo", "Asia/Seoul", "Asia/Dubai")) {
           others.add(clients.submit(() -> server.get("/report?zone=" + zone)));
         }
-        Awaitility.await().pollDelay(Duration.ZERO).until(() -> !asked.isEmpty());
+        await().pollDelay(Duration.ZERO).until(() -> !asked.isEmpty());
         assertThat(values("sold")).containsExactly("1");
         assertThat(asked).filteredOn(url -> url.contains("Asia")).hasSize(1);
       } finally {

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,17 +45,12 @@ class CallOffServiceTest {
   /** From {@code printf Friday | sha256sum}, as release 1.2.0 has stored it. */
   private static final String RELEASED_LABEL = "call-off:e21f3f372a46d4be7b49f6809fc91bae";
 
-  private final PlayedSeason season;
+  @AutoClose private final PlayedSeason season;
 
   CallOffServiceTest(@TempDir Path directory) throws Exception {
     season = new PlayedSeason(directory);
     season.sell("Adult", 2, 3_000);
     season.sell("Pass", 3, 10_000);
-  }
-
-  @AfterEach
-  void close() {
-    season.close();
   }
 
   private Payouts payouts() {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,24 +25,19 @@ import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 import toystore.sales.order.report.StoreTakings;
 import toystore.sales.order.ticket.TicketValues;
+import toystore.tests.support.random.Seeds;
 
 /** Promise P17: money goes back the way it came. */
 class SameWayBackTest {
   /** It begins with the rules of release 1.3.0. */
-  private final PlayedSeason season;
+  @AutoClose private final PlayedSeason season;
 
   SameWayBackTest(@TempDir Path directory) {
     season = new PlayedSeason(directory, FeatureLevel.SEASONS);
   }
 
-  @AfterEach
-  void close() {
-    season.close();
-  }
-
   private MoneyLedger ledger() {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     return new MoneyLedger(season, seed);
   }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +55,7 @@ class CheckoutServiceTest {
   private static final CheckoutAnswer SOLD_OUT =
       new CheckoutAnswer.OutOfStock(List.of(new Refusal.Line("Tux", 1, 0)));
 
-  private final InstantLog log;
+  @AutoClose private final InstantLog log;
   private final OrderProposer proposer;
   private final BasketClient catalog;
   private final CheckoutService service;
@@ -111,11 +111,6 @@ class CheckoutServiceTest {
     proposer = log.proposer();
     service = new CheckoutService(log.state(), proposer, catalog, new NoQueues());
     log.proposer().beginJournal(Duration.ofMinutes(1));
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private CompletableFuture<NodeReply> call(byte[] body) {
@@ -259,7 +254,6 @@ class CheckoutServiceTest {
     FutureTask<CheckoutRow> again = new FutureTask<>(() -> done(create("a", 600)));
     Thread thread = Thread.ofPlatform().daemon().start(again);
     await()
-        .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))
         .until(() -> again.isDone() || thread.getState() == Thread.State.WAITING);
     log.commitDelayed();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,17 +39,12 @@ class ExtensionTest {
   private static final long NOW = 1_800_000_000_000L;
 
   private final Path directory;
-  private InstantLog log;
+  @AutoClose private InstantLog log;
   private long timeMs = NOW;
 
   ExtensionTest(@TempDir Path directory) {
     this.directory = directory;
     log = new InstantLog(directory);
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private void restart() {

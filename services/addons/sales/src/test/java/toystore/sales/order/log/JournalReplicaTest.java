@@ -3,6 +3,7 @@ package toystore.sales.order.log;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -59,6 +59,7 @@ import toystore.sales.order.feed.FeedGaps;
 import toystore.sales.order.feed.FeedReader;
 import toystore.sales.order.queue.QueueFeature;
 import toystore.settings.RecoveryFiles;
+import toystore.tests.support.random.Seeds;
 import toystore.tests.support.suites.LongSuite;
 
 /** Applies checkouts to real files. The test itself is the replicated log. */
@@ -174,9 +175,7 @@ class JournalReplicaTest {
   }
 
   private void interruptCatchUps(int rounds, int pageRows) {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     OrderLog leader = leader();
     for (long ms = 0; ms < rounds * 1_000L; ms += 1_000) {
       if (ms == rounds / 2 * 1_000L) {
@@ -398,7 +397,7 @@ class JournalReplicaTest {
     OrderLog follower = leader();
     follower.clock().observe(NOW);
     var _ = follower.apply(new LogPosition(1, 1), new OrderLogCommand.Fence(NOW).encode());
-    Awaitility.await().until(() -> follower.nowMs() > NOW + 300);
+    await().until(() -> follower.nowMs() > NOW + 300);
 
     long begun = System.nanoTime();
     var _ = follower.apply(new LogPosition(2, 2), new OrderLogCommand.Fence(NOW).encode());

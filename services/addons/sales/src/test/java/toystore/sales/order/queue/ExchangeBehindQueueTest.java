@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class ExchangeBehindQueueTest {
       new CheckoutAnswer.Barred(Refusal.Reason.OTHERS_WAITING, "Hall", null);
 
   private final PlayedCatalog catalog = new PlayedCatalog();
-  private final InstantLog log;
+  @AutoClose private final InstantLog log;
   private PlayedLeader leader;
 
   ExchangeBehindQueueTest(@TempDir Path directory) throws Exception {
@@ -50,11 +50,6 @@ class ExchangeBehindQueueTest {
         Checkout.State.CONFIRMED);
     assertState(decide(entry("first", "Child", 1)), Checkout.State.RESERVED);
     catalog.hall.pace = 1;
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private void addPool(String name, int places) {

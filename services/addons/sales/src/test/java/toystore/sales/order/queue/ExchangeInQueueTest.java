@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ import toystore.sales.order.checkout.CheckoutFeature;
 class ExchangeInQueueTest {
 
   private final PlayedCatalog catalog = new PlayedCatalog();
-  private final InstantLog log;
+  @AutoClose private final InstantLog log;
   private final PlayedLeader leader;
   private final UUID bob;
 
@@ -50,11 +50,6 @@ class ExchangeInQueueTest {
                 Uuids.fresh(), lines("Adult", 1), "bob", null, 600, null, false, true, "cash"))
             .checkout()
             .id();
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private static List<Basket.Line> lines(String name, int quantity) {

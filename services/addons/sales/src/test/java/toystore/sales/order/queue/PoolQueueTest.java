@@ -17,6 +17,7 @@ import toystore.protocol.api.Draw;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.QueueEntry;
+import toystore.tests.support.random.Seeds;
 
 /** One queue against a plain list. */
 class PoolQueueTest {
@@ -45,8 +46,7 @@ class PoolQueueTest {
   @Test
   @DisplayName("Entries, draws and departures in any sequence give the places of a plain list")
   void equalsAList() {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     PoolQueue queue = new PoolQueue();
     List<CheckoutRow> placed = new ArrayList<>();

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +64,7 @@ import toystore.sales.order.checkout.CheckoutFeature;
 class QueueServiceTest {
 
   private final PlayedCatalog catalog = new PlayedCatalog();
-  private final InstantLog log;
+  @AutoClose private final InstantLog log;
   private final CheckoutBook book;
   private final WaitingRoom room;
   private final PlayedLeader leader;
@@ -78,11 +78,6 @@ class QueueServiceTest {
     room = log.state().feature(QueueFeature.class).room();
     log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS));
     settle();
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private void settle() throws Exception {

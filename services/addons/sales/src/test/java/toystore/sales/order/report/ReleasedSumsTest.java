@@ -34,6 +34,7 @@ import toystore.protocol.checkout.RevenuePage;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.sales.order.log.AppendingFeature;
+import toystore.tests.support.files.FileTrees;
 
 /**
  * Opens an order replica's file of each release, with the stored sums of one block of orders and
@@ -93,9 +94,7 @@ class ReleasedSumsTest {
   }
 
   static List<Path> releases() throws IOException {
-    try (Stream<Path> files = Files.list(RELEASED)) {
-      return files.sorted().toList();
-    }
+    return FileTrees.children(RELEASED).stream().sorted().toList();
   }
 
   @ParameterizedTest

@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +50,7 @@ import toystore.protocol.journal.PaidOut;
 import toystore.protocol.message.LoggedOrder;
 import toystore.sales.order.calloff.CallOffFeature;
 import toystore.sales.order.log.AppendingFeature;
+import toystore.tests.support.random.Seeds;
 
 /** The journal gets its entries from the test, not from the rules. */
 class RevenueScanTest {
@@ -59,17 +60,12 @@ class RevenueScanTest {
   private static final Deadline PASSED = Deadline.in(Duration.ZERO);
 
   private final AppendingFeature feature = new AppendingFeature();
-  private final InstantLog log;
+  @AutoClose private final InstantLog log;
 
   RevenueScanTest(@TempDir Path directory) {
     log =
         new InstantLog(
             directory, journal -> List.of(feature, new CallOffFeature(journal.forLog())));
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private static SalesQuery query(
@@ -224,9 +220,7 @@ class RevenueScanTest {
   @DisplayName(
       "Blocks have the sums of their rows, also after a start, an upgrade, damage and archiving")
   void blocksEqualRows() {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     ZoneId zone = ZoneId.of("Asia/Kathmandu");
     SalesQuery query = query("day", "2027-01-08", null, zone.getId());
     Map<String, Long> expected = new TreeMap<>();
@@ -311,8 +305,7 @@ class RevenueScanTest {
   @Test
   @DisplayName("Pages that are read between random sales add up to a naive report")
   void pagesAddUp() {
-    long seed = Long.getLong("seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seeds.printed();
     Random random = new Random(seed);
     ZoneId zone = ZoneId.of("Pacific/Chatham");
     SalesQuery query = query("day", "2027-04-03", "2027-04-05", zone.getId());

@@ -34,6 +34,7 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.ticket.TicketStep;
 import toystore.sales.order.checkout.MemoryJournal;
+import toystore.tests.support.random.Seeds;
 
 /** The rules on a journal in memory. Each ticket costs 10.00. */
 class RefundRulesTest {
@@ -215,9 +216,7 @@ class RefundRulesTest {
   @Test
   @DisplayName("In random histories, the cancelled tickets are those that a list of all would have")
   void equalsAListOfAllTickets() {
-    long seed = Long.getLong("seed", new Random().nextLong());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = Seeds.random();
     quantity = 8;
     for (int history = 0; history < 100; history++) {
       journal = new MemoryJournal();

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +61,7 @@ class TicketServiceTest {
 
   private final Path directory;
   private final Set<String> withoutDoor = new HashSet<>();
-  private InstantLog log;
+  @AutoClose private InstantLog log;
 
   TicketServiceTest(@TempDir Path directory) throws Exception {
     this.directory = directory;
@@ -82,11 +82,6 @@ class TicketServiceTest {
     var lines = List.of(new Basket.Line("Pass", 2), new Basket.Line("Poster", 3));
     var create = new CheckoutRequest.Create(Uuids.fresh(), lines, "ann", null, 60, null, true);
     var _ = sell(new CheckoutStep(create, held, null));
-  }
-
-  @AfterEach
-  void close() {
-    log.close();
   }
 
   private TicketService service() {

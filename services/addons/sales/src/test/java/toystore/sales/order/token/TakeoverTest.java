@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +41,7 @@ class TakeoverTest {
 
   private final Path path;
   private final TokenService service;
-  private OrderFile orders;
+  @AutoClose private OrderFile orders;
   private long index;
   private long term = 1;
   private long nanos;
@@ -52,11 +52,6 @@ class TakeoverTest {
     service =
         new TokenService(
             orders.log, this::commit, () -> List.of("one", "two"), () -> term, () -> nanos);
-  }
-
-  @AfterEach
-  void close() {
-    orders.close();
   }
 
   private List<?> commit(OrderLogCommand command) {

@@ -1,0 +1,5 @@
+/** Runs other programs and JVMs for a test. */
+@NullMarked
+package toystore.tests.support.programs;
+
+import org.jspecify.annotations.NullMarked;
