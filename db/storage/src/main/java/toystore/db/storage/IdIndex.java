@@ -5,8 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.security.SecureRandom;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,24 +83,18 @@ public final class IdIndex<R> {
 
   private static List<ByteBuffer> blocks(Connection connection, String table, long from)
       throws SQLException {
-    List<ByteBuffer> blocks = new ArrayList<>();
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT block FROM " + table + " WHERE number >= ? ORDER BY number LIMIT ?")) {
-      select.setLong(1, from);
-      select.setInt(2, BLOCKS_PER_STEP);
-      try (ResultSet found = select.executeQuery()) {
-        while (found.next()) {
-          long number = from + blocks.size();
-          ByteBuffer block = ByteBuffer.wrap(found.getBytes(1));
-          if (block.capacity() != BLOCK_BYTES
-              || block.getInt() != checksum(block)
-              || block.getLong() != number) {
-            throw damaged(table, "has no intact block " + number);
-          }
-          blocks.add(block.position(HEADER_BYTES));
-        }
+    String sql = "SELECT block FROM " + table + " WHERE number >= ? ORDER BY number LIMIT ?";
+    List<ByteBuffer> blocks =
+        Sql.list(connection, sql, row -> ByteBuffer.wrap(row.getBytes(1)), from, BLOCKS_PER_STEP);
+    long number = from;
+    for (ByteBuffer block : blocks) {
+      if (block.capacity() != BLOCK_BYTES
+          || block.getInt() != checksum(block)
+          || block.getLong() != number) {
+        throw damaged(table, "has no intact block " + number);
       }
+      block.position(HEADER_BYTES);
+      number++;
     }
     return blocks;
   }
@@ -167,12 +159,7 @@ public final class IdIndex<R> {
     ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES).putInt(0).putLong(number).putLong(seed);
     block.asIntBuffer().put(lastBlock);
     block.putInt(0, checksum(block));
-    try (PreparedStatement insert =
-        transaction.prepareStatement("INSERT INTO " + table + " VALUES (?, ?)")) {
-      insert.setLong(1, number);
-      insert.setBytes(2, block.array());
-      insert.executeUpdate();
-    }
+    Sql.update(transaction, "INSERT INTO " + table + " VALUES (?, ?)", number, block.array());
   }
 
   /** Notes that H2 has committed all added rows. From now on, a missing one counts as damage. */

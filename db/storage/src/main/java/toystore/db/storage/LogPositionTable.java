@@ -1,8 +1,6 @@
 package toystore.db.storage;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import toystore.db.log.LogPosition;
 
@@ -38,23 +36,16 @@ public final class LogPositionTable {
   }
 
   private static LogPosition read(Connection connection, int id) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement("SELECT term, index FROM log_position WHERE id = ?")) {
-      select.setInt(1, id);
-      try (ResultSet rows = select.executeQuery()) {
-        return rows.next() ? new LogPosition(rows.getLong(1), rows.getLong(2)) : LogPosition.NONE;
-      }
-    }
+    return Sql.query(
+        connection,
+        "SELECT term, index FROM log_position WHERE id = ?",
+        rows -> rows.next() ? new LogPosition(rows.getLong(1), rows.getLong(2)) : LogPosition.NONE,
+        id);
   }
 
   private static void write(Connection connection, int id, LogPosition position)
       throws SQLException {
-    try (PreparedStatement merge =
-        connection.prepareStatement("MERGE INTO log_position KEY(id) VALUES (?, ?, ?)")) {
-      merge.setInt(1, id);
-      merge.setLong(2, position.term());
-      merge.setLong(3, position.index());
-      merge.executeUpdate();
-    }
+    String merge = "MERGE INTO log_position KEY(id) VALUES (?, ?, ?)";
+    Sql.update(connection, merge, id, position.term(), position.index());
   }
 }

@@ -5,12 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -81,16 +78,14 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
   }
 
   private List<String> missingTables(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      List<String> present = TableCopies.names(statement, "SHOW TABLES");
-      Set<Integer> applied = applied(connection);
-      return scripts.stream()
-          .filter(script -> applied.contains(version(script)))
-          .flatMap(script -> CREATED_TABLE.matcher(read(script)).results())
-          .map(table -> table.group(1))
-          .filter(table -> present.stream().noneMatch(table::equalsIgnoreCase))
-          .toList();
-    }
+    List<String> present = TableCopies.names(connection, "SHOW TABLES");
+    Set<Integer> applied = applied(connection);
+    return scripts.stream()
+        .filter(script -> applied.contains(version(script)))
+        .flatMap(script -> CREATED_TABLE.matcher(read(script)).results())
+        .map(table -> table.group(1))
+        .filter(table -> present.stream().noneMatch(table::equalsIgnoreCase))
+        .toList();
   }
 
   private int version(String script) {
@@ -106,10 +101,9 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
    * @return the number of scripts that ran
    */
   int apply(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE IF NOT EXISTS schema_version(version INT PRIMARY KEY, script VARCHAR)");
-    }
+    Sql.update(
+        connection,
+        "CREATE TABLE IF NOT EXISTS schema_version(version INT PRIMARY KEY, script VARCHAR)");
     Set<Integer> applied = applied(connection);
     int current = applied.isEmpty() ? 0 : Collections.max(applied);
     if (current > scripts.size()) {
@@ -134,29 +128,19 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
   }
 
   private static Set<Integer> applied(Connection connection) throws SQLException {
-    Set<Integer> versions = new HashSet<>();
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("SELECT version FROM schema_version")) {
-      while (rows.next()) {
-        versions.add(rows.getInt(1));
-      }
-    }
-    return versions;
+    return Set.copyOf(
+        Sql.list(connection, "SELECT version FROM schema_version", row -> row.getInt(1)));
   }
 
   private void run(Connection connection, int version, String script) throws SQLException {
     // H2 commits before each DDL statement, so a crash can interrupt a script halfway. The row with
     // the version is inserted last, so the interrupted script runs again from its beginning. The
     // statements of a script therefore use IF NOT EXISTS.
-    try (Statement statement = connection.createStatement();
-        PreparedStatement insert =
-            connection.prepareStatement("INSERT INTO schema_version VALUES (?, ?)")) {
+    try (Statement statement = connection.createStatement()) {
       statement.execute(read(script));
-      insert.setInt(1, version);
-      insert.setString(2, script);
-      insert.executeUpdate();
-      connection.commit();
     }
+    Sql.update(connection, "INSERT INTO schema_version VALUES (?, ?)", version, script);
+    connection.commit();
   }
 
   private String read(String script) {

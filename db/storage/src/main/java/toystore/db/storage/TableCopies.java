@@ -1,9 +1,7 @@
 package toystore.db.storage;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,51 +18,46 @@ final class TableCopies {
 
   /** Drops a copy whose original exists. Otherwise the copy is complete, and takes its place. */
   static void repair(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      List<String> tables = names(statement, "SHOW TABLES");
-      Map<String, List<String>> byOriginal =
-          tables.stream().collect(Collectors.groupingBy(name -> name.replaceFirst(SUFFIX, "")));
-      for (Map.Entry<String, List<String>> group : byOriginal.entrySet()) {
-        String original = group.getKey();
-        List<String> copies = new ArrayList<>(group.getValue());
-        if (copies.remove(original)) {
-          for (String copy : copies) {
-            statement.execute("DROP TABLE " + copy);
-          }
-        } else if (copies.size() == 1) {
-          // Older versions could leave several copies, of which nobody knows the complete one.
-          rename(statement, copies.getFirst(), original);
+
+    List<String> tables = names(connection, "SHOW TABLES");
+    Map<String, List<String>> byOriginal =
+        tables.stream().collect(Collectors.groupingBy(name -> name.replaceFirst(SUFFIX, "")));
+    for (Map.Entry<String, List<String>> group : byOriginal.entrySet()) {
+      String original = group.getKey();
+      List<String> copies = new ArrayList<>(group.getValue());
+      if (copies.remove(original)) {
+        for (String copy : copies) {
+          Sql.update(connection, "DROP TABLE " + copy);
         }
+      } else if (copies.size() == 1) {
+        // Older versions could leave several copies, of which nobody knows the complete one.
+        rename(connection, copies.getFirst(), original);
       }
     }
   }
 
   /** Renames the table last, so that the next start continues after a further crash. */
-  private static void rename(Statement statement, String copy, String original)
+  private static void rename(Connection connection, String copy, String original)
       throws SQLException {
     String prefix = copy + "_";
-    for (String name : names(statement, "SELECT index_name FROM information_schema.indexes")) {
+    for (String name : names(connection, "SELECT index_name FROM information_schema.indexes")) {
       if (name.startsWith(prefix)) {
-        statement.execute("ALTER INDEX " + name + " RENAME TO " + name.substring(prefix.length()));
+        Sql.update(
+            connection, "ALTER INDEX " + name + " RENAME TO " + name.substring(prefix.length()));
       }
     }
     for (String name :
-        names(statement, "SELECT constraint_name FROM information_schema.table_constraints")) {
+        names(connection, "SELECT constraint_name FROM information_schema.table_constraints")) {
       if (name.startsWith(prefix)) {
         String plain = name.substring(prefix.length());
-        statement.execute("ALTER TABLE " + copy + " RENAME CONSTRAINT " + name + " TO " + plain);
+        Sql.update(
+            connection, "ALTER TABLE " + copy + " RENAME CONSTRAINT " + name + " TO " + plain);
       }
     }
-    statement.execute("ALTER TABLE " + copy + " RENAME TO " + original);
+    Sql.update(connection, "ALTER TABLE " + copy + " RENAME TO " + original);
   }
 
-  static List<String> names(Statement statement, String query) throws SQLException {
-    List<String> names = new ArrayList<>();
-    try (ResultSet rows = statement.executeQuery(query)) {
-      while (rows.next()) {
-        names.add(rows.getString(1));
-      }
-    }
-    return names;
+  static List<String> names(Connection connection, String query) throws SQLException {
+    return Sql.list(connection, query, row -> row.getString(1));
   }
 }

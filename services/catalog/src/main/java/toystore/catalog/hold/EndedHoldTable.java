@@ -1,12 +1,12 @@
 package toystore.catalog.hold;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.db.storage.Database;
+import toystore.db.storage.Sql;
 import toystore.replica.RecordTable;
 
 /** The SQL of the holds that were settled or released. */
@@ -33,12 +33,7 @@ public final class EndedHoldTable {
 
   /** The index of the last entry that ended a hold in the table, or -1 if the table is empty. */
   private static long lastLogIndex(Connection connection) throws SQLException {
-    try (PreparedStatement select =
-            connection.prepareStatement("SELECT COALESCE(MAX(log_index), -1) FROM ended_holds");
-        ResultSet rows = select.executeQuery()) {
-      rows.next();
-      return rows.getLong(1);
-    }
+    return Database.queryNumber(connection, "SELECT COALESCE(MAX(log_index), -1) FROM ended_holds");
   }
 
   /** The ended hold with this id, or null. */
@@ -69,10 +64,6 @@ public final class EndedHoldTable {
    * leave such rows.
    */
   static int deleteAfter(Connection transaction, long logIndex) throws SQLException {
-    try (PreparedStatement delete =
-        transaction.prepareStatement("DELETE FROM ended_holds WHERE log_index > ?")) {
-      delete.setLong(1, logIndex);
-      return delete.executeUpdate();
-    }
+    return Sql.update(transaction, "DELETE FROM ended_holds WHERE log_index > ?", logIndex);
   }
 }

@@ -2,11 +2,11 @@ package toystore.catalog.product;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import toystore.db.storage.Database;
+import toystore.db.storage.Sql;
 import toystore.protocol.message.ProductChanges;
 import toystore.replica.RecordTable;
 
@@ -48,10 +48,8 @@ public final class ProductChangeTable {
             "SELECT COALESCE((SELECT number FROM product_changes WHERE log_index <= "
                 + logIndex
                 + " ORDER BY number DESC LIMIT 1), -1)");
-    try (Statement statement = transaction.createStatement()) {
-      statement.executeUpdate("DELETE FROM product_changes WHERE number > " + last);
-      statement.executeUpdate("DELETE FROM requested_changes WHERE number > " + last);
-    }
+    Sql.update(transaction, "DELETE FROM product_changes WHERE number > ?", last);
+    Sql.update(transaction, "DELETE FROM requested_changes WHERE number > ?", last);
     return last;
   }
 

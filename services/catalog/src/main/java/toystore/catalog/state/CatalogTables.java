@@ -1,9 +1,7 @@
 package toystore.catalog.state;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +15,7 @@ import toystore.catalog.product.ProductChangeRow;
 import toystore.catalog.product.ProductChangeTable;
 import toystore.catalog.product.ProductRow;
 import toystore.db.storage.Migrations;
+import toystore.db.storage.Sql;
 import toystore.protocol.api.Uuids;
 import toystore.replica.RecordTable;
 
@@ -88,40 +87,29 @@ public final class CatalogTables {
   }
 
   private static void clear(Connection transaction) throws SQLException {
-    try (Statement statement = transaction.createStatement()) {
-      statement.executeUpdate("DELETE FROM products");
-      statement.executeUpdate("DELETE FROM open_holds");
-    }
+    Sql.update(transaction, "DELETE FROM products");
+    Sql.update(transaction, "DELETE FROM open_holds");
   }
 
   private static void writeHolds(
       Connection transaction, Map<UUID, HoldRow> opened, List<UUID> endedEarlier)
       throws SQLException {
     OPEN_HOLDS.insert(transaction, List.copyOf(opened.values()));
-    try (PreparedStatement close =
-        transaction.prepareStatement("DELETE FROM open_holds WHERE hold_id = ?")) {
-      for (UUID holdId : endedEarlier) {
-        close.setObject(1, holdId);
-        close.addBatch();
-      }
-      close.executeBatch();
-    }
+    Sql.updateEach(transaction, "DELETE FROM open_holds WHERE hold_id = ?", endedEarlier);
   }
 
   private static void writeTime(Connection transaction, CatalogRowChange.Time time)
       throws SQLException {
-    try (PreparedStatement merge =
-            transaction.prepareStatement("MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?, ?)");
-        PreparedStatement prune =
-            transaction.prepareStatement("DELETE FROM ended_holds WHERE hold_id < ?")) {
-      merge.setLong(1, time.nowMs());
-      merge.setLong(2, time.prunedBeforeMs());
-      merge.setLong(3, time.ordersBelow());
-      merge.setObject(4, time.followed());
-      merge.executeUpdate();
-      prune.setObject(1, Uuids.smallestAt(time.prunedBeforeMs()));
-      prune.executeUpdate();
-    }
+    String merge = "MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?, ?)";
+    Sql.update(
+        transaction,
+        merge,
+        time.nowMs(),
+        time.prunedBeforeMs(),
+        time.ordersBelow(),
+        time.followed());
+    UUID oldest = Uuids.smallestAt(time.prunedBeforeMs());
+    Sql.update(transaction, "DELETE FROM ended_holds WHERE hold_id < ?", oldest);
   }
 
   /** All products in listing order. */

@@ -1,12 +1,10 @@
 package toystore.replica;
 
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import toystore.db.storage.Database;
+import toystore.db.storage.Sql;
 import toystore.protocol.api.Uuids;
 
 /**
@@ -44,30 +42,11 @@ public final class NewIdFilter {
    */
   public static DescendingIds in(Database database, String table, String column) {
     String query =
-        "SELECT "
-            + column
-            + " FROM "
-            + table
-            + " WHERE "
-            + column
-            + " <= ? ORDER BY "
-            + column
-            + " DESC LIMIT ?";
+        "SELECT %2$s FROM %1$s WHERE %2$s <= ? ORDER BY %2$s DESC LIMIT ?".formatted(table, column);
     return (id, limit) ->
         database.readForLog(
-            connection -> {
-              try (PreparedStatement select = connection.prepareStatement(query)) {
-                select.setObject(1, id);
-                select.setInt(2, limit);
-                List<UUID> found = new ArrayList<>();
-                try (ResultSet rows = select.executeQuery()) {
-                  while (rows.next()) {
-                    found.add(rows.getObject(1, UUID.class));
-                  }
-                }
-                return found;
-              }
-            });
+            connection ->
+                Sql.list(connection, query, row -> row.getObject(1, UUID.class), id, limit));
   }
 
   /** The first {@link #size} elements are the keys of the ids in memory, in ascending order. */

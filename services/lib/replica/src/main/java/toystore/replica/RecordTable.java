@@ -6,7 +6,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.BulkInsert;
+import toystore.db.storage.Sql;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborWriter;
@@ -98,18 +98,11 @@ public final class RecordTable<R extends Record> {
    */
   public List<R> select(Connection connection, String clauses, Object... parameters)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(select + clauses)) {
-      for (int i = 0; i < parameters.length; i++) {
-        statement.setObject(i + 1, parameters[i]);
-      }
-      List<R> found = new ArrayList<>();
-      try (ResultSet rows = statement.executeQuery()) {
-        while (rows.next()) {
-          found.add(type.cast(new RowReader(rows).record(type)));
-        }
-      }
-      return found;
-    }
+    return Sql.list(
+        connection,
+        select + clauses,
+        row -> type.cast(new RowReader(row).record(type)),
+        parameters);
   }
 
   /** Like {@link #select} for clauses that at most one row meets. Returns null if none does. */

@@ -2,8 +2,6 @@ package toystore.order.journal;
 
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Sql;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
@@ -76,13 +75,8 @@ public final class JournalTables {
 
   /** The length of a written record, which is not decoded, or 0 if there is no such record. */
   static int length(Connection connection, long number) throws SQLException {
-    try (PreparedStatement query =
-        connection.prepareStatement("SELECT OCTET_LENGTH(body) FROM journal WHERE number = ?")) {
-      query.setLong(1, number);
-      try (ResultSet row = query.executeQuery()) {
-        return row.next() ? row.getInt(1) : 0;
-      }
-    }
+    String sql = "SELECT OCTET_LENGTH(body) FROM journal WHERE number = ?";
+    return Sql.query(connection, sql, rows -> rows.next() ? rows.getInt(1) : 0, number);
   }
 
   /** The next few records from a number on. */

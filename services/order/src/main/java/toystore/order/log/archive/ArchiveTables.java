@@ -5,7 +5,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Sql;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.message.ArchivedOrders;
@@ -37,20 +37,19 @@ public final class ArchiveTables {
 
   /** Inserts a range without its orders, and deletes the full rows of these orders. */
   public static void writeRange(Connection transaction, ArchivedRange range) throws SQLException {
-    try (PreparedStatement insert =
-            transaction.prepareStatement("INSERT INTO archived_ranges VALUES (?, ?, ?, ?, ?)");
-        PreparedStatement delete =
-            transaction.prepareStatement("DELETE FROM orders WHERE number >= ? AND number < ?")) {
-      insert.setLong(1, range.end());
-      insert.setLong(2, range.first());
-      insert.setString(3, range.hash());
-      insert.setBytes(4, CborWriter.bytes(out -> out.list(range.quantities())));
-      insert.setLong(5, range.checksum());
-      insert.executeUpdate();
-      delete.setLong(1, range.first());
-      delete.setLong(2, range.end());
-      delete.executeUpdate();
-    }
+    Sql.update(
+        transaction,
+        "INSERT INTO archived_ranges VALUES (?, ?, ?, ?, ?)",
+        range.end(),
+        range.first(),
+        range.hash(),
+        CborWriter.bytes(out -> out.list(range.quantities())),
+        range.checksum());
+    Sql.update(
+        transaction,
+        "DELETE FROM orders WHERE number >= ? AND number < ?",
+        range.first(),
+        range.end());
   }
 
   public static @Nullable ArchivedOrder byNumber(Connection connection, long number)
@@ -80,28 +79,16 @@ public final class ArchiveTables {
   /** The first {@code limit} ranges that end after an order number, in ascending order. */
   public static List<ArchivedRange> ranges(Connection connection, long number, int limit)
       throws SQLException {
-    List<ArchivedRange> ranges = new ArrayList<>();
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            SELECT_RANGES + "WHERE end_number > ? ORDER BY end_number LIMIT ?")) {
-      select.setLong(1, number);
-      select.setInt(2, limit);
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          long first = rows.getLong(2);
-          List<ArchivedOrder> orders =
-              ORDERS.select(
-                  connection,
-                  "WHERE number >= ? AND number < ? ORDER BY number",
-                  first,
-                  rows.getLong(1));
-          ranges.add(
-              new ArchivedRange(
-                  first, rows.getString(3), quantities(rows), orders, rows.getLong(5)));
-        }
-      }
-    }
-    return ranges;
+    String sql = SELECT_RANGES + "WHERE end_number > ? ORDER BY end_number LIMIT ?";
+    return Sql.list(connection, sql, row -> range(connection, row), number, limit);
+  }
+
+  private static ArchivedRange range(Connection connection, ResultSet row) throws SQLException {
+    long first = row.getLong(2);
+    List<ArchivedOrder> orders =
+        ORDERS.select(
+            connection, "WHERE number >= ? AND number < ? ORDER BY number", first, row.getLong(1));
+    return new ArchivedRange(first, row.getString(3), quantities(row), orders, row.getLong(5));
   }
 
   /** The sum of all ranges. */

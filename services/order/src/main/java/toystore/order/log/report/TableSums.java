@@ -2,11 +2,11 @@ package toystore.order.log.report;
 
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 import toystore.db.storage.Database;
+import toystore.db.storage.Sql;
 
 /**
  * Keeps the sums of each whole block of a table's rows; see
@@ -128,17 +128,10 @@ public final class TableSums {
         return;
       }
     }
-    try (PreparedStatement merge =
-            transaction.prepareStatement(
-                "MERGE INTO " + table + "_sums KEY(number) VALUES (?, ?)");
-        PreparedStatement dropArchived =
-            transaction.prepareStatement("DELETE FROM " + table + "_sums WHERE number < ?")) {
-      merge.setLong(1, number);
-      merge.setBytes(2, counted.encode(number));
-      merge.executeUpdate();
-      dropArchived.setLong(1, number(transaction, "MIN(number)", table) / BLOCK_ROWS);
-      dropArchived.executeUpdate();
-    }
+    String merge = "MERGE INTO " + table + "_sums KEY(number) VALUES (?, ?)";
+    Sql.update(transaction, merge, number, counted.encode(number));
+    long firstKept = number(transaction, "MIN(number)", table) / BLOCK_ROWS;
+    Sql.update(transaction, "DELETE FROM " + table + "_sums WHERE number < ?", firstKept);
   }
 
   /** Where a step through single rows ends, so that it never passes the start of a block. */
@@ -154,14 +147,11 @@ public final class TableSums {
   public long read(Connection connection, long from, long end, UnitCounter each)
       throws SQLException {
     if (from % BLOCK_ROWS == 0 && from + BLOCK_ROWS <= end) {
-      try (PreparedStatement select =
-          connection.prepareStatement("SELECT block FROM " + table + "_sums WHERE number = ?")) {
-        select.setLong(1, from / BLOCK_ROWS);
-        try (ResultSet found = select.executeQuery()) {
-          if (found.next() && SumBlock.decode(from / BLOCK_ROWS, found.getBytes(1), each)) {
-            return from + BLOCK_ROWS;
-          }
-        }
+      long block = from / BLOCK_ROWS;
+      String sql = "SELECT block FROM " + table + "_sums WHERE number = ?";
+      List<byte[]> found = Sql.list(connection, sql, row -> row.getBytes(1), block);
+      if (!found.isEmpty() && SumBlock.decode(block, found.getFirst(), each)) {
+        return from + BLOCK_ROWS;
       }
     }
     return rows.read(connection, from, endOfStep(from, end), each);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.IdIndex;
 import toystore.db.storage.Migrations;
+import toystore.db.storage.Sql;
 import toystore.db.storage.WriteBehind;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalRows;
@@ -148,29 +149,20 @@ public final class OrderTables {
 
   private static void writeTime(Connection transaction, OrderRowChange.Time time)
       throws SQLException {
-    try (PreparedStatement merge =
-            transaction.prepareStatement("MERGE INTO log_time KEY(id) VALUES (0, ?, ?)");
-        PreparedStatement prune =
-            transaction.prepareStatement("DELETE FROM tombstones WHERE time_ms < ?")) {
-      merge.setLong(1, time.nowMs());
-      merge.setLong(2, time.prunedBeforeMs());
-      merge.executeUpdate();
-      prune.setLong(1, time.prunedBeforeMs());
-      prune.executeUpdate();
-    }
+    String merge = "MERGE INTO log_time KEY(id) VALUES (0, ?, ?)";
+    Sql.update(transaction, merge, time.nowMs(), time.prunedBeforeMs());
+    Sql.update(transaction, "DELETE FROM tombstones WHERE time_ms < ?", time.prunedBeforeMs());
   }
 
   /** Writes the start of a term, and deletes the oldest terms. */
   private static void writeTerm(Connection transaction, OrderRowChange.TermStarted term)
       throws SQLException {
     TERMS.merge(transaction, List.of(term));
-    try (PreparedStatement delete =
-        transaction.prepareStatement(
-            "DELETE FROM log_terms WHERE first_index <= (SELECT first_index FROM log_terms"
-                + " ORDER BY first_index DESC LIMIT 1 OFFSET ?)")) {
-      delete.setInt(1, MAX_TERMS);
-      delete.executeUpdate();
-    }
+    Sql.update(
+        transaction,
+        "DELETE FROM log_terms WHERE first_index <= (SELECT first_index FROM log_terms"
+            + " ORDER BY first_index DESC LIMIT 1 OFFSET ?)",
+        MAX_TERMS);
   }
 
   /** The terms that this replica remembers, oldest first. */
@@ -194,14 +186,13 @@ public final class OrderTables {
     if (!MIGRATIONS.isApplied(connection, ARCHIVE)) {
       return LogPrefix.EMPTY;
     }
-    try (PreparedStatement select =
-            connection.prepareStatement(
-                "SELECT end_number, hash FROM archived_ranges ORDER BY end_number DESC LIMIT 1");
-        ResultSet rows = select.executeQuery()) {
-      return rows.next()
-          ? new LogPrefix(rows.getLong(1), hash(rows.getString(2)))
-          : LogPrefix.EMPTY;
-    }
+    return Sql.query(
+        connection,
+        "SELECT end_number, hash FROM archived_ranges ORDER BY end_number DESC LIMIT 1",
+        rows ->
+            rows.next()
+                ? new LogPrefix(rows.getLong(1), hash(rows.getString(2)))
+                : LogPrefix.EMPTY);
   }
 
   private static String hash(String hex) {

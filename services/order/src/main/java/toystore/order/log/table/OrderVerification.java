@@ -1,8 +1,6 @@
 package toystore.order.log.table;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
@@ -11,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.IdIndex;
+import toystore.db.storage.Sql;
 import toystore.order.journal.Journal;
 import toystore.order.log.archive.ArchiveTables;
 import toystore.order.log.archive.ArchivedRange;
@@ -129,27 +128,22 @@ public final class OrderVerification {
   }
 
   private static LogPrefix marked(Connection connection, int id) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement("SELECT orders, hash FROM verified WHERE id = ?")) {
-      select.setInt(1, id);
-      try (ResultSet rows = select.executeQuery()) {
-        return rows.next()
-            ? new LogPrefix(rows.getLong(1), RunningHash.hex(rows.getBytes(2)))
-            : LogPrefix.EMPTY;
-      }
-    }
+    return Sql.query(
+        connection,
+        "SELECT orders, hash FROM verified WHERE id = ?",
+        rows ->
+            rows.next()
+                ? new LogPrefix(rows.getLong(1), RunningHash.hex(rows.getBytes(2)))
+                : LogPrefix.EMPTY,
+        id);
   }
 
   private static LogPrefix mark(Connection transaction, int id, LogPrefix verified)
       throws SQLException {
-    try (PreparedStatement merge =
-        transaction.prepareStatement("MERGE INTO verified KEY(id) VALUES (?, ?, ?)")) {
-      merge.setInt(1, id);
-      merge.setLong(2, verified.orders());
-      merge.setBytes(3, HexFormat.of().parseHex(verified.hash()));
-      merge.executeUpdate();
-      return verified;
-    }
+    byte[] hash = HexFormat.of().parseHex(verified.hash());
+    Sql.update(
+        transaction, "MERGE INTO verified KEY(id) VALUES (?, ?, ?)", id, verified.orders(), hash);
+    return verified;
   }
 
   /**

@@ -3,7 +3,6 @@ package toystore.sales.order.checkout;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.Database;
+import toystore.db.storage.Sql;
 import toystore.order.journal.JournalTables;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.checkout.CheckoutRow;
@@ -95,14 +95,8 @@ final class CheckoutTables {
   }
 
   private static void deleteOpen(Connection transaction, List<Long> numbers) throws SQLException {
-    try (PreparedStatement delete =
-        transaction.prepareStatement("DELETE FROM open_checkouts WHERE number = ANY(?)")) {
-      for (Object some : chunks(numbers)) {
-        delete.setObject(1, some);
-        delete.addBatch();
-      }
-      delete.executeBatch();
-    }
+    Sql.updateEach(
+        transaction, "DELETE FROM open_checkouts WHERE number = ANY(?)", chunks(numbers));
   }
 
   /** A statement costs more than a row, but H2 compares each row with every element of an array. */

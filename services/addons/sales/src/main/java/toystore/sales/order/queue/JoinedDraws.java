@@ -1,13 +1,13 @@
 package toystore.sales.order.queue;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import toystore.db.storage.Sql;
 import toystore.order.journal.Journal;
 import toystore.replica.RecordTable;
 
@@ -70,10 +70,6 @@ final class JoinedDraws {
   }
 
   private static void delete(Connection transaction, long number) throws SQLException {
-    try (PreparedStatement delete =
-        transaction.prepareStatement("DELETE FROM joined_draws WHERE number = ?")) {
-      delete.setLong(1, number);
-      delete.executeUpdate();
-    }
+    Sql.update(transaction, "DELETE FROM joined_draws WHERE number = ?", number);
   }
 }

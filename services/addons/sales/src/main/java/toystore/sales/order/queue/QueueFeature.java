@@ -3,9 +3,9 @@ package toystore.sales.order.queue;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import toystore.db.storage.Sql;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalTables;
 import toystore.order.journal.JournalWriter;
@@ -129,22 +130,19 @@ public final class QueueFeature implements OrderFeature {
   @Override
   public void write(Connection transaction, List<JournalRecord> records) throws SQLException {
     Set<Row> entered = new LinkedHashSet<>();
-    try (PreparedStatement delete =
-        transaction.prepareStatement("DELETE FROM waiting_checkouts WHERE number = ?")) {
-      for (JournalRecord record : records) {
-        JournalEntry entry = record.entry();
-        if (entry instanceof CheckoutEntry.Waiting) {
-          entered.add(new Row(record.number()));
-        } else if (entry instanceof CheckoutEntry.Turn || entry instanceof CheckoutEntry.Left) {
-          long number = CheckoutIndex.firstNumber(record);
-          if (!entered.remove(new Row(number))) {
-            delete.setLong(1, number);
-            delete.addBatch();
-          }
+    List<Long> ended = new ArrayList<>();
+    for (JournalRecord record : records) {
+      JournalEntry entry = record.entry();
+      if (entry instanceof CheckoutEntry.Waiting) {
+        entered.add(new Row(record.number()));
+      } else if (entry instanceof CheckoutEntry.Turn || entry instanceof CheckoutEntry.Left) {
+        long number = CheckoutIndex.firstNumber(record);
+        if (!entered.remove(new Row(number))) {
+          ended.add(number);
         }
       }
-      delete.executeBatch();
     }
+    Sql.updateEach(transaction, "DELETE FROM waiting_checkouts WHERE number = ?", ended);
     WAITING.insert(transaction, List.copyOf(entered));
     joined.write(transaction, records.getLast().number());
   }
