@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.Member;
+import toystore.db.log.threads.Background;
 import toystore.db.raft.transport.RaftConnection;
 
 /**
@@ -52,7 +53,7 @@ final class LeaderFailureDetector implements AutoCloseable {
     }
     if (leader != null && !closed) {
       watch = new Watch(leader);
-      Thread.ofVirtual().name("watch-" + leader.name()).start(watch::run);
+      Background.virtual("watch-" + leader.name(), watch::run).start();
     }
   }
 
@@ -83,39 +84,35 @@ final class LeaderFailureDetector implements AutoCloseable {
       this.leader = leader;
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
       long pauseMs = 0;
-      try {
-        while (!ended) {
-          // A process that is ending may accept one more connection: retry soon, then less often.
-          Thread.sleep(pauseMs);
-          pauseMs = Math.clamp(2 * pauseMs, MIN_PAUSE_MS, MAX_PAUSE_MS);
-          attempts.incrementAndGet();
-          long startedAt = System.nanoTime();
-          try (Socket connection = new Socket(Proxy.NO_PROXY)) {
-            socket = connection;
-            if (ended) {
-              return;
-            }
-            connection.connect(new InetSocketAddress(leader.host(), leader.port()), CONNECT_MS);
-            RaftConnection.enableKeepAlive(connection);
-            connected = true;
-            awaitEnd(connection.getInputStream());
-          } catch (ConnectException _) {
-            if (connected && !ended) {
-              connected = false;
-              onProcessEnd.accept(leader);
-            }
-          } catch (IOException _) {
-            // The connection was reset or not opened. The next attempt shows whether the process
-            // has ended.
+      while (!ended) {
+        // A process that is ending may accept one more connection: retry soon, then less often.
+        Thread.sleep(pauseMs);
+        pauseMs = Math.clamp(2 * pauseMs, MIN_PAUSE_MS, MAX_PAUSE_MS);
+        attempts.incrementAndGet();
+        long startedAt = System.nanoTime();
+        try (Socket connection = new Socket(Proxy.NO_PROXY)) {
+          socket = connection;
+          if (ended) {
+            return;
           }
-          if (System.nanoTime() - startedAt > TimeUnit.MILLISECONDS.toNanos(MAX_PAUSE_MS)) {
-            pauseMs = 0;
+          connection.connect(new InetSocketAddress(leader.host(), leader.port()), CONNECT_MS);
+          RaftConnection.enableKeepAlive(connection);
+          connected = true;
+          awaitEnd(connection.getInputStream());
+        } catch (ConnectException _) {
+          if (connected && !ended) {
+            connected = false;
+            onProcessEnd.accept(leader);
           }
+        } catch (IOException _) {
+          // The connection was reset or not opened. The next attempt shows whether the process
+          // has ended.
         }
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
+        if (System.nanoTime() - startedAt > TimeUnit.MILLISECONDS.toNanos(MAX_PAUSE_MS)) {
+          pauseMs = 0;
+        }
       }
     }
 

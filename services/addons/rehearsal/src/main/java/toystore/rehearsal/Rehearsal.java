@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.db.log.patience.Patience;
+import toystore.db.log.threads.Background;
 import toystore.db.log.tls.PeerRole;
 import toystore.node.Node;
 import toystore.node.Understudy;
@@ -78,7 +79,7 @@ public final class Rehearsal implements AutoCloseable {
         new RehearsalWatch.Own(node.self(), understudy::answer, ready, Patience.ofThisMachine());
     boolean automatic = node.config().catalog().rehearseBefore().compareTo(SHORTEST) >= 0;
     this.agenda = new RehearsalAgenda(node.name(), automatic, System::nanoTime);
-    this.thread = Thread.ofPlatform().daemon().name("rehearsal").unstarted(this::run);
+    this.thread = Background.platform("rehearsal", this::run);
   }
 
   /** Adds the routes and metrics, and begins to wait for an occasion. */
@@ -130,20 +131,16 @@ public final class Rehearsal implements AutoCloseable {
     sendState(request, response);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        // Two front ends that have both stood back must not meet again.
-        long pause = POLL.toMillis() - ThreadLocalRandom.current().nextLong(500);
-        var _ = demands.tryAcquire(pause, TimeUnit.MILLISECONDS);
-        if (agenda.demanded() != null || (agenda.isDue() && isIdleBeforeOpening())) {
-          attempt();
-        } else {
-          agenda.noOccasion();
-        }
+  private void run() throws InterruptedException {
+    while (true) {
+      // Two front ends that have both stood back must not meet again.
+      long pause = POLL.toMillis() - ThreadLocalRandom.current().nextLong(500);
+      var _ = demands.tryAcquire(pause, TimeUnit.MILLISECONDS);
+      if (agenda.demanded() != null || (agenda.isDue() && isIdleBeforeOpening())) {
+        attempt();
+      } else {
+        agenda.noOccasion();
       }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
     }
   }
 

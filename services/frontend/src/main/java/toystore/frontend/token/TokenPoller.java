@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import toystore.client.Deadline;
+import toystore.db.log.threads.Background;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.access.TokenRegistry;
 import toystore.node.rpc.LeaderClient;
@@ -37,20 +38,16 @@ public final class TokenPoller implements AutoCloseable {
     this.frontEnd = frontEnd;
     this.tokens = tokens;
     this.orders = orders;
-    Thread.ofPlatform().daemon().name("tokens").start(this::run);
+    Background.platform("tokens", this::run).start();
   }
 
-  private void run() {
-    try {
-      long pauseMs;
-      do {
-        // The pause counts from the start of a poll, as the lease does.
-        Deadline next = Deadline.in(Duration.ofMillis(PAUSE_MS));
-        pauseMs = poll() ? next.left().toMillis() : SHORT_PAUSE_MS;
-      } while (!closed.await(pauseMs, TimeUnit.MILLISECONDS));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+  private void run() throws InterruptedException {
+    long pauseMs;
+    do {
+      // The pause counts from the start of a poll, as the lease does.
+      Deadline next = Deadline.in(Duration.ofMillis(PAUSE_MS));
+      pauseMs = poll() ? next.left().toMillis() : SHORT_PAUSE_MS;
+    } while (!closed.await(pauseMs, TimeUnit.MILLISECONDS));
   }
 
   /** Returns whether this front end already had the tokens of the log. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import jdk.management.VirtualThreadSchedulerMXBean;
+import toystore.db.log.threads.Background;
 
 /**
  * Adds carriers for a moment if no virtual thread runs any more.
@@ -35,17 +36,13 @@ final class CarrierRescue {
   private CarrierRescue() {}
 
   static void start() {
-    Thread.ofPlatform().daemon().name("carrier-rescue").start(CarrierRescue::run);
+    Background.platform("carrier-rescue", CarrierRescue::run).start();
   }
 
-  private static void run() {
-    try {
-      while (true) {
-        check(PATIENCE);
-        Thread.sleep(INTERVAL);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+  private static void run() throws InterruptedException {
+    while (true) {
+      check(PATIENCE);
+      Thread.sleep(INTERVAL);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.Background;
 import toystore.settings.ConfigException;
 import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
@@ -58,7 +59,8 @@ final class NodeListMonitor implements AutoCloseable {
     this.config = config;
     this.onChange = onChange;
     // Each sleep of a virtual thread would wake several other threads.
-    this.thread = Thread.ofPlatform().daemon().name("node-list").start(this::run);
+    this.thread = Background.platform("node-list", Background.every(INTERVAL, this::check));
+    thread.start();
   }
 
   /**
@@ -69,17 +71,6 @@ final class NodeListMonitor implements AutoCloseable {
       return Files.getLastModifiedTime(RecordedSettings.file(data));
     } catch (NoSuchFileException _) {
       return null;
-    }
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(INTERVAL);
-        check();
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.threads.Background;
 
 /**
  * Waits in the background until a member has applied all entries that were committed when the
@@ -36,23 +37,19 @@ final class CatchUpMonitor implements AutoCloseable {
    *     returns true
    */
   void start(Runnable onCaughtUp) {
-    Thread.ofVirtual().name("catch-up").start(() -> run(onCaughtUp));
+    Background.virtual("catch-up", () -> run(onCaughtUp)).start();
   }
 
-  private void run(Runnable onCaughtUp) {
-    try {
-      while (!closed) {
-        if (passesBarrier()) {
-          try {
-            onCaughtUp.run();
-          } finally {
-            caughtUp = true;
-          }
-          return;
+  private void run(Runnable onCaughtUp) throws InterruptedException {
+    while (!closed) {
+      if (passesBarrier()) {
+        try {
+          onCaughtUp.run();
+        } finally {
+          caughtUp = true;
         }
+        return;
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.db.log.LogStorageException;
+import toystore.db.log.threads.Background;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
@@ -53,7 +54,7 @@ final class FileLossMonitor implements AutoCloseable {
   private final Supplier<@Nullable String> missing;
   private final NodeCaller caller;
   private final Consumer<String> leave;
-  private final Thread thread = Thread.ofPlatform().daemon().name("file-loss").unstarted(this::run);
+  private final Thread thread = Background.platform("file-loss", this::run);
   private volatile @Nullable String ownLoss;
   private volatile @Nullable Received received;
 
@@ -105,14 +106,10 @@ final class FileLossMonitor implements AutoCloseable {
     }
   }
 
-  private void run() {
-    try {
-      do {
-        Thread.sleep(INTERVAL);
-      } while (check());
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+  private void run() throws InterruptedException {
+    do {
+      Thread.sleep(INTERVAL);
+    } while (check());
   }
 
   /** Returns whether this replica stays. */

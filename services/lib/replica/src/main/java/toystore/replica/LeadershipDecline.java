@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.Background;
 
 /**
  * Makes a member decline leadership for as long as an operator's change of the leader needs it. The
@@ -44,21 +45,18 @@ final class LeadershipDecline implements AutoCloseable {
     close();
     declines.accept(time.isPositive());
     if (time.isPositive()) {
-      end = Thread.ofVirtual().name("leadership-decline").start(() -> endLater(time, successor));
+      end = Background.virtual("leadership-decline", () -> endLater(time, successor));
+      end.start();
     }
   }
 
-  private void endLater(Duration time, @Nullable String successor) {
-    try {
-      Thread.sleep(time);
-      while (successor != null
-          && successor.equals(Objects.requireNonNullElse(leader.get(), successor))) {
-        Thread.sleep(INTERVAL);
-      }
-      accept();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void endLater(Duration time, @Nullable String successor) throws InterruptedException {
+    Thread.sleep(time);
+    while (successor != null
+        && successor.equals(Objects.requireNonNullElse(leader.get(), successor))) {
+      Thread.sleep(INTERVAL);
     }
+    accept();
   }
 
   private synchronized void accept() {

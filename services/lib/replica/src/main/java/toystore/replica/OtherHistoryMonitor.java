@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import toystore.db.log.threads.Background;
 import toystore.runtime.cluster.MemberGroup;
 
 /**
@@ -20,7 +21,8 @@ final class OtherHistoryMonitor implements AutoCloseable {
   private final Supplier<MemberGroup> own;
   private final BooleanSupplier hasLeader;
   private final Supplier<Collection<MemberGroup>> others;
-  private final Thread thread = Thread.ofPlatform().daemon().name("history").unstarted(this::run);
+  private final Thread thread =
+      Background.platform("history", Background.every(INTERVAL, this::check));
 
   private volatile boolean doubtful;
 
@@ -55,17 +57,6 @@ final class OtherHistoryMonitor implements AutoCloseable {
             "this replica has no leader, and another history than {0}; see ''toyctl status''",
             String.join(" and ", differing));
       }
-    }
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(INTERVAL);
-        check();
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.Background;
 import toystore.node.Node;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
@@ -84,7 +85,8 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     this.report = report;
     this.needed = List.copyOf(needed);
     this.interval = interval;
-    this.thread = Thread.ofVirtual().name("reachability").start(this::run);
+    this.thread = Background.virtual("reachability", this::run);
+    thread.start();
   }
 
   /** A service that answers if at least one of its nodes does, whatever the answer is. */
@@ -126,33 +128,29 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     leads = false;
   }
 
-  private void run() {
+  private void run() throws InterruptedException {
     String missingBefore = "";
     int failures = 0;
-    try {
-      while (true) {
-        // The first check waits too, so that it does not slow down the start of the node.
-        Thread.sleep(leads || failures > 0 ? interval : interval.multipliedBy(PATIENCE));
-        String missing = findMissing();
-        if (missing == null) {
-          continue;
-        }
-        failures = missing.isEmpty() ? 0 : Math.min(failures + 1, PATIENCE);
-        boolean reportsFailure = !leads || failures == PATIENCE || !missingBefore.isEmpty();
-        if (missing.isEmpty() || reportsFailure) {
-          if (!missing.equals(missingBefore)) {
-            LOG.log(
-                Level.INFO,
-                missing.isEmpty()
-                    ? "this node reaches all services that a leader needs"
-                    : "this node cannot serve clients as the leader: no answer from " + missing);
-          }
-          missingBefore = missing;
-          report.accept(missing.isEmpty());
-        }
+    while (true) {
+      // The first check waits too, so that it does not slow down the start of the node.
+      Thread.sleep(leads || failures > 0 ? interval : interval.multipliedBy(PATIENCE));
+      String missing = findMissing();
+      if (missing == null) {
+        continue;
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      failures = missing.isEmpty() ? 0 : Math.min(failures + 1, PATIENCE);
+      boolean reportsFailure = !leads || failures == PATIENCE || !missingBefore.isEmpty();
+      if (missing.isEmpty() || reportsFailure) {
+        if (!missing.equals(missingBefore)) {
+          LOG.log(
+              Level.INFO,
+              missing.isEmpty()
+                  ? "this node reaches all services that a leader needs"
+                  : "this node cannot serve clients as the leader: no answer from " + missing);
+        }
+        missingBefore = missing;
+        report.accept(missing.isEmpty());
+      }
     }
   }
 

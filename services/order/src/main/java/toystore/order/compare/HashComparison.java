@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.Background;
 import toystore.node.Node;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -54,7 +55,7 @@ public final class HashComparison implements AutoCloseable {
         "toystore.orders.diverged",
         "1 if this replica has other orders or journal records than the majority, otherwise 0.",
         () -> replica.differs() ? 1 : 0);
-    Thread.ofVirtual().name("hash-comparison").start(comparison::run);
+    Background.virtual("hash-comparison", comparison::run).start();
     return comparison;
   }
 
@@ -115,16 +116,12 @@ public final class HashComparison implements AutoCloseable {
     }
   }
 
-  private void run() {
+  private void run() throws InterruptedException {
     HashVote vote = new HashVote(node.name(), this::hashes);
-    try {
-      for (Duration pause = FIRST;
-          !closed.await(pause.toMillis(), TimeUnit.MILLISECONDS);
-          pause = INTERVAL) {
-        compare(vote);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+    for (Duration pause = FIRST;
+        !closed.await(pause.toMillis(), TimeUnit.MILLISECONDS);
+        pause = INTERVAL) {
+      compare(vote);
     }
   }
 

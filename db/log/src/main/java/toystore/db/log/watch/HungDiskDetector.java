@@ -3,6 +3,7 @@ package toystore.db.log.watch;
 import java.io.Closeable;
 import java.time.Duration;
 import toystore.db.log.patience.Patience;
+import toystore.db.log.threads.Background;
 
 /**
  * Notices that a write or a sync of a log does not end, for example because the disk hangs. Such a
@@ -49,35 +50,30 @@ public final class HungDiskDetector implements Closeable {
     this.checkTime = checkTime;
     this.patience = patience;
     this.onHang = onHang;
-    this.thread = Thread.ofPlatform().daemon().name("raft-disk-watch").unstarted(this::run);
+    this.thread = Background.platform("raft-disk-watch", this::run);
   }
 
   public void start() {
     thread.start();
   }
 
-  private void run() {
-    try {
-      int failedChecks = 0;
-      long syncedBefore = writes.syncedIndex();
-      // The first comparison spares a healthy node from reading the load of the machine.
-      while (failedChecks < MAX_CHECKS
-          || failedChecks < MAX_CHECKS + patience.extraBeforeHalt().dividedBy(checkTime)) {
-        boolean ended = writes.endWithin(checkTime);
-        // On a slow disk under load, there may always be a write in progress. But then the number
-        // of synced entries grows.
-        long synced = writes.syncedIndex();
-        failedChecks = ended || synced != syncedBefore ? 0 : failedChecks + 1;
-        syncedBefore = synced;
-        if (ended) {
-          Thread.sleep(checkTime);
-        }
+  private void run() throws InterruptedException {
+    int failedChecks = 0;
+    long syncedBefore = writes.syncedIndex();
+    // The first comparison spares a healthy node from reading the load of the machine.
+    while (failedChecks < MAX_CHECKS
+        || failedChecks < MAX_CHECKS + patience.extraBeforeHalt().dividedBy(checkTime)) {
+      boolean ended = writes.endWithin(checkTime);
+      // On a slow disk under load, there may always be a write in progress. But then the number
+      // of synced entries grows.
+      long synced = writes.syncedIndex();
+      failedChecks = ended || synced != syncedBefore ? 0 : failedChecks + 1;
+      syncedBefore = synced;
+      if (ended) {
+        Thread.sleep(checkTime);
       }
-      onHang.run();
-    } catch (InterruptedException e) {
-      // The member is being closed.
-      Thread.currentThread().interrupt();
     }
+    onHang.run();
   }
 
   @Override

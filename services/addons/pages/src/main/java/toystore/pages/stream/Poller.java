@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.Background;
 import toystore.protocol.api.FailureText;
 
 /**
@@ -77,7 +78,8 @@ final class Poller implements AutoCloseable {
   /** Starts the thread, which runs the task after the idle interval. */
   synchronized void start() {
     if (thread == null && !closed) {
-      thread = Thread.ofVirtual().name("read-" + name).start(this::run);
+      thread = Background.virtual("read-" + name, this::run);
+      thread.start();
     }
   }
 
@@ -89,23 +91,18 @@ final class Poller implements AutoCloseable {
     }
   }
 
-  private void run() {
-    try {
-      while (!closed) {
-        wakeUps.drainPermits();
-        if (!needed.getAsBoolean() && isWokenWhileIdle()) {
-          continue;
-        }
-        long begun = System.nanoTime();
-        if (!runTask()) {
-          Thread.sleep(MIN_PAUSE_MS);
-          long pause = pauseMs(System.nanoTime() - begun) - MIN_PAUSE_MS;
-          var _ = wakeUps.tryAcquire(pause, TimeUnit.MILLISECONDS);
-        }
+  private void run() throws InterruptedException {
+    while (!closed) {
+      wakeUps.drainPermits();
+      if (!needed.getAsBoolean() && isWokenWhileIdle()) {
+        continue;
       }
-    } catch (InterruptedException e) {
-      // The poller was closed.
-      Thread.currentThread().interrupt();
+      long begun = System.nanoTime();
+      if (!runTask()) {
+        Thread.sleep(MIN_PAUSE_MS);
+        long pause = pauseMs(System.nanoTime() - begun) - MIN_PAUSE_MS;
+        var _ = wakeUps.tryAcquire(pause, TimeUnit.MILLISECONDS);
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import toystore.db.log.threads.Background;
 
 /**
  * Repeats a task on a thread of its own: often while the task has work, and rarely while it has
@@ -42,7 +43,7 @@ public final class RestingTimer implements AutoCloseable {
     this.period = period;
     this.rest = rest;
     this.task = task;
-    this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
+    this.thread = Background.platform(name, this::run);
   }
 
   /** Starts the timer, which begins with a rest. */
@@ -57,22 +58,18 @@ public final class RestingTimer implements AutoCloseable {
     }
   }
 
-  private void run() {
-    try {
-      int runsLeft = 0;
-      while (!isClosed()) {
-        if (runsLeft == 0 && wakeUps.tryAcquire(rest.toNanos(), TimeUnit.NANOSECONDS)) {
-          runsLeft = RUNS_BEFORE_REST;
-        }
-        // This wait also follows a wake-up, so that one run serves the work of a whole period.
-        if (closed.await(runsLeft == 0 ? 0 : period.toNanos(), TimeUnit.NANOSECONDS)) {
-          return;
-        }
-        boolean woken = wakeUps.drainPermits() > 0;
-        runsLeft = runTask() || woken ? RUNS_BEFORE_REST : Math.max(0, runsLeft - 1);
+  private void run() throws InterruptedException {
+    int runsLeft = 0;
+    while (!isClosed()) {
+      if (runsLeft == 0 && wakeUps.tryAcquire(rest.toNanos(), TimeUnit.NANOSECONDS)) {
+        runsLeft = RUNS_BEFORE_REST;
       }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+      // This wait also follows a wake-up, so that one run serves the work of a whole period.
+      if (closed.await(runsLeft == 0 ? 0 : period.toNanos(), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+      boolean woken = wakeUps.drainPermits() > 0;
+      runsLeft = runTask() || woken ? RUNS_BEFORE_REST : Math.max(0, runsLeft - 1);
     }
   }
 

@@ -387,7 +387,8 @@ class ConventionsTest {
   @CsvSource({
     "db.log.files, db.log.files",
     "db.log.patience, db.log.patience",
-    "db.log.tls, db.log.tls db.log.files",
+    "db.log.threads, db.log.threads",
+    "db.log.tls, db.log.tls db.log.files db.log.threads",
     "db.log.framing, db.log.framing",
     "protocol, protocol db.log.framing",
     "settings, settings db.log.files protocol",

@@ -1,0 +1,40 @@
+package toystore.db.log.threads;
+
+import java.time.Duration;
+
+/** Creates daemon threads that have not started. An interrupt ends such a thread silently. */
+public final class Background {
+  /** The work of a thread. */
+  @FunctionalInterface
+  public interface Task {
+    void run() throws InterruptedException;
+  }
+
+  private Background() {}
+
+  public static Thread platform(String name, Task task) {
+    return Thread.ofPlatform().daemon().name(name).unstarted(() -> run(task));
+  }
+
+  public static Thread virtual(String name, Task task) {
+    return Thread.ofVirtual().name(name).unstarted(() -> run(task));
+  }
+
+  /** A task that sleeps and then runs the step, again and again. */
+  public static Task every(Duration pause, Task step) {
+    return () -> {
+      while (true) {
+        Thread.sleep(pause);
+        step.run();
+      }
+    };
+  }
+
+  private static void run(Task task) {
+    try {
+      task.run();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
