@@ -1,7 +1,7 @@
 package toystore.db.ratis;
 
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
+import toystore.db.log.Checksum;
 
 /**
  * The place of one entry in a file of a Ratis log. An entry consists of the length of its message
@@ -43,9 +43,8 @@ record EntryFrame(int start, int message, int end) {
     if (written <= checksum) {
       return false;
     }
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.slice(start, checksum - start));
-    ByteBuffer expected = ByteBuffer.allocate(CHECKSUM_BYTES).putInt(0, (int) crc.getValue());
+    int crc = Checksum.of(bytes.slice(start, checksum - start));
+    ByteBuffer expected = ByteBuffer.allocate(CHECKSUM_BYTES).putInt(0, crc);
     return !expected.limit(written - checksum).equals(bytes.slice(checksum, written - checksum));
   }
 

@@ -4,13 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import toystore.db.log.Checksum;
 import toystore.db.log.LogPosition;
 import toystore.db.log.files.DurableFiles;
 
@@ -62,11 +62,9 @@ final class RatisLogWriter {
                 .setLogData(UnsafeByteOperations.unsafeWrap(command)))
         .build()
         .writeDelimitedTo(entry);
-    CRC32C crc = new CRC32C();
-    crc.update(entry.toByteArray());
+    int crc = Checksum.of(ByteBuffer.wrap(entry.toByteArray()));
     segment.writeBytes(entry.toByteArray());
-    segment.writeBytes(
-        ByteBuffer.allocate(EntryFrame.CHECKSUM_BYTES).putInt((int) crc.getValue()).array());
+    segment.writeBytes(ByteBuffer.allocate(EntryFrame.CHECKSUM_BYTES).putInt(crc).array());
     next++;
     return true;
   }

@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.Checksum;
 
 /**
  * Finds rows by a random id, in a table whose rows have the positions 0, 1, 2 and so on, and never
@@ -224,9 +224,7 @@ public final class IdIndex<R> {
   }
 
   private static int checksum(ByteBuffer block) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(block.slice(Integer.BYTES, BLOCK_BYTES - Integer.BYTES));
-    return (int) checksum.getValue();
+    return Checksum.of(block.slice(Integer.BYTES, BLOCK_BYTES - Integer.BYTES));
   }
 
   /** In this form the database records the damage, so the next start rebuilds the file. */

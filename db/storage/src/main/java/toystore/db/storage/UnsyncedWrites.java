@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.Checksum;
 import toystore.db.log.StoredFiles;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.files.UninterruptibleFile;
@@ -125,9 +125,7 @@ final class UnsyncedWrites implements Closeable {
   }
 
   static int checksum(ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.duplicate());
-    return (int) crc.getValue();
+    return Checksum.of(bytes.duplicate());
   }
 
   private static int checksum(ByteBuffer bytes, long generation) {

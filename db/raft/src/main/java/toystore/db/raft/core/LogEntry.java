@@ -3,8 +3,8 @@ package toystore.db.raft.core;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.Checksum;
 
 /**
  * One entry of the log, in the encoding that files and messages use: a varint with the length of
@@ -91,9 +91,7 @@ public record LogEntry(long term, long index, byte[] encoded, int commandStart) 
   }
 
   private static int checksum(byte[] bytes, int from, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, from, length);
-    return (int) crc.getValue();
+    return Checksum.of(ByteBuffer.wrap(bytes, from, length));
   }
 
   /**
@@ -128,9 +126,7 @@ public record LogEntry(long term, long index, byte[] encoded, int commandStart) 
     if (length < BODY_HEADER_BYTES || length > from.remaining() - CHECKSUM_BYTES) {
       throw new IOException("the bytes at offset " + start + " are not a log record");
     }
-    CRC32C crc = new CRC32C();
-    crc.update(from.duplicate().position(start).limit(end));
-    if ((int) crc.getValue() != from.getInt(end)) {
+    if (Checksum.of(from.duplicate().position(start).limit(end)) != from.getInt(end)) {
       throw new IOException("the record at offset " + start + " has a wrong checksum");
     }
     byte kind = from.get();

@@ -1,8 +1,8 @@
 package toystore.db.raft.log;
 
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.Checksum;
 import toystore.db.raft.core.LogEntry;
 
 /**
@@ -96,8 +96,6 @@ record RecordExtent(int start, int length, int end) {
 
   /** Computes the checksum of the length and the body. */
   int checksum(ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.slice(start, checksumStart() - start));
-    return (int) crc.getValue();
+    return Checksum.of(bytes.slice(start, checksumStart() - start));
   }
 }

@@ -2,7 +2,7 @@ package toystore.db.raft.log;
 
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import java.util.zip.CRC32C;
+import toystore.db.log.Checksum;
 import toystore.db.raft.core.LogEntry;
 
 /**
@@ -73,8 +73,6 @@ final class SyncMark {
   }
 
   private static int checksum(ByteBuffer bytes, int start) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.slice(start, 1 + BODY_BYTES));
-    return (int) crc.getValue();
+    return Checksum.of(bytes.slice(start, 1 + BODY_BYTES));
   }
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -18,6 +17,7 @@ import java.util.Properties;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Sha256;
 
 /**
  * All files of the page, in memory and compressed.
@@ -264,7 +264,7 @@ final class PageContent {
   }
 
   private static String version(Map<String, byte[]> contents, Map<String, String> html) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     contents.forEach(
         (name, bytes) -> {
           digest.update(name.getBytes(UTF_8));
@@ -274,14 +274,6 @@ final class PageContent {
         .sorted()
         .forEach(path -> digest.update(html.getOrDefault(path, "").getBytes(UTF_8)));
     return HexFormat.of().formatHex(digest.digest(), 0, VERSION_BYTES);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 
   private static String type(String name) {
@@ -295,7 +287,7 @@ final class PageContent {
 
   private static Encoded encode(byte[] bytes, Map<String, String> headers) {
     Map<String, String> plain = new HashMap<>(headers);
-    String hash = HexFormat.of().formatHex(sha256().digest(bytes), 0, VERSION_BYTES);
+    String hash = HexFormat.of().formatHex(Sha256.of(bytes), 0, VERSION_BYTES);
     plain.put("ETag", "\"" + hash + "\"");
     plain.put("Vary", "Accept-Encoding");
     plain.put("X-Content-Type-Options", "nosniff");

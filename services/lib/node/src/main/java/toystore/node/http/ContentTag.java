@@ -1,9 +1,8 @@
 package toystore.node.http;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
+import toystore.protocol.codec.Sha256;
 
 /** Computes entity tags (RFC 9110 §8.8.3) of resources that have no version. */
 public final class ContentTag {
@@ -13,15 +12,7 @@ public final class ContentTag {
 
   /** Returns a tag with its quotes. Two bodies have the same tag only if they are equal. */
   public static String of(byte[] body) {
-    byte[] hash = Arrays.copyOf(sha256().digest(body), HASH_BYTES);
+    byte[] hash = Arrays.copyOf(Sha256.of(body), HASH_BYTES);
     return '"' + Base64.getUrlEncoder().encodeToString(hash) + '"';
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
-    }
   }
 }

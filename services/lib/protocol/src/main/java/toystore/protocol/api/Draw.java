@@ -3,8 +3,8 @@ package toystore.protocol.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Function;
+import toystore.protocol.codec.Sha256;
 
 /**
  * The draw that has ordered the checkouts which waited for the opening of a pool.
@@ -23,12 +23,7 @@ public record Draw(String name, String seed, int entries) {
    * Like {@link #lot}, for many checkouts. It hashes the seed only once, which is half the work.
    */
   public Function<String, byte[]> lots() {
-    MessageDigest seeded;
-    try {
-      seeded = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    MessageDigest seeded = Sha256.newDigest();
     seeded.update((seed + ":").getBytes(UTF_8));
     return id -> {
       try {

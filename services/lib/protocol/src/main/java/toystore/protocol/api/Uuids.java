@@ -3,9 +3,8 @@ package toystore.protocol.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
+import toystore.protocol.codec.Sha256;
 
 /** Creates UUIDs (RFC 9562) as ids of orders and of holds (reservations of stock). */
 public final class Uuids {
@@ -57,17 +56,9 @@ public final class Uuids {
     if (!key.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
       throw ApiException.badRequest("Idempotency-Key must be printable ASCII");
     }
-    ByteBuffer hash = ByteBuffer.wrap(sha256().digest(("order:" + key).getBytes(UTF_8)));
+    ByteBuffer hash = ByteBuffer.wrap(Sha256.of(("order:" + key).getBytes(UTF_8)));
     long high = (hash.getLong() & ~0xf000L) | 0x8000;
     long low = (hash.getLong() >>> 2) | 0x8000_0000_0000_0000L;
     return new UUID(high, low);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
-    }
   }
 }

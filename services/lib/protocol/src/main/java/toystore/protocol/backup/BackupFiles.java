@@ -11,12 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
+import toystore.protocol.codec.Sha256;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.message.Stock;
 
@@ -159,7 +159,7 @@ public final class BackupFiles {
   }
 
   private static String hashOf(Path path) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     try (InputStream in = new DigestInputStream(Files.newInputStream(path), digest)) {
       byte[] buffer = new byte[1 << 16];
       while (in.read(buffer) >= 0) {
@@ -182,7 +182,7 @@ public final class BackupFiles {
       throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     Files.write(directory.resolve(SETTINGS), bytes);
-    return new BackupManifest.Settings(SETTINGS, hex(update(sha256(), bytes)));
+    return new BackupManifest.Settings(SETTINGS, Sha256.hex(bytes));
   }
 
   /** Writes rows to a file, and returns the SHA-256 hash of the file. */
@@ -192,7 +192,7 @@ public final class BackupFiles {
       writer.writeAll(rows);
     }
     Files.write(file, bytes.toByteArray());
-    return hex(update(sha256(), bytes.toByteArray()));
+    return Sha256.hex(bytes.toByteArray());
   }
 
   /** Writes the description of the format and the manifest. The backup is complete after this. */
@@ -206,19 +206,6 @@ public final class BackupFiles {
     Files.write(
         directory.resolve(MANIFEST),
         Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
-    }
-  }
-
-  private static MessageDigest update(MessageDigest digest, byte[] bytes) {
-    digest.update(bytes);
-    return digest;
   }
 
   static String hex(MessageDigest digest) {

@@ -13,6 +13,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import toystore.protocol.codec.Sha256;
 
 /**
  * The file of a backup with the changes of products, oldest first. It is read and written in pages,
@@ -43,7 +44,7 @@ public final class ChangesFile implements Closeable {
   /** Writes the file, and returns its description for the manifest. */
   public static <E extends Exception> BackupManifest.Changes write(Path directory, Pages<E> pages)
       throws IOException, E {
-    MessageDigest digest = BackupFiles.sha256();
+    MessageDigest digest = Sha256.newDigest();
     long count = 0;
     try (OutputStream file = Files.newOutputStream(directory.resolve(NAME));
         SequenceWriter writer =

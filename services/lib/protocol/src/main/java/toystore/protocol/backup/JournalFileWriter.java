@@ -9,13 +9,14 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Locale;
+import toystore.protocol.codec.Sha256;
 import toystore.protocol.journal.JournalRecord;
 
 /**
  * Writes consecutive records to a file of a backup: one on each line, as JSON, compressed by gzip.
  */
 public final class JournalFileWriter implements Closeable {
-  private final MessageDigest digest = BackupFiles.sha256();
+  private final MessageDigest digest = Sha256.newDigest();
   private final String name;
   private final long first;
   private final OutputStream file;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import toystore.protocol.codec.Sha256;
 import toystore.protocol.message.LoggedOrder;
 
 /** Writes consecutive orders to a compressed CSV file of a backup. */
@@ -38,7 +39,7 @@ public final class OrderFileWriter implements Closeable {
     this.name = name(first);
     this.first = first;
     this.file = new FileOutputStream(directory.resolve(name).toFile());
-    this.hashed = new DigestOutputStream(file, BackupFiles.sha256());
+    this.hashed = new DigestOutputStream(file, Sha256.newDigest());
     try {
       this.compressed = new FastGzip(hashed);
       this.rows = BackupCsv.ORDERS.write(compressed);

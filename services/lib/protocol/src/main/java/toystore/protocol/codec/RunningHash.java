@@ -2,7 +2,7 @@ package toystore.protocol.codec;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
@@ -21,15 +21,7 @@ public final class RunningHash {
   /** The hash of an empty log, in hex. */
   public static final String START = "00".repeat(BYTES);
 
-  private final MessageDigest digest;
-
-  public RunningHash() {
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
-    }
-  }
+  private final MessageDigest digest = Sha256.newDigest();
 
   /** The value that the first row uses as its previous hash. */
   public static byte[] initial() {
@@ -45,10 +37,7 @@ public final class RunningHash {
   public byte[] next(byte[] previous, ByteBuffer row) {
     digest.update(previous);
     digest.update(row);
-    byte[] whole = digest.digest();
-    byte[] hash = new byte[BYTES];
-    System.arraycopy(whole, 0, hash, 0, BYTES);
-    return hash;
+    return Arrays.copyOf(digest.digest(), BYTES);
   }
 
   public static String hex(byte[] hash) {

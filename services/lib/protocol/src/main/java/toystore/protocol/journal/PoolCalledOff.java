@@ -2,8 +2,6 @@ package toystore.protocol.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
@@ -13,6 +11,7 @@ import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.CborTag;
+import toystore.protocol.codec.Sha256;
 
 /**
  * A call-off after one of its steps. The catalog follows this record, and closes the pool.
@@ -43,12 +42,7 @@ public record PoolCalledOff(
 
   /** The value of {@code once} in the refunds for a pool, whose name can be too long for that. */
   public static String label(String pool) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(pool.getBytes(UTF_8));
-      return LABEL_START + HexFormat.of().formatHex(hash, 0, LABEL_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
-    }
+    return LABEL_START + HexFormat.of().formatHex(Sha256.of(pool.getBytes(UTF_8)), 0, LABEL_BYTES);
   }
 
   /** Names the number of a pool's newest record, and the list of each call-off's first one. */

@@ -1,0 +1,16 @@
+package toystore.db.log;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/** The checksum of stored records and blocks. */
+public final class Checksum {
+  private Checksum() {}
+
+  /** The CRC-32C of the remaining bytes, which this method consumes. */
+  public static int of(ByteBuffer bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return (int) crc.getValue();
+  }
+}
