@@ -13,19 +13,11 @@ import toystore.db.log.ReplicatedLog;
 import toystore.replica.LeaderReadCheck;
 
 /** Proposes commands to the catalog's replicated log while this catalog leads. */
-final class CatalogProposer {
+record CatalogProposer(CatalogState state, ReplicatedLog log) {
   private static final System.Logger LOG = System.getLogger(CatalogProposer.class.getName());
 
   /** How long to wait until a command is applied. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  private final CatalogState state;
-  private final ReplicatedLog log;
-
-  CatalogProposer(CatalogState state, ReplicatedLog log) {
-    this.state = state;
-    this.log = log;
-  }
 
   /** The estimated current time of the log, in milliseconds since 1970. */
   long timeMs() {

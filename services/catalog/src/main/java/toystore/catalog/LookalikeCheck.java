@@ -12,12 +12,7 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ProductChanges;
 
 /** Refuses new products and pools that look like others. */
-final class LookalikeCheck {
-  private final AppliedProducts applied;
-
-  LookalikeCheck(AppliedProducts applied) {
-    this.applied = applied;
-  }
+record LookalikeCheck(AppliedProducts applied) {
 
   /** Throws an {@link ApiException} with status 409 if the changes do not pass. */
   void check(List<ProductChanges.Change> changes) {

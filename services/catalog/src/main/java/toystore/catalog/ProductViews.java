@@ -24,20 +24,12 @@ import toystore.protocol.message.ProductReadRequest;
  * <p>A purchase changes the quantity of every product in its pool, so these products are not
  * cached. Holds in a pool then need no announcement, but each read costs a call to the catalog.
  */
-final class ProductViews {
+record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
   /**
    * The version that is published for a product that readers get from the applied state. No version
    * is newer, so the mark is set once, after an invalidation, and stays.
    */
   private static final long UNCACHED = Long.MAX_VALUE;
-
-  private final AppliedProducts applied;
-  private final ChangePublisher publisher;
-
-  ProductViews(AppliedProducts applied, ChangePublisher publisher) {
-    this.applied = applied;
-    this.publisher = publisher;
-  }
 
   /**
    * A product as a reader sees it.

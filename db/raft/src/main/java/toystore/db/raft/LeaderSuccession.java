@@ -20,16 +20,8 @@ import toystore.db.raft.core.Raft;
  * <p>A wrong decision costs one more election, and never loses an entry. If no member starts an
  * election early, a member starts one after its election timeout.
  */
-final class LeaderSuccession {
+record LeaderSuccession(Member self, RaftNode node) {
   private static final System.Logger LOG = System.getLogger(LeaderSuccession.class.getName());
-
-  private final Member self;
-  private final RaftNode node;
-
-  LeaderSuccession(Member self, RaftNode node) {
-    this.self = self;
-    this.node = node;
-  }
 
   /**
    * Starts an election if this member is the successor of a leader whose process has ended. Blocks

@@ -20,14 +20,7 @@ import toystore.protocol.pool.SetupChange;
  * Refuses new rows, uses and descriptions that would grow the catalog beyond {@link CatalogSize}. A
  * catalog that is too large already accepts every other change.
  */
-public final class SizeCheck {
-  private final Function<String, @Nullable Article> rows;
-  private final LongSupplier bytes;
-
-  public SizeCheck(Function<String, @Nullable Article> rows, LongSupplier bytes) {
-    this.rows = rows;
-    this.bytes = bytes;
-  }
+public record SizeCheck(Function<String, @Nullable Article> rows, LongSupplier bytes) {
 
   /** Throws an {@link ApiException} with status 409 if the changes do not fit. */
   public void check(List<ProductChanges.Change> changes) {

@@ -20,17 +20,11 @@ import toystore.replica.PeerReader;
  * <p>The catalog installs the ended holds first, and then the products and open holds in one
  * transaction. After an interruption, it begins again.
  */
-public final class CatalogCatchUp implements OtherCatalogs {
+public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
   public static final String PATH = "/missed";
 
   /** The path at which a catalog returns its record of all changes of products. */
   public static final String CHANGES_PATH = "/missed-changes";
-
-  private final PeerReader peers;
-
-  public CatalogCatchUp(PeerReader peers) {
-    this.peers = peers;
-  }
 
   /** The response to a request for the rows that follow a given key. */
   public static CatalogPage page(CatalogState state, EndedHoldKey after) {

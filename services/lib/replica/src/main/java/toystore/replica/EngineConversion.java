@@ -14,14 +14,8 @@ import toystore.settings.ReplicationSettings.Engine;
  *
  * @param <S> the type of the state to which the log applies its entries
  */
-final class EngineConversion<S extends ReplicatedState> {
-  private final MemberStorage<S> storage;
-  private final ReplicaRemains<S> remains;
-
-  EngineConversion(MemberStorage<S> storage, ReplicaRemains<S> remains) {
-    this.storage = storage;
-    this.remains = remains;
-  }
+record EngineConversion<S extends ReplicatedState>(
+    MemberStorage<S> storage, ReplicaRemains<S> remains) {
 
   /**
    * Moves the log of this member to another engine. The member stays stopped.

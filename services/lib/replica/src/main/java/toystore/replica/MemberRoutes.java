@@ -20,21 +20,13 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /** Names the members of this node's group, and changes them while this node leads. */
-final class MemberRoutes {
+record MemberRoutes(Node node, ReplicatedLog log) {
   private static final System.Logger LOG = System.getLogger(MemberRoutes.class.getName());
 
   /** The client repeats a request that did not succeed in this time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final int MAX_BODY_BYTES = 1 << 18;
-
-  private final Node node;
-  private final ReplicatedLog log;
-
-  MemberRoutes(Node node, ReplicatedLog log) {
-    this.node = node;
-    this.log = log;
-  }
 
   void listNodeChanges(ServerRequest request, ServerResponse response) {
     ApiResponses.sendJson(request, response, node.config().topology().changes());

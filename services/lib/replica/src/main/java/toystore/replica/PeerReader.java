@@ -12,20 +12,13 @@ import toystore.runtime.call.NodeCaller;
 import toystore.settings.ConfigException;
 import toystore.settings.StoreConfig;
 
-/** Reads the data of other members of the group over HTTP. */
-public final class PeerReader {
+/**
+ * Reads the data of other members of the group over HTTP.
+ *
+ * @param settings returns the present settings, whose nodes can change
+ */
+public record PeerReader(NodeCaller caller, Supplier<StoreConfig> settings) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  private final NodeCaller caller;
-  private final Supplier<StoreConfig> settings;
-
-  /**
-   * @param settings returns the present settings, whose nodes can change
-   */
-  public PeerReader(NodeCaller caller, Supplier<StoreConfig> settings) {
-    this.caller = caller;
-    this.settings = settings;
-  }
 
   /**
    * Returns the body of a member's response to a GET request.

@@ -13,24 +13,12 @@ import toystore.replica.StartDecision.RefusedException;
  *
  * @param <S> the type of the state to which the log applies its entries
  */
-final class ReplicaHeal<S extends ReplicatedState> {
+record ReplicaHeal<S extends ReplicatedState>(
+    MemberStorage<S> storage,
+    ReplicaStartup<S> startup,
+    ReplicaJoin<S> join,
+    ReplicaRemains<S> remains) {
   private static final System.Logger LOG = System.getLogger(ReplicaHeal.class.getName());
-
-  private final MemberStorage<S> storage;
-  private final ReplicaStartup<S> startup;
-  private final ReplicaJoin<S> join;
-  private final ReplicaRemains<S> remains;
-
-  ReplicaHeal(
-      MemberStorage<S> storage,
-      ReplicaStartup<S> startup,
-      ReplicaJoin<S> join,
-      ReplicaRemains<S> remains) {
-    this.storage = storage;
-    this.startup = startup;
-    this.join = join;
-    this.remains = remains;
-  }
 
   /**
    * Prepares the files of a member that has lost its log. Only an operator may request such a

@@ -22,39 +22,23 @@ import toystore.settings.Founding;
 
 /**
  * Brings a member into a group that has begun without it, or whose log it has lost. {@link
- * MemberRejoin} proves why that is safe.
+ * MemberRejoin} proves why that is safe. One object serves one start of a member.
  *
  * @param <S> the type of the state to which the log applies its entries
+ * @param peers sends requests to the other members
+ * @param founders begins to exchange records with other new or restored members
  */
-final class ReplicaJoin<S extends ReplicatedState> {
+record ReplicaJoin<S extends ReplicatedState>(
+    MemberStorage<S> storage,
+    Peers peers,
+    Supplier<GroupFounding.Peers> founders,
+    StartTimeouts timeouts) {
   private static final System.Logger LOG = System.getLogger(ReplicaJoin.class.getName());
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
   /** The other members of the group. */
   interface Peers extends MemberRejoin.Peers {
     MemberGroup group(String member) throws IOException;
-  }
-
-  private final MemberStorage<S> storage;
-  private final Peers peers;
-  private final Supplier<GroupFounding.Peers> founders;
-  private final StartTimeouts timeouts;
-
-  /**
-   * Creates an object for one start of a member.
-   *
-   * @param peers sends requests to the other members
-   * @param founders begins to exchange records with other new or restored members
-   */
-  ReplicaJoin(
-      MemberStorage<S> storage,
-      Peers peers,
-      Supplier<GroupFounding.Peers> founders,
-      StartTimeouts timeouts) {
-    this.storage = storage;
-    this.peers = peers;
-    this.founders = founders;
-    this.timeouts = timeouts;
   }
 
   /** See {@link GroupFounding#await}. */

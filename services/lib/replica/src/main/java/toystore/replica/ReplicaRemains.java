@@ -23,7 +23,8 @@ import toystore.replica.StartDecision.RefusedException;
  *
  * @param <S> the type of the state to which the log applies its entries
  */
-final class ReplicaRemains<S extends ReplicatedState> {
+record ReplicaRemains<S extends ReplicatedState>(
+    MemberStorage<S> storage, Supplier<Remedies> remedies) {
   /**
    * What a refusal recommends.
    *
@@ -31,14 +32,6 @@ final class ReplicaRemains<S extends ReplicatedState> {
    * @param restore a sentence
    */
   record Remedies(String heal, String restore) {}
-
-  private final MemberStorage<S> storage;
-  private final Supplier<Remedies> remedies;
-
-  ReplicaRemains(MemberStorage<S> storage, Supplier<Remedies> remedies) {
-    this.storage = storage;
-    this.remedies = remedies;
-  }
 
   StorageException withRemedy(RefusedException refusal) {
     return new StorageException(refusal.getMessage() + ". " + remedy());

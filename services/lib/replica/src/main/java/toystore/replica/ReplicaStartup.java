@@ -26,24 +26,12 @@ import toystore.settings.Founding;
  *
  * @param <S> the type of the state to which the log applies its entries
  */
-final class ReplicaStartup<S extends ReplicatedState> {
+record ReplicaStartup<S extends ReplicatedState>(
+    MemberStorage<S> storage,
+    ReplicaJoin<S> join,
+    ReplicaRemains<S> remains,
+    StartTimeouts timeouts) {
   private static final System.Logger LOG = System.getLogger(ReplicaStartup.class.getName());
-
-  private final MemberStorage<S> storage;
-  private final ReplicaJoin<S> join;
-  private final ReplicaRemains<S> remains;
-  private final StartTimeouts timeouts;
-
-  ReplicaStartup(
-      MemberStorage<S> storage,
-      ReplicaJoin<S> join,
-      ReplicaRemains<S> remains,
-      StartTimeouts timeouts) {
-    this.storage = storage;
-    this.join = join;
-    this.remains = remains;
-    this.timeouts = timeouts;
-  }
 
   /**
    * Prepares the files for a normal start.

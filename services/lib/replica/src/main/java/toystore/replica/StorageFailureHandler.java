@@ -8,20 +8,10 @@ import toystore.node.Node;
 /**
  * Halts the node when a write to its H2 file fails or when a read finds damage in the file. The
  * handler also records damage beside the file, so that the next start treats the file as damaged.
+ *
+ * @param file the path of the H2 file without H2's suffix
  */
-final class StorageFailureHandler implements Consumer<Throwable> {
-  private final Node node;
-  private final Path file;
-
-  /**
-   * Creates a handler.
-   *
-   * @param file the path of the H2 file without H2's suffix
-   */
-  StorageFailureHandler(Node node, Path file) {
-    this.node = node;
-    this.file = file;
-  }
+record StorageFailureHandler(Node node, Path file) implements Consumer<Throwable> {
 
   @Override
   public void accept(Throwable failure) {

@@ -9,26 +9,15 @@ import toystore.protocol.message.OrderHistory;
 import toystore.protocol.message.OrderHistory.Arrival;
 import toystore.protocol.message.OrderHistory.Way;
 
-/** Tells what this replica knows about the origin of an order. Reads at most one row. */
-public final class OrderHistoryReader {
-  private final String node;
-  private final OrderLog log;
-  private final long logEnd;
-  private final long startedAtMs;
-
-  /**
-   * Creates the reader of a replica that has just started.
-   *
-   * @param node the name of the replica
-   * @param logEnd index of the last entry in the replica's own log when the replica started
-   * @param startedAtMs the wall clock when the replica started, in milliseconds since 1970
-   */
-  public OrderHistoryReader(String node, OrderLog log, long logEnd, long startedAtMs) {
-    this.node = node;
-    this.log = log;
-    this.logEnd = logEnd;
-    this.startedAtMs = startedAtMs;
-  }
+/**
+ * Tells what this replica knows about the origin of an order. Reads at most one row. A replica
+ * creates it when it has just started.
+ *
+ * @param node the name of the replica
+ * @param logEnd index of the last entry in the replica's own log when the replica started
+ * @param startedAtMs the wall clock when the replica started, in milliseconds since 1970
+ */
+public record OrderHistoryReader(String node, OrderLog log, long logEnd, long startedAtMs) {
 
   /**
    * Reads the history of an order.

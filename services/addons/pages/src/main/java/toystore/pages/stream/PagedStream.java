@@ -23,8 +23,17 @@ import toystore.protocol.checkout.ByteBudget;
 /**
  * A stream whose clients each read their own pages at their own speed, so that none is ever too
  * slow. It suits few clients.
+ *
+ * @param reads all streams of a route share these turns, and those for long pages
+ * @param longPages readers that are far behind must not delay those that are up to date
  */
-final class PagedStream {
+record PagedStream(
+    Source source,
+    int pageSize,
+    EventMemory memory,
+    EarlierOrders.FreeMemory freeMemory,
+    Semaphore reads,
+    Bulkhead longPages) {
   /** Many readers must not slow down purchases. */
   static final int READS = 2;
 
@@ -35,32 +44,6 @@ final class PagedStream {
   record Start(@Nullable String place, int likelyBytes) {}
 
   private record Encoded(EventMemory.Events events, int count, String next) {}
-
-  private final Source source;
-  private final int pageSize;
-  private final EventMemory memory;
-  private final EarlierOrders.FreeMemory freeMemory;
-
-  /** All streams of a route share these turns, and those for long pages. */
-  private final Semaphore reads;
-
-  /** Readers that are far behind must not delay those that are up to date. */
-  private final Bulkhead longPages;
-
-  PagedStream(
-      Source source,
-      int pageSize,
-      EventMemory memory,
-      EarlierOrders.FreeMemory freeMemory,
-      Semaphore reads,
-      Bulkhead longPages) {
-    this.reads = reads;
-    this.longPages = longPages;
-    this.source = source;
-    this.pageSize = pageSize;
-    this.memory = memory;
-    this.freeMemory = freeMemory;
-  }
 
   /**
    * Checks the place of a client while an error can still be sent, and replaces "now" with an id. A

@@ -20,18 +20,10 @@ import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
 
 /** Sends the invalidations of a round to front ends, and repeats each invalidation that failed. */
-final class InvalidationSender {
+record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
   private static final System.Logger LOG = System.getLogger(InvalidationSender.class.getName());
   private static final long RETRY_MS = 20;
   private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(1);
-
-  private final NodeCaller caller;
-  private final CacheSessions sessions;
-
-  InvalidationSender(NodeCaller caller, CacheSessions sessions) {
-    this.caller = caller;
-    this.sessions = sessions;
-  }
 
   /** The response of a front end to an invalidation, or the reason why there is no response. */
   private record Response(CacheSessions.Recipient from, int status, @Nullable Throwable failure) {}

@@ -13,15 +13,9 @@ import toystore.node.metrics.TimerBuckets;
  * Counts HTTP requests and measures their duration. The label {@code route} contains the template
  * of a path, for example {@code /products/{name}}, so that the number of its values is bounded.
  */
-final class HttpMetrics {
+record HttpMetrics(MeterRegistry registry) {
   private static final int FIRST_CLASS = 2;
   private static final int LAST_CLASS = 5;
-
-  private final MeterRegistry registry;
-
-  HttpMetrics(MeterRegistry registry) {
-    this.registry = registry;
-  }
 
   Handler measured(String method, String route, Handler handler) {
     Timer duration =

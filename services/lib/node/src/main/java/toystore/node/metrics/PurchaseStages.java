@@ -8,12 +8,7 @@ import io.micrometer.core.instrument.Timer;
  * that it takes part in. The order log measures its own stage, {@code
  * toystore_raft_commit_seconds}.
  */
-public final class PurchaseStages {
-  private final MeterRegistry registry;
-
-  public PurchaseStages(MeterRegistry registry) {
-    this.registry = registry;
-  }
+public record PurchaseStages(MeterRegistry registry) {
 
   /** The wait at the front end, from the arrival of the first purchase until it is sent. */
   public Timer queue() {

@@ -16,17 +16,9 @@ import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
 
 /** Finds the leader of a group by requesting the status of the group's nodes. */
-final class LeaderProbe {
+record LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
   private static final System.Logger LOG = System.getLogger(LeaderProbe.class.getName());
   private static final Duration TIMEOUT = Duration.ofMillis(250);
-
-  private final NodeCaller caller;
-  private final List<GroupTarget> targets;
-
-  LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
-    this.caller = caller;
-    this.targets = targets;
-  }
 
   /**
    * Requests the status of all nodes at the same time.

@@ -23,15 +23,9 @@ import toystore.settings.LogFileSettings;
  * the first byte of the file, counted from the beginning of the whole output. So an offset remains
  * valid when the process continues its log in a new file.
  */
-public final class RotatedLog {
+public record RotatedLog(Path newest) {
   /** No full file is as short as the numbers that logrotate appends, as in {@code NODE.log.1}. */
   private static final Pattern NUMBER = Pattern.compile("\\.(0|\\d{4,18})");
-
-  private final Path newest;
-
-  public RotatedLog(Path newest) {
-    this.newest = newest;
-  }
 
   /** A file with a part of the output. */
   private record Part(Path file, long start, long end) {}

@@ -13,31 +13,17 @@ import toystore.protocol.message.LoggedOrder;
 /**
  * Reports which orders a replica had missed when it started, and whether they came as rows from
  * another member or as entries of the leader's log. An order that the replica's own log already
- * contained does not count as missed. This report is made once, when the replica has caught up.
+ * contained does not count as missed. This report is created at the start, and made once, when the
+ * replica has caught up.
+ *
+ * @param logEnd index of the last entry in the replica's own log when the replica started
+ * @param leader returns the name of the leader, or null if this replica leads or no leader is known
+ * @param onReport receives the text
  */
-public final class CatchUpReport implements Runnable {
+public record CatchUpReport(
+    OrderLog log, long logEnd, Supplier<@Nullable String> leader, Consumer<String> onReport)
+    implements Runnable {
   private static final int PAGE_ROWS = 1_000;
-
-  private final OrderLog log;
-  private final long logEnd;
-  private final Supplier<@Nullable String> leader;
-  private final Consumer<String> onReport;
-
-  /**
-   * Creates the report of a replica that has just started.
-   *
-   * @param logEnd index of the last entry in the replica's own log when the replica started
-   * @param leader returns the name of the leader, or null if this replica leads or no leader is
-   *     known
-   * @param onReport receives the text
-   */
-  public CatchUpReport(
-      OrderLog log, long logEnd, Supplier<@Nullable String> leader, Consumer<String> onReport) {
-    this.log = log;
-    this.logEnd = logEnd;
-    this.leader = leader;
-    this.onReport = onReport;
-  }
 
   @Override
   public void run() {

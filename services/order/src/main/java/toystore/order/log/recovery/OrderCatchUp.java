@@ -15,14 +15,9 @@ import toystore.replica.PeerReader;
  * <p>The replica checks each page against its running hash, and continues after an interruption.
  * Meanwhile it has orders from beyond its position, and treats their entries as duplicates.
  */
-public final class OrderCatchUp implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
+public record OrderCatchUp(PeerReader peers)
+    implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
   public static final String PATH = "/missed";
-
-  private final PeerReader peers;
-
-  public OrderCatchUp(PeerReader peers) {
-    this.peers = peers;
-  }
 
   /** The response to a request for everything that follows what a replica has. */
   public static byte[] page(OrderLog log, OrderPage.Key known) {

@@ -15,16 +15,10 @@ import toystore.protocol.message.LoggedOrder;
 /**
  * Reads an H2 file that may be damaged anywhere. It reads one row at a time, so that a damaged page
  * hides no other. A result is empty if damage hides it, and no result is checked.
+ *
+ * @param file null if the file is missing or does not open
  */
-public final class RemainingRows {
-  private final @Nullable Database file;
-
-  /**
-   * @param file null if the file is missing or does not open
-   */
-  public RemainingRows(@Nullable Database file) {
-    this.file = file;
-  }
+public record RemainingRows(@Nullable Database file) {
 
   public Optional<LoggedOrder> order(long number) {
     return read(c -> Optional.ofNullable(OrderTables.byNumber(c, number))).flatMap(row -> row);
