@@ -82,12 +82,10 @@ record StoreReader(
             ApiPaths.PRODUCT_PAGES,
             MessageCodec.toCbor(new ProductPageRequest(after, limit)),
             Deadline.in(timeout));
-    if (!reply.ok()) {
-      throw new IOException("the catalog answered " + reply.status());
-    }
+    byte[] body = reply.bodyFrom("the catalog");
     List<Product.Versioned> products = new ArrayList<>();
     for (ProductReadRequest.Answer answer :
-        MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers()) {
+        MessageCodec.fromCbor(body, ProductReadRequest.Answers.class).answers()) {
       if (answer.product() != null) {
         products.add(answer.product());
       }

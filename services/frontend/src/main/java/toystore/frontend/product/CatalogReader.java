@@ -121,11 +121,9 @@ public final class CatalogReader implements AutoCloseable {
             ApiPaths.PRODUCT_READS,
             MessageCodec.toCbor(new ProductReadRequest(names)),
             Deadline.in(timeout));
-    if (!reply.ok()) {
-      throw new IOException("the catalog answered " + reply.status());
-    }
+    byte[] body = reply.bodyFrom("the catalog");
     List<ProductReadRequest.Answer> answers =
-        MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers();
+        MessageCodec.fromCbor(body, ProductReadRequest.Answers.class).answers();
     if (answers.size() != names.size()) {
       throw new IOException(
           "the catalog sent " + answers.size() + " answers to " + names.size() + " queries");

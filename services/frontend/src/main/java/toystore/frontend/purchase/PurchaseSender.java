@@ -95,10 +95,8 @@ public final class PurchaseSender implements AutoCloseable {
           Arrivals.of(batch, KeyIds::ofPurchase)
               .sendWith(() -> orders.call(ApiPaths.PURCHASES, body, deadline));
       leaderTime.record(System.nanoTime() - begun, NANOSECONDS);
-      if (!reply.ok()) {
-        throw new IOException("the order leader answered " + reply.status());
-      }
-      return MessageCodec.fromCbor(reply.body(), PurchaseRequest.Answers.class).answers().stream()
+      byte[] answers = reply.bodyFrom("the order leader");
+      return MessageCodec.fromCbor(answers, PurchaseRequest.Answers.class).answers().stream()
           .map(PurchaseSender::attempt)
           .toList();
     }

@@ -68,10 +68,7 @@ final class RejoinPeers implements ReplicaJoin.Peers {
       NodeReply reply =
           leader.call(
               ApiPaths.REJOIN, MessageCodec.toCbor(new Fence()), Deadline.in(FENCE_TIMEOUT));
-      if (!reply.ok()) {
-        throw new IOException("the leader answered " + reply.status());
-      }
-      Committed committed = MessageCodec.fromCbor(reply.body(), Committed.class);
+      Committed committed = MessageCodec.fromCbor(reply.bodyFrom("the leader"), Committed.class);
       return new MemberRejoin.NoOpEntry(committed.leader(), committed.index());
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
@@ -80,7 +77,7 @@ final class RejoinPeers implements ReplicaJoin.Peers {
 
   @Override
   public MemberRejoin.PeerStatus status(String member) throws IOException {
-    NodeStatus status = Json.fromJson(successful(ask(member, ApiPaths.STATUS)), NodeStatus.class);
+    NodeStatus status = get(member, ApiPaths.STATUS, NodeStatus.class);
     Long term = status.term();
     Long applied = status.appliedIndex();
     if (!status.node().equals(member)
@@ -99,7 +96,7 @@ final class RejoinPeers implements ReplicaJoin.Peers {
 
   @Override
   public List<String> members(String member) throws IOException {
-    return Json.fromJson(successful(ask(member, ApiPaths.MEMBERS)), Members.class).members();
+    return get(member, ApiPaths.MEMBERS, Members.class).members();
   }
 
   @Override
@@ -107,11 +104,8 @@ final class RejoinPeers implements ReplicaJoin.Peers {
     return MemberGroup.parseOwn(config, config.node(member), ask(member, MemberGroup.PATH));
   }
 
-  private static byte[] successful(NodeReply reply) throws IOException {
-    if (!reply.ok()) {
-      throw new IOException("another member answered " + reply.status());
-    }
-    return reply.body();
+  private <T> T get(String member, String path, Class<T> type) throws IOException {
+    return Json.fromJson(ask(member, path).bodyFrom("another member"), type);
   }
 
   /** Sends a GET request to another member. */

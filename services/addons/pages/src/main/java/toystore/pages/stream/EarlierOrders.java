@@ -128,13 +128,7 @@ final class EarlierOrders {
         continue;
       }
       if (page.count() > 0) {
-        EventMemory.Events events = memory.events(page.bytes());
-        events.hold();
-        try {
-          stream.write(events.encoded());
-        } finally {
-          events.release();
-        }
+        stream.write(memory.events(page.bytes()));
         position = page.last();
       }
       if (last == UNTIL_NOW && page.count() < limit) {

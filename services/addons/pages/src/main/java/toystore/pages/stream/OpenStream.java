@@ -69,6 +69,16 @@ final class OpenStream {
     }
   }
 
+  /** Sends events that count as used memory until they are written. */
+  void write(EventMemory.Events events) throws IOException {
+    events.hold();
+    try {
+      write(events.encoded());
+    } finally {
+      events.release();
+    }
+  }
+
   /** Joins few events, because a write costs more than the events in it. */
   private void writeAll(List<byte[]> events) throws IOException {
     if (events.stream().mapToLong(part -> part.length).sum() <= MAX_WRITE) {

@@ -73,12 +73,7 @@ record PagedStream(
       // A page without events can be followed by more, unless it ends where it began.
       boolean moved = page != null && (page.count() > 0 || !page.next().equals(place));
       if (page != null) {
-        page.events().hold();
-        try {
-          stream.write(page.events().encoded());
-        } finally {
-          page.events().release();
-        }
+        stream.write(page.events());
         place = page.next();
         lastBytes = page.events().encoded().length;
       }

@@ -1,5 +1,6 @@
 package toystore.protocol.message;
 
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,5 +13,17 @@ import org.jspecify.annotations.Nullable;
 public record NodeReply(int status, byte[] body, @Nullable String leader) {
   public boolean ok() {
     return status == 200;
+  }
+
+  /**
+   * Returns the body of a successful reply.
+   *
+   * @param sender how the error for any other reply names the node
+   */
+  public byte[] bodyFrom(String sender) throws IOException {
+    if (!ok()) {
+      throw new IOException(sender + " answered " + status);
+    }
+    return body;
   }
 }

@@ -38,10 +38,7 @@ public record MemberGroup(
       // Release 1.4.0 lacks the path.
       return of(config, node, Founding.UNKNOWN, derivedId(config, node.role()));
     }
-    if (!reply.ok()) {
-      throw new IOException(node.name() + " answered " + reply.status());
-    }
-    return Json.fromJson(reply.body(), MemberGroup.class);
+    return Json.fromJson(reply.bodyFrom(node.name()), MemberGroup.class);
   }
 
   /** Like {@link #parse}, but refuses the answer of another node. */
