@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.Member;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.db.raft.transport.RaftConnection;
 
 /**
@@ -53,7 +53,7 @@ final class LeaderFailureDetector implements AutoCloseable {
     }
     if (leader != null && !closed) {
       watch = new Watch(leader);
-      Background.virtual("watch-" + leader.name(), watch::run).start();
+      Daemons.virtual("watch-" + leader.name(), watch::run).start();
     }
   }
 

@@ -18,7 +18,6 @@ final class TableCopies {
 
   /** Drops a copy whose original exists. Otherwise the copy is complete, and takes its place. */
   static void repair(Connection connection) throws SQLException {
-
     List<String> tables = names(connection, "SHOW TABLES");
     Map<String, List<String>> byOriginal =
         tables.stream().collect(Collectors.groupingBy(name -> name.replaceFirst(SUFFIX, "")));

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.db.log.patience.Patience;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.db.log.tls.PeerRole;
 import toystore.node.Node;
 import toystore.node.Understudy;
@@ -79,7 +79,7 @@ public final class Rehearsal implements AutoCloseable {
         new RehearsalWatch.Own(node.self(), understudy::answer, ready, Patience.ofThisMachine());
     boolean automatic = node.config().catalog().rehearseBefore().compareTo(SHORTEST) >= 0;
     this.agenda = new RehearsalAgenda(node.name(), automatic, System::nanoTime);
-    this.thread = Background.platform("rehearsal", this::run);
+    this.thread = Daemons.platform("rehearsal", this::run);
   }
 
   /** Adds the routes and metrics, and begins to wait for an occasion. */

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import toystore.client.Deadline;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.access.TokenRegistry;
 import toystore.node.rpc.LeaderClient;
@@ -38,7 +38,7 @@ public final class TokenPoller implements AutoCloseable {
     this.frontEnd = frontEnd;
     this.tokens = tokens;
     this.orders = orders;
-    Background.platform("tokens", this::run).start();
+    Daemons.platform("tokens", this::run).start();
   }
 
   private void run() throws InterruptedException {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import jdk.management.VirtualThreadSchedulerMXBean;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 
 /**
  * Adds carriers for a moment if no virtual thread runs any more.
@@ -36,7 +36,7 @@ final class CarrierRescue {
   private CarrierRescue() {}
 
   static void start() {
-    Background.platform("carrier-rescue", CarrierRescue::run).start();
+    Daemons.platform("carrier-rescue", CarrierRescue::run).start();
   }
 
   private static void run() throws InterruptedException {

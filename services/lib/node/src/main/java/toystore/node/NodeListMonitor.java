@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.settings.ConfigException;
 import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
@@ -59,7 +59,7 @@ final class NodeListMonitor implements AutoCloseable {
     this.config = config;
     this.onChange = onChange;
     // Each sleep of a virtual thread would wake several other threads.
-    this.thread = Background.platform("node-list", Background.every(INTERVAL, this::check));
+    this.thread = Daemons.platform("node-list", Daemons.every(INTERVAL, this::check));
     thread.start();
   }
 

@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 
 /**
  * Waits in the background until a member has applied all entries that were committed when the
@@ -37,7 +37,7 @@ final class CatchUpMonitor implements AutoCloseable {
    *     returns true
    */
   void start(Runnable onCaughtUp) {
-    Background.virtual("catch-up", () -> run(onCaughtUp)).start();
+    Daemons.virtual("catch-up", () -> run(onCaughtUp)).start();
   }
 
   private void run(Runnable onCaughtUp) throws InterruptedException {

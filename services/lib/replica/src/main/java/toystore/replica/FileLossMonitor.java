@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.db.log.LogStorageException;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
@@ -54,7 +54,7 @@ final class FileLossMonitor implements AutoCloseable {
   private final Supplier<@Nullable String> missing;
   private final NodeCaller caller;
   private final Consumer<String> leave;
-  private final Thread thread = Background.platform("file-loss", this::run);
+  private final Thread thread = Daemons.platform("file-loss", this::run);
   private volatile @Nullable String ownLoss;
   private volatile @Nullable Received received;
 

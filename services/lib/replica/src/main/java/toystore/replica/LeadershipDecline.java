@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 
 /**
  * Makes a member decline leadership for as long as an operator's change of the leader needs it. The
@@ -45,7 +45,7 @@ final class LeadershipDecline implements AutoCloseable {
     close();
     declines.accept(time.isPositive());
     if (time.isPositive()) {
-      end = Background.virtual("leadership-decline", () -> endLater(time, successor));
+      end = Daemons.virtual("leadership-decline", () -> endLater(time, successor));
       end.start();
     }
   }

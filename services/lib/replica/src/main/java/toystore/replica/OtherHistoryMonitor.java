@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.runtime.cluster.MemberGroup;
 
 /**
@@ -21,8 +21,7 @@ final class OtherHistoryMonitor implements AutoCloseable {
   private final Supplier<MemberGroup> own;
   private final BooleanSupplier hasLeader;
   private final Supplier<Collection<MemberGroup>> others;
-  private final Thread thread =
-      Background.platform("history", Background.every(INTERVAL, this::check));
+  private final Thread thread = Daemons.platform("history", Daemons.every(INTERVAL, this::check));
 
   private volatile boolean doubtful;
 

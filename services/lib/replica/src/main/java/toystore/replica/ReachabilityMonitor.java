@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.node.Node;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
@@ -85,7 +85,7 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     this.report = report;
     this.needed = List.copyOf(needed);
     this.interval = interval;
-    this.thread = Background.virtual("reachability", this::run);
+    this.thread = Daemons.virtual("reachability", this::run);
     thread.start();
   }
 

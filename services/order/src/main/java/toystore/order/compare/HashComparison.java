@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.node.Node;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -55,7 +55,7 @@ public final class HashComparison implements AutoCloseable {
         "toystore.orders.diverged",
         "1 if this replica has other orders or journal records than the majority, otherwise 0.",
         () -> replica.differs() ? 1 : 0);
-    Background.virtual("hash-comparison", comparison::run).start();
+    Daemons.virtual("hash-comparison", comparison::run).start();
     return comparison;
   }
 

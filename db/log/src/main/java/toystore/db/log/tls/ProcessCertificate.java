@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 
 /**
  * The certificate with which this process identifies itself, and the authorities that it trusts.
@@ -155,7 +155,7 @@ public final class ProcessCertificate {
    * @param interval the time between two looks
    */
   public void watch(Duration interval) {
-    Background.virtual("certificate", Background.every(interval, this::newest)).start();
+    Daemons.virtual("certificate", Daemons.every(interval, this::newest)).start();
   }
 
   private void warnBeforeExpiry(long now) {

@@ -3,7 +3,7 @@ package toystore.db.log.watch;
 import java.io.Closeable;
 import java.time.Duration;
 import toystore.db.log.patience.Patience;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 
 /**
  * Notices that a write or a sync of a log does not end, for example because the disk hangs. Such a
@@ -50,7 +50,7 @@ public final class HungDiskDetector implements Closeable {
     this.checkTime = checkTime;
     this.patience = patience;
     this.onHang = onHang;
-    this.thread = Background.platform("raft-disk-watch", this::run);
+    this.thread = Daemons.platform("raft-disk-watch", this::run);
   }
 
   public void start() {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.protocol.api.FailureText;
 
 /**
@@ -78,7 +78,7 @@ final class Poller implements AutoCloseable {
   /** Starts the thread, which runs the task after the idle interval. */
   synchronized void start() {
     if (thread == null && !closed) {
-      thread = Background.virtual("read-" + name, this::run);
+      thread = Daemons.virtual("read-" + name, this::run);
       thread.start();
     }
   }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.NodeReply;
 import toystore.runtime.call.NodeCaller;
@@ -328,7 +328,7 @@ public final class LeaderClient {
 
   /** Runs {@link #findLeader} in the background. */
   public void findLeaderLater() {
-    Background.virtual("leader-search", this::findLeader).start();
+    Daemons.virtual("leader-search", this::findLeader).start();
   }
 
   private void forget(GroupTarget target) {

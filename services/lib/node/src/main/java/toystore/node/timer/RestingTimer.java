@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import toystore.db.log.threads.Background;
+import toystore.db.log.threads.Daemons;
 
 /**
  * Repeats a task on a thread of its own: often while the task has work, and rarely while it has
@@ -43,7 +43,7 @@ public final class RestingTimer implements AutoCloseable {
     this.period = period;
     this.rest = rest;
     this.task = task;
-    this.thread = Background.platform(name, this::run);
+    this.thread = Daemons.platform(name, this::run);
   }
 
   /** Starts the timer, which begins with a rest. */

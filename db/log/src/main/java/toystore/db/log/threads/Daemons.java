@@ -3,14 +3,14 @@ package toystore.db.log.threads;
 import java.time.Duration;
 
 /** Creates daemon threads that have not started. An interrupt ends such a thread silently. */
-public final class Background {
+public final class Daemons {
   /** The work of a thread. */
   @FunctionalInterface
   public interface Task {
     void run() throws InterruptedException;
   }
 
-  private Background() {}
+  private Daemons() {}
 
   public static Thread platform(String name, Task task) {
     return Thread.ofPlatform().daemon().name(name).unstarted(() -> run(task));
