@@ -2,6 +2,7 @@ package toystore.catalog;
 
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.message.Stock;
 import toystore.replica.LeaderReadCheck;
+import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
 import toystore.replica.UpgradeGate;
 import toystore.settings.CacheSettings;
@@ -91,71 +93,57 @@ final class CatalogRoutes {
   }
 
   NodeRoutes routes() {
+    ReadGuard guard = replica.readGuard();
+    Handler products = guard.leaderOnly(this::products);
+    String filtered = CheckoutPaths.FILTERED + ApiPaths.PRODUCTS;
     return UpgradeGate.tellLevel(new NodeRoutes())
         .message(
-            ApiPaths.HOLDS,
-            Hold.Batch.class,
-            Set.of(PeerRole.ORDER),
-            replica.readGuard().leaderOnly(this::holds))
+            ApiPaths.HOLDS, Hold.Batch.class, Set.of(PeerRole.ORDER), guard.leaderOnly(this::holds))
         .message(
             ApiPaths.PRODUCT_READS,
             ProductReadRequest.class,
             Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::productReads))
+            guard.leaderOnly(this::productReads))
         .message(
             ApiPaths.PRODUCT_PAGES,
             ProductPageRequest.class,
             Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::productPage))
+            guard.leaderOnly(this::productPage))
         .message(
             ApiPaths.LEASE,
             CacheLeaseMessages.Renewal.class,
             Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::lease))
+            guard.leaderOnly(this::lease))
         .message(
             ApiPaths.LEASE_RETURN,
             CacheLeaseMessages.Return.class,
             Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::leaseReturn))
+            guard.leaderOnly(this::leaseReturn))
         .message(
             CheckoutPaths.HOLDS,
             BasketHold.Batch.class,
             Set.of(PeerRole.ORDER),
-            replica.readGuard().leaderOnly(this::baskets))
+            guard.leaderOnly(this::baskets))
         .message(
             CheckoutPaths.POOL_EDITS,
             ProductChanges.class,
             Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::changeProducts))
-        .get(
-            CheckoutPaths.FULL + ApiPaths.PRODUCTS + "/{name}",
-            replica.readGuard().leaderOnly(this::product))
-        .get(CheckoutPaths.FULL + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
-        .get(ApiPaths.PRODUCTS + "/{name}", replica.readGuard().leaderOnly(this::product))
-        .get(ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
-        .get(
-            CheckoutPaths.FILTERED + ApiPaths.PRODUCTS,
-            replica.readGuard().leaderOnly(this::products))
-        .get(
-            CheckoutPaths.FULL + CheckoutPaths.FILTERED + ApiPaths.PRODUCTS,
-            replica.readGuard().leaderOnly(this::products))
-        .get(
-            CheckoutPaths.DESCRIBED + CheckoutPaths.FILTERED + ApiPaths.PRODUCTS,
-            replica.readGuard().leaderOnly(this::products))
-        .get(
-            CheckoutPaths.FULL
-                + CheckoutPaths.DESCRIBED
-                + CheckoutPaths.FILTERED
-                + ApiPaths.PRODUCTS,
-            replica.readGuard().leaderOnly(this::products))
-        .get(ApiPaths.HOLDS + "/{id}", replica.readGuard().leaderOnly(this::holdStatus))
-        .get(ApiPaths.STOCK, replica.readGuard().leaderOnly(this::stock))
-        .get(CatalogEdits.PATH, replica.readGuard().leaderOnly(this::edits))
-        .post(ApiPaths.FENCE, replica.readGuard().leaderOnly(this::fence))
+            guard.leaderOnly(this::changeProducts))
+        .get(CheckoutPaths.FULL + ApiPaths.PRODUCTS + "/{name}", guard.leaderOnly(this::product))
+        .get(CheckoutPaths.FULL + ApiPaths.PRODUCTS, products)
+        .get(ApiPaths.PRODUCTS + "/{name}", guard.leaderOnly(this::product))
+        .get(ApiPaths.PRODUCTS, products)
+        .get(filtered, products)
+        .get(CheckoutPaths.FULL + filtered, products)
+        .get(CheckoutPaths.DESCRIBED + filtered, products)
+        .get(CheckoutPaths.FULL + CheckoutPaths.DESCRIBED + filtered, products)
+        .get(ApiPaths.HOLDS + "/{id}", guard.leaderOnly(this::holdStatus))
+        .get(ApiPaths.STOCK, guard.leaderOnly(this::stock))
+        .get(CatalogEdits.PATH, guard.leaderOnly(this::edits))
+        .post(ApiPaths.FENCE, guard.leaderOnly(this::fence))
         .get(ApiPaths.FENCED_STOCK, this::fencedStock)
-        .get(ApiPaths.PRODUCT_CHANGES, replica.readGuard().leaderOnly(this::productChanges))
-        .get(
-            Access.NODE, ApiPaths.ACCOUNTED_ORDERS, replica.readGuard().leaderOnly(this::accounted))
+        .get(ApiPaths.PRODUCT_CHANGES, guard.leaderOnly(this::productChanges))
+        .get(Access.NODE, ApiPaths.ACCOUNTED_ORDERS, guard.leaderOnly(this::accounted))
         .get(Access.NODE, CatalogCatchUp.CHANGES_PATH, this::missedChanges)
         .get(Access.NODE, CatalogCatchUp.PATH, this::missedState);
   }

@@ -21,6 +21,7 @@ import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.RehearsalCue;
 import toystore.replica.LeaderReadCheck;
+import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
 import toystore.settings.StoreConfig;
 
@@ -59,19 +60,20 @@ final class PoolRoutes {
   }
 
   NodeRoutes addTo(NodeRoutes routes) {
+    ReadGuard guard = replica.readGuard();
     return routes
         .message(
             CheckoutPaths.POOL_CHANGES,
             PoolChanges.Since.class,
             Set.of(PeerRole.ORDER),
-            replica.readGuard().leaderOnly(this::changes))
-        .get(RehearsalCue.NEXT_OPENING, replica.readGuard().leaderOnly(this::nextOpening))
-        .get(ApiPaths.POOLS + "/{name}", replica.readGuard().leaderOnly(this::pool))
-        .get(CheckoutPaths.FILTERED + ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools))
+            guard.leaderOnly(this::changes))
+        .get(RehearsalCue.NEXT_OPENING, guard.leaderOnly(this::nextOpening))
+        .get(ApiPaths.POOLS + "/{name}", guard.leaderOnly(this::pool))
+        .get(CheckoutPaths.FILTERED + ApiPaths.POOLS, guard.leaderOnly(this::pools))
         .get(
             CheckoutPaths.DESCRIBED + CheckoutPaths.FILTERED + ApiPaths.POOLS,
-            replica.readGuard().leaderOnly(this::pools))
-        .get(ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools));
+            guard.leaderOnly(this::pools))
+        .get(ApiPaths.POOLS, guard.leaderOnly(this::pools));
   }
 
   private PoolChanges.Page changes(PoolChanges.Since since) throws Exception {

@@ -199,7 +199,8 @@ public final class Rehearsal implements AutoCloseable {
       return tooLate;
     }
     Duration available = available(opening, watch.waitingFrontEnds());
-    Duration length = min(demanded == null ? RehearsalState.LONGEST : demanded, available);
+    Duration wanted = demanded == null ? RehearsalState.LONGEST : demanded;
+    Duration length = Collections.min(List.of(wanted, available));
     if (!agenda.begin(length, portBase)) {
       return null;
     }
@@ -247,11 +248,7 @@ public final class Rehearsal implements AutoCloseable {
     }
     Duration all = opening.minus(INTERVAL);
     Duration share = Collections.max(List.of(all.dividedBy(1L + waitingFrontEnds), SHORTEST));
-    return min(min(share, all), LONGEST_WITH_PAUSES);
-  }
-
-  private static Duration min(Duration one, Duration other) {
-    return one.compareTo(other) <= 0 ? one : other;
+    return Collections.min(List.of(share, all, LONGEST_WITH_PAUSES));
   }
 
   @Override

@@ -149,6 +149,11 @@ public record BodyFields(JsonNode object) {
     return object.path(field).booleanValue();
   }
 
+  /** Whether an optional flag is true. */
+  public boolean isSet(String field) {
+    return has(field) && flag(field);
+  }
+
   public JsonNode list(String field, int most) {
     JsonNode items = object.path(field);
     if (!items.isArray() || items.isEmpty() || items.size() > most) {

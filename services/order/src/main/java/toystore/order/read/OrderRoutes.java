@@ -32,6 +32,7 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.OrdersSince;
+import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
 
 /** The endpoints with which clients and other nodes read the orders of a replica. */
@@ -71,6 +72,7 @@ public final class OrderRoutes {
   }
 
   public NodeRoutes addTo(NodeRoutes routes) {
+    ReadGuard guard = replica.readGuard();
     return routes
         .get(ApiPaths.ORDERS + "/{number}", this::order)
         .get(ApiPaths.ORDERS, this::orders)
@@ -80,12 +82,12 @@ public final class OrderRoutes {
             ApiPaths.ORDERS_SINCE,
             OrdersSince.class,
             Set.of(PeerRole.CATALOG),
-            replica.readGuard().leaderOnly(this::ordersSince))
-        .post(ApiPaths.FENCE, replica.readGuard().leaderOnly(this::fence))
-        .get(OrderHead.PATH, replica.readGuard().leaderOnly(this::head))
+            guard.leaderOnly(this::ordersSince))
+        .post(ApiPaths.FENCE, guard.leaderOnly(this::fence))
+        .get(OrderHead.PATH, guard.leaderOnly(this::head))
         .get(ApiPaths.LOG, this::logRows)
         .get(ApiPaths.LOG + "/{number}", this::history)
-        .get(ApiPaths.ORIGINS + "/{number}", replica.readGuard().leaderOnly(this::origin))
+        .get(ApiPaths.ORIGINS + "/{number}", guard.leaderOnly(this::origin))
         .get(Access.NODE, OrderCatchUp.PATH, this::missedOrders);
   }
 

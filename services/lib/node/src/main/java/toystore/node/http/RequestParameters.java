@@ -20,13 +20,8 @@ public final class RequestParameters {
    * parameter.
    */
   public static long number(ServerRequest request, String name, long absent) {
-    if (!request.query().contains(name)) {
-      return absent;
-    }
-    if (request.query().all(name).size() > 1) {
-      throw ApiException.badRequest(name + " is given more than once");
-    }
-    return number(name, request.query().get(name));
+    String text = text(request, name);
+    return text == null ? absent : number(name, text);
   }
 
   /** Parses a non-negative number of at most 18 digits. Signs are not allowed. */

@@ -51,7 +51,7 @@ public record CallOffRoutes(
             InputLimits.checkName(request.path().pathParameters().get("name")),
             body.has("number") ? body.number("number", 1, Long.MAX_VALUE) : null,
             choices(body),
-            isSet(body, "dry_run"),
+            body.isSet("dry_run"),
             options.allowAmounts(),
             IdentifiedClient.currentName(),
             deadline.left().toMillis());
@@ -62,13 +62,9 @@ public record CallOffRoutes(
         request, response, ask(ApiPaths.CALL_OFF, message, CallOff.class, deadline));
   }
 
-  private static boolean isSet(BodyFields body, String field) {
-    return body.has(field) && body.flag(field);
-  }
-
   private static CallOffChoices choices(BodyFields body) {
-    boolean cancelOthers = isSet(body, "cancel_others");
-    boolean fairShare = isSet(body, "fair_share");
+    boolean cancelOthers = body.isSet("cancel_others");
+    boolean fairShare = body.isSet("fair_share");
     if (cancelOthers && fairShare) {
       throw ApiException.badRequest(
           "cancel_others and fair_share both choose for all other products; give only one");
@@ -92,7 +88,7 @@ public record CallOffRoutes(
   }
 
   private static Choice choice(String name, BodyFields item) {
-    if (isSet(item, "cancel") == item.has("amount")) {
+    if (item.isSet("cancel") == item.has("amount")) {
       throw ApiException.badRequest(
           "the product '" + name + "' needs either cancel with the value true, or an amount");
     }

@@ -50,7 +50,7 @@ final class CancellationBody {
         DETAILS.stream().anyMatch(body::has)
             ? new RefundDetails(
                 body.has("units") ? units(body.object().path("units"), quantity) : null,
-                body.has("if_unused") && body.flag("if_unused"),
+                body.isSet("if_unused"),
                 cents,
                 payBack,
                 body.optionalText("once", Refund.MAX_ONCE),

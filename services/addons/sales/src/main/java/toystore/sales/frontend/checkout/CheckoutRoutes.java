@@ -68,20 +68,20 @@ public record CheckoutRoutes(
         body.optionalText("reference", InputLimits.MAX_LABEL),
         body.has("expires_in") ? seconds(body) : Basket.DEFAULT_SECONDS,
         body.has("expected_total") ? body.cents("expected_total") : null,
-        body.has("confirm") && body.flag("confirm"),
+        body.isSet("confirm"),
         waits(body) ? true : null,
         body.paidBy());
   }
 
   private static boolean waits(BodyFields body) {
-    if (!body.has("wait") || !body.flag("wait")) {
+    if (!body.isSet("wait")) {
       return false;
     }
     if (!body.has("customer")) {
       throw ApiException.badRequest(
           "wait needs a customer, because each customer has one place in a queue");
     }
-    if (body.has("confirm") && body.flag("confirm")) {
+    if (body.isSet("confirm")) {
       throw ApiException.badRequest(
           "wait cannot be combined with confirm; confirm the checkout when it is reserved");
     }

@@ -35,7 +35,7 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
     BodyFields body = BodyFields.read(request, maxBodyBytes, "code", "at", "undo");
     UUID keyId = IdempotencyKey.id(request, ApiPaths.ADMISSIONS);
     String at = place(body.text("at"));
-    boolean undo = body.has("undo") && body.flag("undo");
+    boolean undo = body.isSet("undo");
     return new TicketRequest.Scan(
         keyId, TicketCode.parse(body.text("code")), at, undo, IdentifiedClient.currentName());
   }
