@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
@@ -38,24 +37,7 @@ class ReplicaListingTest {
   }
 
   private void serve(String replica, long archived, long count, String product) throws IOException {
-    NodeStatus status =
-        new NodeStatus(
-            replica,
-            "follower",
-            "ready",
-            cli.config().cluster(),
-            "order-3",
-            1L,
-            9L,
-            9L,
-            count,
-            "hash",
-            null,
-            null,
-            1,
-            1.0,
-            1,
-            NodeDetails.NONE);
+    NodeStatus status = cli.status("order-3", replica, 9, 9, count, "hash", 1.0);
     UUID id = new UUID(1, 1);
     servers.add(
         new FakeServer(

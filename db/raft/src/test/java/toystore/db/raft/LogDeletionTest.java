@@ -18,6 +18,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedState;
+import toystore.tests.support.conformance.FixedState;
 import toystore.tests.support.conformance.TestGroup;
 import toystore.tests.support.disk.SimulatedDisk;
 import toystore.tests.support.ports.TestPorts;
@@ -38,14 +39,13 @@ class LogDeletionTest {
           0);
 
   /** A state machine whose disk is full at first. */
-  private static final class StateOnFullDisk implements ReplicatedState {
+  private static final class StateOnFullDisk extends FixedState {
     private volatile boolean full = true;
     private final AtomicInteger attempts = new AtomicInteger();
     private volatile LogPosition applied = LogPosition.NONE;
 
-    @Override
-    public LogPosition recoveredPosition() {
-      return LogPosition.NONE;
+    StateOnFullDisk() {
+      super(LogPosition.NONE);
     }
 
     @Override
@@ -65,11 +65,6 @@ class LogDeletionTest {
       return full
           ? CompletableFuture.failedFuture(new IOException("No space left on device"))
           : CompletableFuture.completedFuture(applied);
-    }
-
-    @Override
-    public LogPosition install(String leader) throws IOException {
-      throw new IOException("not needed");
     }
   }
 

@@ -25,13 +25,13 @@ import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.log.ReplicatedState;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftConnection;
 import toystore.db.raft.transport.RaftMessageCodec;
+import toystore.tests.support.conformance.FixedState;
 import toystore.tests.support.conformance.TestGroup;
 import toystore.tests.support.disk.SimulatedDisk;
 import toystore.tests.support.ports.TestPorts;
@@ -56,15 +56,14 @@ class ThreadOrderTest {
   private @Nullable RaftNode started;
 
   /** Records the commands that were applied, and can wait before it applies the next one. */
-  private static final class Commands implements ReplicatedState {
+  private static final class Commands extends FixedState {
     private final List<Byte> applied = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch mayApply = new CountDownLatch(0);
     private volatile boolean mayBlock = true;
     private final CompletableFuture<Thread> firstApplyingThread = new CompletableFuture<>();
 
-    @Override
-    public LogPosition recoveredPosition() {
-      return LogPosition.NONE;
+    Commands() {
+      super(LogPosition.NONE);
     }
 
     @Override
@@ -78,19 +77,6 @@ class ThreadOrderTest {
       awaitLatch(mayApply);
       applied.add(command[0]);
       return position;
-    }
-
-    @Override
-    public void skip(LogPosition position) {}
-
-    @Override
-    public CompletableFuture<LogPosition> persist() {
-      return CompletableFuture.completedFuture(LogPosition.NONE);
-    }
-
-    @Override
-    public LogPosition install(String leader) throws IOException {
-      throw new IOException("not needed");
     }
   }
 

@@ -5,12 +5,20 @@ import java.util.concurrent.CompletableFuture;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 
-/**
- * A state machine that stores nothing.
- *
- * @param recoveredPosition the position of the last entry that it claims to contain
- */
-public record FixedState(LogPosition recoveredPosition) implements ReplicatedState {
+/** A state machine that stores nothing. A test overrides the methods that it observes. */
+public class FixedState implements ReplicatedState {
+  private final LogPosition recoveredPosition;
+
+  /** The state claims to contain the entries up to this position. */
+  public FixedState(LogPosition recoveredPosition) {
+    this.recoveredPosition = recoveredPosition;
+  }
+
+  @Override
+  public LogPosition recoveredPosition() {
+    return recoveredPosition;
+  }
+
   @Override
   public Object apply(LogPosition position, byte[] command) {
     return position;

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,10 +45,7 @@ class EventImportTest {
   }
 
   private List<String> sent(String text) throws IOException {
-    return plan(text).requests(100_000).stream()
-        .flatMap(List::stream)
-        .map(change -> new TreeMap<>(change).toString())
-        .toList();
+    return RepeatedShopImportTest.sent(plan(text));
   }
 
   @Test

@@ -41,7 +41,7 @@ class RepeatedShopImportTest {
     return new ImportPlan("f", content(text), store, new ImportPlan.Mode(quantities, true));
   }
 
-  private static List<String> sent(ImportPlan plan) {
+  static List<String> sent(ImportPlan plan) {
     return plan.requests(100_000).stream()
         .flatMap(List::stream)
         .map(change -> new TreeMap<>(change).toString())

@@ -237,9 +237,7 @@ class CheckoutServiceTest {
   @Test
   @DisplayName("A refusal waits for an uncommitted entry with its key, and gives way to it")
   void uncommittedAttemptWins() throws Exception {
-    var held =
-        new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
+    var held = freshHold();
     List<CheckoutStep> earlier = List.of(new CheckoutStep(create("a", 600), held, null));
     log.delayCommits();
     assertThatThrownBy(() -> proposer.sell(earlier, List.of(), Duration.ZERO))
@@ -268,9 +266,7 @@ class CheckoutServiceTest {
     CheckoutRow lapsed = done(create("a", 0));
     var confirm = new CheckoutRequest.Confirm(lapsed.id(), true);
     assertThat(decide(confirm)).containsExactly(new CheckoutAnswer.Lapsed());
-    var held =
-        new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
+    var held = freshHold();
     var retake = new CheckoutStep(new CheckoutRequest.Retake(lapsed.id()), held, null);
     log.atBarrier(() -> log.commit(new OrderLogCommand.Sell(1, 1, List.of(retake), List.of())));
 
@@ -309,9 +305,7 @@ class CheckoutServiceTest {
   @Test
   @DisplayName("A refusal gives way to an earlier attempt that the log decides in the meantime")
   void earlierAttemptWins() throws Exception {
-    var held =
-        new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
+    var held = freshHold();
     var earlier =
         new OrderLogCommand.Sell(
             1, 1, List.of(new CheckoutStep(create("a", 600), held, null)), List.of());
@@ -379,9 +373,7 @@ class CheckoutServiceTest {
   @Test
   @DisplayName("A reused key holds nothing, even if its first request ends at the last moment")
   void reusedKeyHoldsNothing() throws Exception {
-    var held =
-        new CheckoutStep.Held(
-            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
+    var held = freshHold();
     var first =
         new OrderLogCommand.Sell(
             1, 1, List.of(new CheckoutStep(create("a", 600), held, null)), List.of());
@@ -469,5 +461,10 @@ class CheckoutServiceTest {
       assertThat(answers.subList(0, 6)).as(place).containsOnly(new CheckoutAnswer.NoRoom());
       log.state().journalWritten(0).get(1, TimeUnit.MINUTES);
     }
+  }
+
+  private static CheckoutStep.Held freshHold() {
+    return new CheckoutStep.Held(
+        Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
   }
 }
