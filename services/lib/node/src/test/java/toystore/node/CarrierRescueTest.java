@@ -10,11 +10,13 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Stops all virtual threads of its JVM for a moment. */
+@Tag("slow")
 @Isolated
 class CarrierRescueTest {
   private static final Semaphore LOCK = new Semaphore(0);

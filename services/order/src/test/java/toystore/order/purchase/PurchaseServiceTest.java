@@ -19,6 +19,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.client.Deadline;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.raft.GatedLog;
@@ -32,6 +34,7 @@ import toystore.settings.BatchSettings;
 
 /** Uses a log of one member, whose state applies commands only when the test permits it. */
 @Timeout(90)
+@Execution(ExecutionMode.CONCURRENT)
 class PurchaseServiceTest {
   private static final BatchSettings SIZES = new BatchSettings(64, 1_024);
   private static final PurchaseRequest TUX = new PurchaseRequest(Uuids.fresh(), "Tux", 10);

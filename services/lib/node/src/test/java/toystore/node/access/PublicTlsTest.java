@@ -32,8 +32,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.tls.CertificateFiles;
@@ -44,7 +42,6 @@ import toystore.node.overload.PacedEngine;
 import toystore.runtime.authority.CertificateAuthority;
 
 /** Handshakes with Conscrypt, and with the JDK that stands in for it. */
-@Execution(ExecutionMode.CONCURRENT)
 class PublicTlsTest {
   /** Longer than a record, which the tickets of the session precede. */
   private static final int LONG_ANSWER = 40_000;

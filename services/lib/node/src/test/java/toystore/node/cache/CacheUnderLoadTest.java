@@ -22,8 +22,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.message.CacheLeaseMessages;
@@ -38,7 +36,6 @@ import toystore.tests.support.random.Seeds;
  * Runs both sides of the protocol at full speed in many threads and loses some messages. This finds
  * races inside a step, which {@link CacheProtocolTest} treats as atomic.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class CacheUnderLoadTest {
   private static final Duration LEASE = Duration.ofMillis(100);
   private static final Duration RUN = Duration.ofMillis(1_500);

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
@@ -50,6 +52,7 @@ import toystore.tests.support.ports.TestPorts;
 
 /** The listener of a front end that has a certificate, with limits for each client. */
 @Tag("slow")
+@Execution(ExecutionMode.SAME_THREAD)
 class EncryptedListenerTest {
   private static final AtomicLong NANOS = new AtomicLong();
 

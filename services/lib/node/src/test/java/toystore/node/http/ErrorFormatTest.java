@@ -13,6 +13,8 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +26,7 @@ import toystore.settings.StoreConfig;
 import toystore.tests.support.http.RawHttp;
 
 /** The format of errors, and the ids of requests. */
+@Execution(ExecutionMode.SAME_THREAD)
 class ErrorFormatTest {
   private static final String ID = "X-Request-Id";
   private static final StoreConfig CONFIG = FreePorts.config();

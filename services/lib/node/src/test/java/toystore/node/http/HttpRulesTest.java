@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +31,7 @@ import toystore.settings.StoreConfig;
 import toystore.tests.support.http.RawHttp;
 
 /** The server follows the rules of RFC 9112 and RFC 9110, which {@code http-rules.txt} lists. */
+@Execution(ExecutionMode.SAME_THREAD)
 class HttpRulesTest {
   /** The status of the response to {@link #NEXT}. No other response has this status. */
   private static final int NEXT_STATUS = 299;

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +46,7 @@ import toystore.runtime.cluster.StatusClient;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
+@Execution(ExecutionMode.SAME_THREAD)
 public class NodeServerTest {
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final Topology.Node NODE = CONFIG.node("frontend");

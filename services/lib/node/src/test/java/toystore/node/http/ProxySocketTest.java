@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +53,7 @@ import toystore.settings.StoreConfig;
 import toystore.tests.support.ports.TestPorts;
 
 /** The socket at which a front end with a certificate serves a proxy without TLS. */
+@Execution(ExecutionMode.SAME_THREAD)
 class ProxySocketTest {
   /** Other tests expect the first front end to have no certificate in this JVM. */
   private static final String NODE = "frontend-2";

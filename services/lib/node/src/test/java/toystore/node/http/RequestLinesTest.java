@@ -9,6 +9,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.node.FreePorts;
@@ -17,6 +19,7 @@ import toystore.protocol.api.ApiException;
 import toystore.settings.StoreConfig;
 import toystore.tests.support.http.RawHttp;
 
+@Execution(ExecutionMode.SAME_THREAD)
 class RequestLinesTest {
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final BlockingQueue<String> LINES = new LinkedBlockingQueue<>();

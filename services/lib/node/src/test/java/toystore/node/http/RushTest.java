@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.node.overload.Entrance;
@@ -24,6 +26,7 @@ import toystore.settings.StoreConfig;
 import toystore.tests.support.ports.TestPorts;
 
 /** A listener whose entrance has one place, which a sale keeps until the test lets it end. */
+@Execution(ExecutionMode.SAME_THREAD)
 class RushTest {
   private static final String SALE = "POST /sales HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n";
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.tls.PeerRole;
@@ -40,6 +42,7 @@ import toystore.protocol.message.MessageFrames;
 import toystore.settings.StoreConfig;
 
 /** Clients that stop during a request or a response, but keep their connections open. */
+@Execution(ExecutionMode.SAME_THREAD)
 class SlowClientTest {
   private static final Duration SHORT = Duration.ofMillis(400);
 

@@ -13,8 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.client.Deadline;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -27,7 +25,6 @@ import toystore.runtime.call.SilentNodePolicy;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 
-@Execution(ExecutionMode.CONCURRENT)
 class LeaderClientTest {
   private static final StoreConfig CONFIG = StoreConfig.load(null);
   private static final byte[] BODY = {1};

@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +41,7 @@ import toystore.settings.StoreConfig;
 /**
  * Sends valid messages through {@link SocketNodeCaller}, and invalid messages over a plain socket.
  */
+@Execution(ExecutionMode.SAME_THREAD)
 class MessageConnectionSelectorTest {
   /** A node that reports whether it handles a request on a virtual thread. */
   private static NodeServer start(StoreConfig config) {
