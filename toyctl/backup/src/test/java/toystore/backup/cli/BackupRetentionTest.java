@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.journal.JournalEntry;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Which backups {@code backup create --keep-for} deletes. */
+@Tag("slow")
 class BackupRetentionTest extends FakeBackupSource {
   /** Makes a backup with one more order, while the clock shows this year. */
   private Path madeIn(int year) throws Exception {

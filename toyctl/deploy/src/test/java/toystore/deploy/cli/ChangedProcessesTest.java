@@ -17,6 +17,7 @@ import toystore.toyctl.cluster.ExitCode;
 
 /** Restarts real processes, and changes their group. Each is a {@link FakeNode}. */
 @Order(1)
+@Tag("slow")
 class ChangedProcessesTest extends FakeNodesFixture {
   @Test
   @Tag("slow")

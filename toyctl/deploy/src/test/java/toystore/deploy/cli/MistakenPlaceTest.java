@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Paths that are meant for another host, or that a shell should have expanded. */
+@Tag("slow")
 class MistakenPlaceTest extends FakeBackupSource {
   @ParameterizedTest
   @ValueSource(

@@ -9,12 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Commands without {@code --config} on a store that was started with it. */
+@Tag("slow")
 class RememberedSettingsTest {
   @TempDir private Path directory = Path.of("");
   private CliHarness cli = new CliHarness(directory, 1);
