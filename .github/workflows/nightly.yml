@@ -52,3 +52,4 @@ jobs:
           -Dproperty=helidon.version -DallowMajorUpdates=false -DgenerateBackupPoms=false
       - run: grep '<helidon.version>' pom.xml
       - run: mvn -B verify
+      - run: mvn -B verify -Pslow -pl services/lib/node -am

@@ -34,5 +34,8 @@ class ReleasedStampBytesTest {
     assertThat(CallStamp.PREFIX + Arrivals.PREFIX).isEqualTo("/stamped/arrived");
     assertThat(HEX.formatHex(new CallStamp.LeaderTime(1, 2).encode()))
         .isEqualTo("00000000000000010000000000000002");
+    // A leader of 1.4.0 adds a byte, which only callers of 1.3.0 read.
+    ByteBuffer released = ByteBuffer.wrap(HEX.parseHex("0000000000000001000000000000000201"));
+    assertThat(CallStamp.LeaderTime.read(released)).isEqualTo(new CallStamp.LeaderTime(1, 2));
   }
 }
