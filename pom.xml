@@ -46,8 +46,6 @@
     <main.release>${java.release}</main.release>
     <!-- The same for the modules that a shop has on its class path. -->
     <client.release>17</client.release>
-    <!-- The first javac of a build writes a start-up cache, which saves each later one a second. -->
-    <javac.cache.use>AOTCache</javac.cache.use>
     <javac.warnings>-Werror</javac.warnings>
     <!-- The java of the selected JDK. -->
     <java.command>java</java.command>
@@ -272,16 +270,6 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- Each module runs a javac of its own for some seconds, which its second compiler would
-                 only make longer. With its default heap of 8 MB, javac needs a third more time. -->
-            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms400m</arg>
-            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
-            <arg>-J-XX:-BytecodeVerificationRemote</arg>
-            <arg>-J-Xlog:disable</arg>
-            <arg>-J-XX:${javac.cache.use}=${maven.multiModuleProjectDirectory}/tests/support/target/javac.aot</arg>
             <arg>${javac.warnings}</arg>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
           </compilerArgs>
@@ -334,6 +322,23 @@
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>shared-compiler</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration><executable>${project.basedir}/.mvn/javac</executable><commandlineArgs>serve</commandlineArgs><async>true</async></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><fork>true</fork><executable>${maven.multiModuleProjectDirectory}/.mvn/javac</executable></configuration>
+          </plugin>
           <!-- Its goal is not marked as thread-safe, but only reads the JDKs and notes one in the
                module's own context. .mvn/jvm.config silences the banner that each module would print. -->
           <plugin>
@@ -341,6 +346,8 @@
             <version>3.2.0</version>
             <executions>
               <execution>
+                <!-- After the compiler, which would warn that it ignores this JDK. -->
+                <phase>test-compile</phase>
                 <goals><goal>select-jdk-toolchain</goal></goals>
                 <configuration><version>[${java.release},)</version></configuration>
               </execution>
@@ -375,18 +382,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <!-- .mvn/jvm.config opens the compiler's classes to this plugin. -->
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=toystore -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StringConcatToTextBlock:OFF</arg>
-                <!-- .mvn/jvm.config has the same options for a Maven that compiles in its own JVM. -->
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>

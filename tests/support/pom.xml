@@ -9,7 +9,4 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
   </dependencies>
-  <properties>
-    <javac.cache.use>AOTCacheOutput</javac.cache.use>
-  </properties>
 </project>
