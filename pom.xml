@@ -331,7 +331,7 @@
                 <inherited>false</inherited>
                 <phase>initialize</phase>
                 <goals><goal>exec</goal></goals>
-                <configuration><executable>${project.basedir}/.mvn/javac</executable><commandlineArgs>serve</commandlineArgs><async>true</async></configuration>
+                <configuration><executable>${project.basedir}/.mvn/javac</executable><commandlineArgs>serve</commandlineArgs></configuration>
               </execution>
             </executions>
           </plugin>

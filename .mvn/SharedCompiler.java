@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,16 +20,27 @@ final class SharedCompiler {
   /** A compiler can run any code, so only a user who can read the address may ask. */
   private final String secret = UUID.randomUUID().toString();
 
+  /** The arguments are the file for the address, and the process id of Maven. */
   void main(String[] arguments) throws IOException {
-    var _ = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(0));
+    Path file = Path.of(arguments[0]);
+    ProcessHandle maven = ProcessHandle.of(Long.parseLong(arguments[1])).orElseThrow();
     try (ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
-      Path address = Path.of(arguments[0]);
-      Path ownerOnly = Files.createTempFile(Files.createDirectories(address.getParent()), "", "");
-      Files.writeString(ownerOnly, server.getLocalPort() + " " + secret + "\n");
-      Files.move(ownerOnly, address, StandardCopyOption.ATOMIC_MOVE).toFile().deleteOnExit();
-      while (true) {
-        Socket client = server.accept();
-        Thread.ofPlatform().start(() -> compile(client));
+      server.setSoTimeout(200);
+      String address = server.getLocalPort() + " " + secret + "\n";
+      Path ownerOnly = Files.createTempFile(Files.createDirectories(file.getParent()), "", "");
+      Files.move(Files.writeString(ownerOnly, address), file, StandardCopyOption.ATOMIC_MOVE);
+      // The Maven of an IDE outlives its builds, each of which writes another address.
+      while (Files.readString(file).equals(address)) {
+        if (!maven.isAlive()) {
+          Files.delete(file);
+          return;
+        }
+        try {
+          Socket client = server.accept();
+          Thread.ofPlatform().start(() -> compile(client));
+        } catch (SocketTimeoutException _) {
+          // Nobody has asked.
+        }
       }
     }
   }
