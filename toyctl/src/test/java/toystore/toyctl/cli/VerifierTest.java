@@ -460,7 +460,7 @@ class VerifierTest {
         leader,
         node,
         30,
-        applied.get(node),
+        applied.getOrDefault(node, 0L),
         rows.size(),
         rows.isEmpty() ? "hash" : rows.getLast().hash(),
         1.0);

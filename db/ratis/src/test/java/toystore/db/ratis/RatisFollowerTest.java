@@ -126,7 +126,8 @@ class RatisFollowerTest {
     RequestVoteRequestProto vote =
         RequestVoteRequestProto.newBuilder().setServerRequest(header()).setCandidateTerm(1).build();
     FutureTask<?> voting = new FutureTask<>(() -> follower.requestVote(vote));
-    synchronized (division) {
+    Object monitor = division;
+    synchronized (monitor) {
       Thread voter = Thread.ofPlatform().start(voting);
       await().until(() -> voter.getState() == Thread.State.BLOCKED);
       assertThat(Vote.read(current().resolve(Vote.FILE)).term()).isZero();

@@ -65,7 +65,7 @@ class OutputRotationTest {
 
     private static long olderFiles() throws IOException {
       Path log = Path.of(System.getenv(OutputRotation.LOG_FILE));
-      return FileTrees.children(log.toAbsolutePath().getParent()).stream()
+      return FileTrees.children(log.resolveSibling("")).stream()
           .filter(file -> file.toString().matches(".*\\.log\\.\\d+"))
           .count();
     }

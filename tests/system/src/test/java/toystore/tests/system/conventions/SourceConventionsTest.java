@@ -90,7 +90,7 @@ class SourceConventionsTest {
       String module = file.substring(0, file.indexOf("/src/"));
       // The folders below services and toyctl only group modules.
       String prefix = module.replaceFirst("^(services|toyctl)/(.*/)?", "").replace('/', '.');
-      String name = unit.getPackageName().toString();
+      String name = String.valueOf(unit.getPackageName());
 
       assertThat(name + ".").as(file).startsWith("toystore." + prefix + ".");
       assertThat(modules.computeIfAbsent(name, _ -> module)).as(file).isEqualTo(module);
