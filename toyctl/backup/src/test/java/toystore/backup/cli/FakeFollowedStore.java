@@ -1,5 +1,6 @@
 package toystore.backup.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -124,7 +125,8 @@ abstract class FakeFollowedStore extends FakeBackupSource {
               IntStream.range(0, prices.size())
                   .skip(request.parameter("after", -1) + 1)
                   .limit(2)
-                  .mapToObj(n -> priceChange(n, priceTimes.get(n), prices.get(n), 1))
+                  .mapToObj(
+                      n -> priceChange(n, requireNonNull(priceTimes.get(n)), prices.get(n), 1))
                   .toList());
       default -> super.answer(node, request);
     };
