@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +76,9 @@ public final class NodePorts {
   }
 
   private static boolean free(String host, int port) {
-    try (ServerSocket socket = new ServerSocket()) {
+    // A process that is being started has a copy of this socket for a moment, so it must not
+    // listen.
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       // Nodes also set SO_REUSEADDR, so old connections in state TIME_WAIT do not block a port.
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(host, port));

@@ -2,7 +2,9 @@ package toystore.tests.support.ports;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -68,8 +70,14 @@ final class PortBlocks {
         .toList();
   }
 
+  /**
+   * Does not listen. A process that another thread starts meanwhile has a copy of the socket for a
+   * moment, and a listening copy would keep the caller from the port.
+   */
   private static boolean isFree(int port) {
-    try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       return true;
     } catch (IOException _) {
       return false;
