@@ -20,7 +20,8 @@ public final class BackupPlace {
       paramLabel = "DIR",
       description =
           "The directory that contains the backups, or s3://BUCKET/PREFIX (default: the name of the"
-              + " data directory with '-backups', beside it).")
+              + " data directory with '-backups', beside it; 'heal' and 'backup compare' prefer"
+              + " the place of the last backup).")
   private @Nullable String place;
 
   @Option(
