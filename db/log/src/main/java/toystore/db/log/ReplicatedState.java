@@ -44,7 +44,8 @@ public interface ReplicatedState {
   /**
    * Fetches missing changes from another member, and makes them durable. The log calls this method
    * if the leader has already deleted the log entries that this member needs. The method has the
-   * role of the InstallSnapshot RPC in Raft §7, but it transfers only the missing changes.
+   * role of the InstallSnapshot RPC in Raft §7, but it transfers only the missing changes. The
+   * other member must send all changes that it has applied, even those that it has not yet written.
    *
    * @param leader the name of the member from which to fetch, usually the leader
    * @return the position of the last entry whose changes this state machine now contains

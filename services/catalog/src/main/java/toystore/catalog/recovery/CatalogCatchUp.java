@@ -28,6 +28,8 @@ public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
 
   /** The response to a request for the rows that follow a given key. */
   public static CatalogPage page(CatalogState state, EndedHoldKey after) {
+    // The file follows the log with a delay, and a member that joins needs the newest entry.
+    var _ = state.persist().join();
     return state.file().missedAfter(after, MissedStateFetcher.PAGE_ROWS);
   }
 

@@ -850,6 +850,22 @@ class CatalogStateTest {
   }
 
   @Test
+  @DisplayName("A catalog that joins also gets the entry that the other one has just applied")
+  void sendsWhatItHasNotWrittenYet() throws IOException {
+    WriteBehind.FlushPolicy never = new WriteBehind.FlushPolicy(Duration.ofDays(1), 100, 1_000);
+    LogPosition noOp = new LogPosition(1, 7);
+    try (CatalogFixture leader = new CatalogFixture(directory.resolve("leader"), never);
+        Open joining =
+            new Open(
+                directory.resolve("joining"),
+                from(leader.state, (_, after) -> CatalogCatchUp.page(leader.state, after)))) {
+      leader.state.skip(noOp);
+
+      assertThat(joining.state.install("catalog-3")).isEqualTo(noOp);
+    }
+  }
+
+  @Test
   @DisplayName("An interrupted install changes nothing, whether the catalog restarts or continues")
   void anInterruptedInstallChangesNothing() throws IOException {
     long seed = Seeds.printed();
