@@ -8,8 +8,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -142,6 +144,7 @@ final class RatisMonitor implements AutoCloseable {
         return;
       }
       peerMonitor.check(division);
+      forgetEndedTransfer(division);
       List<RaftPeer> peers = List.copyOf(division.getRaftConf().getCurrentPeers());
       List<RaftPeer> ready = List.of();
       if (info.isLeaderReady()) {
@@ -158,6 +161,20 @@ final class RatisMonitor implements AutoCloseable {
       if (!closing) {
         listener.fatal("the Raft log cannot be checked", e);
       }
+    }
+  }
+
+  /**
+   * If a transfer fails at its very start, Ratis 3.3.0 answers its request, but keeps it as
+   * pending. The leader would then refuse all commands for as long as it leads.
+   */
+  private static void forgetEndedTransfer(RaftServer.Division division) {
+    Object transfer = RatisInternals.field(division, "transferLeadership");
+    @SuppressWarnings("unchecked")
+    var pending = (AtomicReference<@Nullable Object>) RatisInternals.field(transfer, "pending");
+    Object request = pending.get();
+    if (request != null && ((Future<?>) RatisInternals.field(request, "replyFuture")).isDone()) {
+      pending.compareAndSet(request, null);
     }
   }
 
