@@ -22,7 +22,7 @@ class HashVoteTest {
     long index;
     int archived;
     boolean down;
-    String release = "1.5.0";
+    String release = "2.0.0";
     UUID group = new UUID(0, 1);
 
     void has(long applied, String newOrders, String newRecords) {

@@ -43,8 +43,11 @@ public final class FeatureLevel {
   /** Refunds follow the way in which an order was paid, and can have several parts. */
   public static final int PAYMENTS = 6;
 
+  /** A request without its optional fields gets the safe outcome, for stock and for money. */
+  public static final int SAFE_DEFAULTS = 7;
+
   /** The highest level that this version knows. */
-  public static final int NEWEST = PAYMENTS;
+  public static final int NEWEST = SAFE_DEFAULTS;
 
   private FeatureLevel() {}
 

@@ -23,8 +23,8 @@ import toystore.settings.Topology.Node;
  * before. A node that does not answer counts as stopped.
  */
 public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
-  public static final String RELEASE = "1.5.0";
-  public static final String RELEASE_BEFORE = "1.4.0";
+  public static final String RELEASE = "2.0.0";
+  public static final String RELEASE_BEFORE = "1.5.0";
 
   /** With this parameter, {@code GET /status} returns a {@link Told}. */
   public static final String PARAMETER = "release";
