@@ -85,6 +85,10 @@ http:
   # ["https://shop.example"]. These pages send no credentials, so a store with certificates also
   # needs security.anonymous: read.
   cors-origins: []
+  # Further names under which a store without certificates answers, such as ["my-tunnel.example"].
+  # It always answers under IP addresses, localhost and the hosts of its nodes. Whoever reaches such
+  # a store through a tunnel may do everything.
+  host-names: []
 
 batch:
   # The largest number of requests that share one call between nodes, one Raft entry and one fsync.

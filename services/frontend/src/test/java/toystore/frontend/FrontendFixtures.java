@@ -60,7 +60,7 @@ public final class FrontendFixtures {
         SHIPPED.zone(),
         SHIPPED.office(),
         security,
-        new HttpSettings(deadline, 65_536, List.of()),
+        new HttpSettings(deadline, 65_536, List.of(), List.of()),
         sizes,
         cache,
         SHIPPED.catalog(),

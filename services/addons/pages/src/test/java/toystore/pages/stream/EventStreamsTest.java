@@ -362,7 +362,7 @@ class EventStreamsTest {
       slow.connect(new InetSocketAddress(url.getHost(), url.getPort()));
       slow.getOutputStream()
           .write(
-              "GET /streams/orders?after=-1 HTTP/1.1\r\nHost: toystore\r\n\r\n"
+              "GET /streams/orders?after=-1 HTTP/1.1\r\nHost: localhost\r\n\r\n"
                   .getBytes(StandardCharsets.US_ASCII));
       poll().until(() -> frontEnd().streams.openStreams() == 2);
       AtomicLong number = new AtomicLong();

@@ -60,7 +60,7 @@ class StreamMemoryTest {
     socket
         .getOutputStream()
         .write(
-            "GET /streams/orders?after=-1 HTTP/1.1\r\nHost: toystore\r\n\r\n"
+            "GET /streams/orders?after=-1 HTTP/1.1\r\nHost: localhost\r\n\r\n"
                 .getBytes(StandardCharsets.US_ASCII));
   }
 

@@ -63,7 +63,7 @@ public final class Crowd {
   public Crowd(String frontEnd, @Nullable String token) {
     this.address = NodeAddress.of(frontEnd);
     this.headers =
-        " HTTP/1.1\r\nHost: rehearsal\r\n"
+        " HTTP/1.1\r\nHost: localhost\r\n"
             + (token == null ? "" : "Authorization: Bearer " + token + "\r\n");
   }
 

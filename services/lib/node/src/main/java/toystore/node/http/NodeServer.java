@@ -121,7 +121,7 @@ public final class NodeServer implements AutoCloseable {
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());
     CheckedHttpSelector http =
         new CheckedHttpSelector(
-            new ClientConnections(openToClients ? security.connectionsPerClient() : 0));
+            config, new ClientConnections(openToClients ? security.connectionsPerClient() : 0));
     LimitedConnections connections =
         new LimitedConnections(
             maxConnections,
@@ -148,7 +148,7 @@ public final class NodeServer implements AutoCloseable {
                     .address(address)
                     .port(config.observePort(node))
                     .tls(ListenerEncryption.of(config, node, false))
-                    .addConnectionSelector(fewConnections())
+                    .addConnectionSelector(fewConnections(config))
                     .build())
             .routing(
                 OBSERVE,
@@ -202,7 +202,7 @@ public final class NodeServer implements AutoCloseable {
   public static NodeServer startTemporary(StoreConfig config, Topology.Node node, Handler handler) {
     WebServer server =
         builder(config, node, false)
-            .addConnectionSelector(fewConnections())
+            .addConnectionSelector(fewConnections(config))
             .maxTcpConnections(ConnectionLimit.OF_OBSERVE_LISTENER + LimitedConnections.MARGIN)
             .shutdownGracePeriod(TEMPORARY_GRACE)
             .routing(
@@ -219,12 +219,12 @@ public final class NodeServer implements AutoCloseable {
   }
 
   /** Serves HTTP at a listener that has few clients. Idle connections make room for new ones. */
-  private static LimitedConnections fewConnections() {
+  private static LimitedConnections fewConnections(StoreConfig config) {
     return new LimitedConnections(
         ConnectionLimit.OF_OBSERVE_LISTENER,
         Duration.ZERO,
         Entrance.NONE,
-        new CheckedHttpSelector(new ClientConnections(0)));
+        new CheckedHttpSelector(config, new ClientConnections(0)));
   }
 
   /** Begins to build a server with the API listener of a node. */

@@ -52,7 +52,8 @@ class ErrorFormatTest {
 
   private static RawHttp.Response get(String path, String... fields) throws IOException {
     return RawHttp.exchange(
-            PORT, "GET " + path + " HTTP/1.1\r\nHost: x\r\n" + String.join("", fields) + "\r\n")
+            PORT,
+            "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n" + String.join("", fields) + "\r\n")
         .getFirst();
   }
 

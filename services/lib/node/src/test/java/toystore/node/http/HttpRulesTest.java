@@ -36,7 +36,8 @@ class HttpRulesTest {
   /** The status of the response to {@link #NEXT}. No other response has this status. */
   private static final int NEXT_STATUS = 299;
 
-  private static final StoreConfig CONFIG = FreePorts.config();
+  private static final StoreConfig CONFIG =
+      FreePorts.config("http: {host-names: [x, store, a_b.de]}");
   private static final int PORT = CONFIG.httpPort(CONFIG.node("frontend"));
   private static final AtomicInteger PURCHASES = new AtomicInteger();
 

@@ -224,6 +224,29 @@ public class NodeServerTest {
     assertThat(response.headers().firstValue("Allow")).contains(allowed);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "localhost, 200",
+    "LOCALHOST:8080, 200",
+    "192.0.2.7:80, 200",
+    "[::1]:80, 200",
+    "pages.example, 403",
+    "pages.example:12503, 403",
+    "localhost.pages.example, 403",
+    "127.0.0.1.pages.example, 403"
+  })
+  @DisplayName("Without certificates, no port answers under a name that a stranger may control")
+  void foreignHost(String host, int status) throws IOException {
+    for (int port : new int[] {CONFIG.httpPort(NODE), CONFIG.observePort(NODE)}) {
+      String path = port == CONFIG.httpPort(NODE) ? "/status" : "/metrics";
+      String answer =
+          raw(port, "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n");
+
+      assertThat(answer).startsWith("HTTP/1.1 " + status);
+      assertThat(answer.contains("http.host-names")).isEqualTo(status == 403);
+    }
+  }
+
   @Test
   @DisplayName("The response to OPTIONS lists the allowed methods")
   void optionsListsTheAllowedMethods() throws Exception {
@@ -348,7 +371,7 @@ public class NodeServerTest {
   @DisplayName("Long bodies that are announced but not sent reserve only part of the memory")
   void announcedBodiesReserveLimitedMemory() throws Exception {
     byte[] beginning =
-        ("POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: " + MAX_LONG + "\r\n\r\n")
+        ("POST /long HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + MAX_LONG + "\r\n\r\n")
             .concat("x".repeat(MemoryBudget.SHORT_BYTES))
             .getBytes(ISO_8859_1);
     HttpRequest.Builder whole = post("/long", "text/plain", new byte[MAX_LONG]);

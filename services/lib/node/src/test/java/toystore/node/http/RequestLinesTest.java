@@ -53,7 +53,7 @@ class RequestLinesTest {
             RawHttp.exchange(
                 CONFIG.httpPort(CONFIG.node("frontend")),
                 request
-                    + " HTTP/1.1\r\nHost: x\r\nIdempotency-Key: SECRET\r\nX-Request-Id: SECRET\r\n"
+                    + " HTTP/1.1\r\nHost: localhost\r\nIdempotency-Key: SECRET\r\nX-Request-Id: SECRET\r\n"
                     + "Content-Length: 0\r\n\r\n"))
         .hasSize(1);
   }

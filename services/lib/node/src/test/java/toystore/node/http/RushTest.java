@@ -28,7 +28,8 @@ import toystore.tests.support.ports.TestPorts;
 /** A listener whose entrance has one place, which a sale keeps until the test lets it end. */
 @Execution(ExecutionMode.SAME_THREAD)
 class RushTest {
-  private static final String SALE = "POST /sales HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n";
+  private static final String SALE =
+      "POST /sales HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n";
 
   private final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
   private final Semaphore decisions = new Semaphore(0);
@@ -94,7 +95,7 @@ class RushTest {
     await().until(() -> entrance.waiting() == 2);
 
     assertThat(status(send(SALE.replace("/sales", "/sales/1/confirm") + "{}"))).isEqualTo("200");
-    assertThat(status(send("GET /status HTTP/1.1\r\nHost: x\r\n\r\n"))).isEqualTo("200");
+    assertThat(status(send("GET /status HTTP/1.1\r\nHost: localhost\r\n\r\n"))).isEqualTo("200");
 
     decisions.release(2);
     assertThat(status(first)).isEqualTo("200");

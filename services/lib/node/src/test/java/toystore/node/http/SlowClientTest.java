@@ -158,10 +158,10 @@ class SlowClientTest {
             "\0toystore mess",
             "\0toystore messages 1\n\0\0\0\2/",
             "POST /long HT",
-            "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n",
-            "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{",
-            "POST /long HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{",
-            "GET /unread HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{");
+            "POST /long HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n",
+            "POST /long HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{",
+            "POST /long HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{",
+            "GET /unread HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{");
     start(SHORT);
     for (int listener : List.of(port, config.observePort(config.node("frontend")))) {
       Map<String, Socket> open = new HashMap<>();
@@ -178,9 +178,9 @@ class SlowClientTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "GET /unread HTTP/1.1\r\nHost: x\r\nX-Endless: ",
-        "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n",
-        "GET /unread HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n",
+        "GET /unread HTTP/1.1\r\nHost: localhost\r\nX-Endless: ",
+        "POST /long HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000000\r\n\r\n",
+        "GET /unread HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000000\r\n\r\n",
       })
   @Tag("slow")
   @DisplayName("The server closes the connection of a client that sends one byte after another")
@@ -200,7 +200,7 @@ class SlowClientTest {
   @DisplayName("The server closes the connection of a client that does not read its response")
   void closesConnectionWithUnreadResponse() throws IOException {
     start(SHORT);
-    Socket socket = send(port, "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
+    Socket socket = send(port, "GET /large HTTP/1.1\r\nHost: localhost\r\n\r\n");
     assertThat(socket.getInputStream().read()).isEqualTo('H');
     await().until(() -> running.get() == 0);
   }
@@ -227,7 +227,8 @@ class SlowClientTest {
   @DisplayName("The memory for a long body is released when its connection is closed")
   void closedConnectionReleasesMemory() throws IOException {
     start(SHORT);
-    String head = "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: " + MAX_LONG_BODY + "\r\n\r\n";
+    String head =
+        "POST /long HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + MAX_LONG_BODY + "\r\n\r\n";
     for (long i = Runtime.getRuntime().maxMemory() / 16 / MAX_LONG_BODY; i >= 0; i--) {
       send(port, head + "x".repeat(MemoryBudget.SHORT_BYTES));
     }
@@ -255,7 +256,7 @@ class SlowClientTest {
     Socket socket =
         send(
             port,
-            "POST /short HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
+            "POST /short HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"
                 + example.substring(6));
     assertThat(firstLine(socket)).startsWith("HTTP/1.1 " + example.substring(0, 3));
   }
@@ -266,7 +267,9 @@ class SlowClientTest {
   void closesConnectionAfterMalformedUnreadBody() throws IOException {
     start(LONG);
     Socket socket =
-        send(port, "GET /unread HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n");
+        send(
+            port,
+            "GET /unread HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n");
     assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
         .startsWith("HTTP/1.1 200");
   }
@@ -276,7 +279,7 @@ class SlowClientTest {
   void idleConnectionsLockNobodyOut() throws IOException {
     start(LONG);
     int observe = config.observePort(config.node("frontend"));
-    String request = "GET /health HTTP/1.1\r\nHost: x\r\n\r\n";
+    String request = "GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n";
     Socket oldest = send(observe, request);
     assertThat(firstLine(oldest)).contains("200");
 

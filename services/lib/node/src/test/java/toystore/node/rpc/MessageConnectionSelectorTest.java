@@ -229,7 +229,9 @@ class MessageConnectionSelectorTest {
     try (Socket unused = NodeServerTest.connect(port);
         Socket reader = NodeServerTest.connect(port);
         Socket node = NodeServerTest.connect(port)) {
-      reader.getOutputStream().write("GET /orders HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8));
+      reader
+          .getOutputStream()
+          .write("GET /orders HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
       assertThat(reader.getInputStream().read()).isEqualTo('H');
       node.getOutputStream().write("\0toystore messages 1\n\0\0\0\2\1/".getBytes(ISO_8859_1));
       assertThat(node.getInputStream().readNBytes(6)).endsWith(404 >> 8, 404 & 0xff);

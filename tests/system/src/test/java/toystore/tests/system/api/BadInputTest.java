@@ -234,7 +234,10 @@ class BadInputTest {
   @Test
   @DisplayName("A wrongly encoded path gets 400")
   void wronglyEncodedPathIs400(TestStore store) throws IOException {
-    assertThat(sendRaw(store, "GET /products/%zz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+    assertThat(
+            sendRaw(
+                store,
+                "GET /products/%zz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
         .startsWith("HTTP/1.1 400")
         .contains("{\"error\":{\"code\":400");
   }
@@ -272,7 +275,7 @@ class BadInputTest {
     String answer =
         sendRaw(
             store,
-            "POST /orders HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+            "POST /orders HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
                 + "Connection: close\r\nContent-Length: "
                 + bytes.length
                 + "\r\nIdempotency-Key: "

@@ -60,7 +60,7 @@ class RandomRequestsTest {
           ApiPaths.RESOLUTIONS);
 
   /** A request that follows each tested request, on the same connection. */
-  private static final String NEXT = "GET /status HTTP/1.1\r\nHost: x\r\n\r\n";
+  private static final String NEXT = "GET /status HTTP/1.1\r\nHost: localhost\r\n\r\n";
 
   private static List<Integer> listeners(TestStore store) {
     return Stream.of(

@@ -30,7 +30,7 @@ final class RequestGrammar {
 
   /** A body that looks like a purchase. A faulty server runs it as a second request. */
   private static final String HIDDEN_PURCHASE =
-      "POST /orders HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: "
+      "POST /orders HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
           + PURCHASE.length()
           + "\r\n\r\n"
           + PURCHASE;
@@ -54,7 +54,7 @@ final class RequestGrammar {
     String content = purchase ? PURCHASE : pick("", HIDDEN_PURCHASE, text(TOKEN, 9_000));
 
     List<String> fields = new ArrayList<>(several(this::field));
-    fields.add("hOST:" + pick("", "x", " 127.0.0.1:80", "\t[::1] ", "a-b.example:"));
+    fields.add("hOST:" + pick("", "localhost", " 127.0.0.1:80", "\t[::1] ", "LocalHost:"));
     fields.add("Content-Type: application/json" + pick("", "; charset=utf-8"));
     fields.add(chunked ? "Transfer-Encoding: chunked" : "Content-Length: " + content.length());
     if (closes) {

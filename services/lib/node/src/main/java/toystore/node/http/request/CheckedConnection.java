@@ -31,12 +31,15 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
   private final ServerConnection helidon;
 
   CheckedConnection(
-      ConnectionContext context, ServerConnectionSelector helidon, ClientConnections clients) {
+      ConnectionContext context,
+      ServerConnectionSelector helidon,
+      ClientConnections clients,
+      KnownHosts hosts) {
     this.client = context.remotePeer().address();
     this.clients = clients;
     this.wait = new SlowClientTimeout(context);
     ResponseWriter responses = new ResponseWriter(context.dataWriter(), wait);
-    this.requests = new RequestSource(context, responses, wait);
+    this.requests = new RequestSource(context, responses, wait, hosts);
     this.helidon = helidon.connection(new CheckedConnectionContext(context, requests, responses));
   }
 

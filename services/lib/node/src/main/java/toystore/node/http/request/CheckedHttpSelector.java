@@ -8,6 +8,7 @@ import io.helidon.webserver.spi.ServerConnection;
 import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.util.Set;
 import toystore.node.overload.ClientConnections;
+import toystore.settings.StoreConfig;
 
 /**
  * Lets Helidon serve the HTTP connections of a listener, after a check of each request. By itself,
@@ -15,6 +16,7 @@ import toystore.node.overload.ClientConnections;
  * methods. After {@code Expect: 100-continue}, it treats an unread body as the next request.
  */
 public final class CheckedHttpSelector implements ServerConnectionSelector {
+  private final KnownHosts hosts;
   private final ClientConnections clients;
   private final ServerConnectionSelector helidon =
       Http1ConnectionSelector.builder().config(config()).build();
@@ -22,7 +24,8 @@ public final class CheckedHttpSelector implements ServerConnectionSelector {
   /**
    * @param clients limits the connections of each client
    */
-  public CheckedHttpSelector(ClientConnections clients) {
+  public CheckedHttpSelector(StoreConfig store, ClientConnections clients) {
+    this.hosts = new KnownHosts(store);
     this.clients = clients;
   }
 
@@ -59,6 +62,6 @@ public final class CheckedHttpSelector implements ServerConnectionSelector {
 
   @Override
   public ServerConnection connection(ConnectionContext context) {
-    return new CheckedConnection(context, helidon, clients);
+    return new CheckedConnection(context, helidon, clients, hosts);
   }
 }

@@ -9,11 +9,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 final class HeaderFields {
   private static final int MAX_DIGITS = 18;
 
+  private final KnownHosts known;
   private int hosts;
   private long contentLength = -1;
   private boolean transferEncoding;
   private boolean close;
   private boolean keepAlive;
+
+  HeaderFields(KnownHosts known) {
+    this.known = known;
+  }
 
   /**
    * Reads one field.
@@ -95,6 +100,7 @@ final class HeaderFields {
       throw InvalidRequestException.malformed(
           "Host must be a host name or an IP address, with or without a port");
     }
+    known.check(bytes, from, to);
   }
 
   private void addConnection(String options) {

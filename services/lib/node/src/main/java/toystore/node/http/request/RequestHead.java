@@ -36,7 +36,7 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
    * @param length the length of the head with the empty line at its end
    * @param secure whether the connection is encrypted
    */
-  static RequestHead parse(byte[] bytes, int from, int length, boolean secure)
+  static RequestHead parse(byte[] bytes, int from, int length, boolean secure, KnownHosts hosts)
       throws InvalidRequestException {
     int end = from + length - 2;
     int lineEnd = endOfLine(bytes, from);
@@ -55,7 +55,7 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
     String sent = line.substring(first + 1, second);
     String target = RequestTarget.check(method, sent, secure);
 
-    HeaderFields fields = new HeaderFields();
+    HeaderFields fields = new HeaderFields(hosts);
     for (int at = lineEnd + 2; at < end; ) {
       int next = endOfLine(bytes, at);
       fields.add(bytes, at, next);

@@ -35,6 +35,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private static final long PAUSE_NANOS = 500_000;
 
   private final boolean secure;
+  private final KnownHosts hosts;
   private final ResponseWriter responses;
   private final ReceivedBytes received;
   private final HeadScanner scanner = new HeadScanner();
@@ -58,7 +59,12 @@ final class RequestSource implements Supplier<byte @Nullable []> {
    *
    * @param responses receives the responses to malformed heads
    */
-  RequestSource(ConnectionContext context, ResponseWriter responses, SlowClientTimeout wait) {
+  RequestSource(
+      ConnectionContext context,
+      ResponseWriter responses,
+      SlowClientTimeout wait,
+      KnownHosts hosts) {
+    this.hosts = hosts;
     this.secure = context.isSecure();
     this.responses = responses;
     this.received = new ReceivedBytes(context.dataReader(), wait);
@@ -136,7 +142,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       if (length == 0) {
         return null;
       }
-      RequestHead head = RequestHead.parse(received.array(), received.from(), length, secure);
+      RequestHead head =
+          RequestHead.parse(received.array(), received.from(), length, secure, hosts);
       responses.beginResponse(isHeadRequest());
       Visit.current().begin(head.postedTo());
       bodyBytes = Math.max(0, head.bodyLength());

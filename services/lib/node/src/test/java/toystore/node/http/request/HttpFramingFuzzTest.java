@@ -23,6 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.provider.MethodSource;
+import toystore.node.FreePorts;
 import toystore.node.overload.SlowClientTimeout;
 import toystore.tests.support.fuzz.FuzzTarget;
 
@@ -35,6 +36,8 @@ import toystore.tests.support.fuzz.FuzzTarget;
  */
 class HttpFramingFuzzTest {
   private static final String REFUSED = "refused";
+  private static final KnownHosts HOSTS =
+      new KnownHosts(FreePorts.config("http: {host-names: [x]}"));
   private static final String GET = "GET /a%20b?c=d HTTP/1.1\r\nHost: x:1\r\n\r\n";
   private static final String POST =
       "POST / HTTP/1.1\r\nHost: [::1]\r\nContent-Length: 3\r\n\r\nabc";
@@ -91,7 +94,8 @@ class HttpFramingFuzzTest {
             (_, _, sent) ->
                 response.append(new String(((BufferData) sent[0]).readBytes(), ISO_8859_1)));
     SlowClientTimeout wait = new SlowClientTimeout(context);
-    RequestSource source = new RequestSource(context, new ResponseWriter(client, wait), wait);
+    RequestSource source =
+        new RequestSource(context, new ResponseWriter(client, wait), wait, HOSTS);
     DataReader passed = DataReader.create(source);
     List<String> requests = new ArrayList<>();
     try {
