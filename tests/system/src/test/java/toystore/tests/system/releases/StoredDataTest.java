@@ -50,9 +50,12 @@ class StoredDataTest {
           "sale-ratis-1.2.0.zip",
           "sale-one-server-builtin-1.2.0.zip",
           "sale-builtin-1.3.0.zip",
+          "sale-ratis-1.3.0.zip",
           "sale-one-server-builtin-1.3.0.zip",
           "sale-ratis-1.4.0.zip",
-          "sale-one-server-builtin-1.4.0.zip");
+          "sale-one-server-builtin-1.4.0.zip",
+          "sale-builtin-1.5.0.zip",
+          "sale-one-server-builtin-1.5.0.zip");
 
   /** Only long tests restore these. CI restores format 2, and format 6 with pieces. */
   static final List<String> FURTHER_BACKUPS =
@@ -63,7 +66,9 @@ class StoredDataTest {
           "sale-builtin-1.3.0.zip",
           "sale-one-server-builtin-1.3.0.zip",
           "sale-builtin-1.4.0.zip",
-          "sale-one-server-builtin-1.4.0.zip");
+          "sale-one-server-builtin-1.4.0.zip",
+          "sale-builtin-1.5.0.zip",
+          "sale-one-server-builtin-1.5.0.zip");
 
   /** Only long tests restore the pieces of these. */
   static final List<String> FURTHER_PIECES =
@@ -72,7 +77,10 @@ class StoredDataTest {
           "sale-ratis-1.3.0.zip",
           "sale-one-server-builtin-1.3.0.zip",
           "sale-builtin-1.4.0.zip",
-          "sale-ratis-1.4.0.zip");
+          "sale-ratis-1.4.0.zip",
+          "sale-one-server-builtin-1.4.0.zip",
+          "sale-builtin-1.5.0.zip",
+          "sale-ratis-1.5.0.zip");
 
   @TempDir private static Path shared = Path.of("");
 
