@@ -16,6 +16,7 @@ import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.timer.RestingTimer;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
@@ -125,6 +126,7 @@ final class CatalogMaintenance implements AutoCloseable {
                     && state.holds().openCount() > 0);
     resolveTimer.start();
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
+    every(REST, "logging the length of leases", this::logLeaseLength);
     every(CONNECTIONS_INTERVAL, "keeping connections", publisher::keepConnections);
     every(settings.doubtAfter(), "accounting for orders", comparison::closeGaps);
     every(settings.retention().dividedBy(PRUNES_PER_RETENTION), "pruning", this::prune);
@@ -152,6 +154,12 @@ final class CatalogMaintenance implements AutoCloseable {
       CatalogProposer.logUnlessDeposed(name, e);
     }
     return true;
+  }
+
+  private void logLeaseLength() throws Exception {
+    if (service.level() >= FeatureLevel.SAFE_DEFAULTS) {
+      opening.logFirstLeaseLength();
+    }
   }
 
   private void restock() throws Exception {

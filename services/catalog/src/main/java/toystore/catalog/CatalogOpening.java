@@ -23,6 +23,9 @@ import toystore.replica.LeadershipListener;
  * Decides when this catalog may publish products. A catalog that becomes leader opens after one
  * full lease: until then, caches can contain products that an earlier leader published. It opens at
  * once if the earlier leader has ended all leases ({@link TransferPreparation}).
+ *
+ * <p>The earlier leader may have had a longer {@code cache.lease}. So the log has the length of the
+ * leases, and a leader with another setting logs its own after its wait, before it grants one.
  */
 final class CatalogOpening implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(CatalogOpening.class.getName());
@@ -47,6 +50,9 @@ final class CatalogOpening implements LeadershipListener {
    */
   private volatile CompletableFuture<Void> opened = new CompletableFuture<>();
 
+  /** The term of the current leadership. */
+  private long term;
+
   /**
    * Creates a closed catalog.
    *
@@ -69,9 +75,10 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   @Override
-  public synchronized void leadershipStarted(long term) {
+  public synchronized void leadershipStarted(long newTerm) {
+    term = newTerm;
     CompletableFuture<Void> leadership = close();
-    Thread.ofVirtual().name("open-catalog").start(() -> open(leadership));
+    Thread.ofVirtual().name("open-catalog").start(() -> open(leadership, newTerm));
   }
 
   @Override
@@ -97,15 +104,20 @@ final class CatalogOpening implements LeadershipListener {
    * products does not wait, because no cache can contain a product yet. A catalog also does not
    * wait if the log says that all leases have ended.
    */
-  private void open(CompletableFuture<Void> leadership) {
+  private void open(CompletableFuture<Void> leadership, long leading) {
     try {
       boolean noLeases = state.isEmpty() || state.leasesEnded();
       prepareProducts(leadership);
       if (state.leasesEnded() || state.isJustRestored()) {
         allowLeases(leadership);
       }
+      long ownMs = sessions.lease().toMillis();
+      long loggedMs = requireNonNullElse(state.leaseMs(), ownMs);
       if (!noLeases) {
-        Thread.sleep(sessions.untilOpen());
+        Thread.sleep(sessions.untilOpen().plusMillis(Math.max(0, loggedMs - ownMs)));
+      }
+      if (loggedMs != ownMs) {
+        log(new CatalogCommand.LeaseLength(proposer.timeMs(), leading, ownMs), leadership);
       }
       publishAndOpen(leadership);
     } catch (InterruptedException e) {
@@ -115,6 +127,19 @@ final class CatalogOpening implements LeadershipListener {
       LOG.log(Level.ERROR, "the catalog could not be opened", e);
       leadership.completeExceptionally(e);
     }
+  }
+
+  /** Logs the length of the leases unless the log has one. All replicas must know the command. */
+  void logFirstLeaseLength() throws Exception {
+    long leading;
+    synchronized (this) {
+      if (!isOpen() || state.leaseMs() != null) {
+        return;
+      }
+      leading = term;
+    }
+    long lengthMs = sessions.lease().toMillis();
+    var _ = proposer.apply(new CatalogCommand.LeaseLength(proposer.timeMs(), leading, lengthMs));
   }
 
   private synchronized void publishAndOpen(CompletableFuture<Void> leadership) {
@@ -150,12 +175,18 @@ final class CatalogOpening implements LeadershipListener {
 
   /**
    * Makes the log say that front ends may have leases. If the log says that all leases have ended,
-   * a catalog must do this before it grants the first lease. Retries until another catalog leads.
+   * a catalog must do this before it grants the first lease.
    */
   private void allowLeases(CompletableFuture<Void> leadership) throws InterruptedException {
+    log(CatalogCommand.Leases.possible(proposer.timeMs()), leadership);
+  }
+
+  /** Retries until the command is applied, or until another catalog leads. */
+  private void log(CatalogCommand command, CompletableFuture<Void> leadership)
+      throws InterruptedException {
     while (isCurrent(leadership)) {
       try {
-        var _ = proposer.apply(CatalogCommand.Leases.possible(proposer.timeMs()));
+        var _ = proposer.apply(command);
         return;
       } catch (InterruptedException e) {
         throw e;

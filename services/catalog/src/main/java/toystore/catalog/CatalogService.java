@@ -309,7 +309,7 @@ final class CatalogService {
    * The feature level of the store. The cursor shows that the journal has begun. A catalog learns
    * any higher level from the comparison with which its leadership begins.
    */
-  private int level() {
+  int level() {
     return FeatureLevel.of(state.followed() > 0, toldLevel.get());
   }
 

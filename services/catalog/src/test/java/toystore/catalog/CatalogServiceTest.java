@@ -46,6 +46,7 @@ import toystore.db.raft.GatedLog;
 import toystore.db.storage.WriteBehind;
 import toystore.node.cache.CacheSessions;
 import toystore.node.cache.ChangePublisher;
+import toystore.node.cache.ProductCache;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Basket;
@@ -68,6 +69,7 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.pool.SetupChange;
 import toystore.settings.BatchSettings;
+import toystore.settings.CacheSettings;
 import toystore.tests.support.polling.Background;
 
 /**
@@ -792,6 +794,39 @@ class CatalogServiceTest {
     opening.leadershipStarted(3);
     sessions.next().expireLeases();
     opening.awaitOpen(SOON);
+  }
+
+  /** Opens a new leader with its own setting, as after a restart. */
+  private CatalogOpening leadWith(CacheSessions leases) throws InterruptedException {
+    var leader =
+        new CatalogOpening(
+            state, new CatalogProposer(state, log), publisher, leases, List.of(), () -> {});
+    leader.leadershipStarted(log.status().term());
+    leader.awaitOpen(SOON);
+    return leader;
+  }
+
+  @Test
+  @DisplayName("A leader with a shorter lease opens only when no cache can show the old stock")
+  void shortenedLeaseIsWaitedOut() throws Exception {
+    Duration longer = Duration.ofSeconds(1);
+    Ticker clock = Ticker.systemTicker();
+    leadWith(new CacheSessions(clock, Duration.ofMillis(1))).logFirstLeaseLength();
+    CacheSessions before = new CacheSessions(clock, longer);
+    var _ = leadWith(before);
+    var cache =
+        ProductCache.create(
+            new CacheSettings(true, 9, longer, Duration.ZERO, false), clock, metrics);
+    var renewal = cache.beginRenewal("http://frontend");
+    assertThat(cache.processGrant(renewal, before.renew(renewal.message(), Duration.ZERO)))
+        .isTrue();
+    cache.fill(
+        cache.beginMiss("Tux"), Objects.requireNonNull(state.products().get("Tux")).product());
+
+    var _ = leadWith(new CacheSessions(clock, Duration.ofMillis(1)));
+
+    assertThat(cache.get("Tux")).as("what the new leader cannot invalidate").isNull();
+    assertThat(state.leaseMs()).as("the wait of the next leader").isEqualTo(1);
   }
 
   @Test

@@ -72,7 +72,8 @@ public final class CatalogBackup implements OtherCatalogs {
             0,
             CatalogStateMachine.RESTORED_HORIZON_MS,
             manifest.orders().count(),
-            manifest.journal() == null ? null : manifest.journal().count()),
+            manifest.journal() == null ? null : manifest.journal().count(),
+            null),
         new CatalogRowChange.Replaced(products, List.of()),
         List.of());
   }

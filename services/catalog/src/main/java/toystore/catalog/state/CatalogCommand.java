@@ -250,6 +250,15 @@ public sealed interface CatalogCommand extends CborRecord {
   }
 
   /**
+   * Says how long a cache lease can last, and so how long the next leader must wait.
+   *
+   * @param term the term of the leader that has waited for all earlier leases. The command has no
+   *     effect in another term, because that leader cannot know the leases of others
+   */
+  @CborTag(19)
+  record LeaseLength(long timeMs, long term, long lengthMs) implements CatalogCommand {}
+
+  /**
    * The result of a command.
    *
    * @param answers one for each hold, in order

@@ -28,7 +28,8 @@ public record CatalogPage(
     long ordersBelow,
     CatalogRowChange.@Nullable Replaced whole,
     List<EndedHold> ended,
-    @Added @Nullable Long followed)
+    @Added @Nullable Long followed,
+    @Added @Nullable Long leaseMs)
     implements MissedStateFetcher.Page<EndedHoldKey> {
   public CatalogPage {
     ended = List.copyOf(ended);
@@ -47,7 +48,8 @@ public record CatalogPage(
         time.ordersBelow(),
         whole,
         ended,
-        time.followed());
+        time.followed(),
+        time.leaseMs());
   }
 
   LogPosition position() {
@@ -55,7 +57,7 @@ public record CatalogPage(
   }
 
   CatalogRowChange.Time time() {
-    return new CatalogRowChange.Time(nowMs, prunedBeforeMs, ordersBelow, followed);
+    return new CatalogRowChange.Time(nowMs, prunedBeforeMs, ordersBelow, followed, leaseMs);
   }
 
   @Override

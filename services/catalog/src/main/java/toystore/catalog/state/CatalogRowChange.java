@@ -28,8 +28,14 @@ public sealed interface CatalogRowChange {
    * @param prunedBeforeMs the prune horizon; ended holds that were requested before it are deleted
    * @param ordersBelow the stock accounts for all orders with numbers below this value
    * @param followed the number of records of the journal that the stock reflects; null for none
+   * @param leaseMs see {@link CatalogCommand.LeaseLength}; null until a leader has logged it
    */
-  record Time(long nowMs, long prunedBeforeMs, long ordersBelow, @Added @Nullable Long followed)
+  record Time(
+      long nowMs,
+      long prunedBeforeMs,
+      long ordersBelow,
+      @Added @Nullable Long followed,
+      @Added @Nullable Long leaseMs)
       implements CatalogRowChange {}
 
   /** New products and open holds, which replace all products and open holds of this catalog. */

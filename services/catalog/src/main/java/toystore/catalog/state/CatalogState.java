@@ -204,7 +204,8 @@ public final class CatalogState implements ReplicatedState {
             state.logTimeMs(),
             database.read(CatalogTables::time).prunedBeforeMs(),
             orders,
-            records == 0 ? null : records);
+            records == 0 ? null : records,
+            state.leaseMs());
     state.replace(position, whole, time);
     var _ = writer.install(position, List.of(whole, time)).join();
   }
@@ -266,6 +267,11 @@ public final class CatalogState implements ReplicatedState {
    */
   public synchronized boolean leasesEnded() {
     return state.leasesEnded();
+  }
+
+  /** See {@link CatalogCommand.LeaseLength}. Null until a leader has logged it. */
+  public synchronized @Nullable Long leaseMs() {
+    return state.leaseMs();
   }
 
   /** The number of records of the journal that the stock reflects. */

@@ -62,6 +62,8 @@ public final class CatalogStateMachine {
   /** See {@link #leasesEnded}. It is not stored, because false is always safe. */
   private boolean leasesEnded;
 
+  private @Nullable Long leaseMs;
+
   private volatile long logTimeMs;
 
   /**
@@ -86,6 +88,7 @@ public final class CatalogStateMachine {
     this.prunedBeforeMs = time.prunedBeforeMs();
     this.ordersBelow = time.ordersBelow();
     followed = requireNonNullElse(time.followed(), 0L);
+    leaseMs = time.leaseMs();
     this.endedHolds = new EndedHolds(database, applied);
     this.edits = new ProductEdits(database, applied);
   }
@@ -129,6 +132,10 @@ public final class CatalogStateMachine {
   /** Whether it is certain that no front end has a cache lease from an earlier leader. */
   boolean leasesEnded() {
     return leasesEnded;
+  }
+
+  @Nullable Long leaseMs() {
+    return leaseMs;
   }
 
   long followed() {
@@ -198,6 +205,12 @@ public final class CatalogStateMachine {
             keepFence(position.index());
             yield CatalogCommand.Result.EMPTY;
           }
+          case CatalogCommand.LeaseLength lease -> {
+            if (lease.term() == position.term()) {
+              leaseMs = lease.lengthMs();
+            }
+            yield CatalogCommand.Result.EMPTY;
+          }
           case CatalogCommand.Leases leases -> {
             leasesEnded =
                 leases.endedInTerm() != CatalogCommand.Leases.POSSIBLE
@@ -243,7 +256,7 @@ public final class CatalogStateMachine {
 
   private CatalogRowChange.Time time() {
     return new CatalogRowChange.Time(
-        logTimeMs, prunedBeforeMs, ordersBelow, followed == 0 ? null : followed);
+        logTimeMs, prunedBeforeMs, ordersBelow, followed == 0 ? null : followed, leaseMs);
   }
 
   private void keepFence(long index) {
@@ -444,6 +457,7 @@ public final class CatalogStateMachine {
     prunedBeforeMs = time.prunedBeforeMs();
     ordersBelow = time.ordersBelow();
     followed = requireNonNullElse(time.followed(), 0L);
+    leaseMs = time.leaseMs();
     leasesEnded = false;
     applied = position;
   }

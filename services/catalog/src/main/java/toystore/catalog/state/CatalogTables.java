@@ -33,7 +33,8 @@ public final class CatalogTables {
               "V6__checkouts.sql",
               "V7__requested_changes.sql",
               "V8__pools.sql",
-              "V9__seasons.sql"));
+              "V9__seasons.sql",
+              "V10__safe_defaults.sql"));
 
   private static final RecordTable<ProductRow> PRODUCTS =
       new RecordTable<>("products", ProductRow.class);
@@ -100,14 +101,15 @@ public final class CatalogTables {
 
   private static void writeTime(Connection transaction, CatalogRowChange.Time time)
       throws SQLException {
-    String merge = "MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?, ?)";
+    String merge = "MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?, ?, ?)";
     Sql.update(
         transaction,
         merge,
         time.nowMs(),
         time.prunedBeforeMs(),
         time.ordersBelow(),
-        time.followed());
+        time.followed(),
+        time.leaseMs());
     UUID oldest = Uuids.smallestAt(time.prunedBeforeMs());
     Sql.update(transaction, "DELETE FROM ended_holds WHERE hold_id < ?", oldest);
   }
@@ -127,6 +129,6 @@ public final class CatalogTables {
 
   static CatalogRowChange.Time time(Connection connection) throws SQLException {
     return Objects.requireNonNullElse(
-        TIME.find(connection, ""), new CatalogRowChange.Time(0, 0, 0, null));
+        TIME.find(connection, ""), new CatalogRowChange.Time(0, 0, 0, null, null));
   }
 }

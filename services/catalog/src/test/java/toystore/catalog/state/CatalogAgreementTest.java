@@ -180,7 +180,7 @@ class CatalogAgreementTest {
       return CatalogPage.at(
           new LogPosition(1, 1),
           new CatalogRowChange.Time(
-              0, CatalogStateMachine.RESTORED_HORIZON_MS, 0, leader.state.followed()),
+              0, CatalogStateMachine.RESTORED_HORIZON_MS, 0, leader.state.followed(), null),
           new CatalogRowChange.Replaced(leader.state.products().all(), List.of()),
           List.of());
     }

@@ -711,7 +711,8 @@ class CatalogStateTest {
             connection -> {
               try (var statement = connection.createStatement()) {
                 statement.executeUpdate("ALTER TABLE open_holds DROP COLUMN order_id");
-                statement.executeUpdate("ALTER TABLE log_time DROP COLUMN orders_below, followed");
+                statement.executeUpdate(
+                    "ALTER TABLE log_time DROP COLUMN orders_below, followed, lease_ms");
                 return statement.executeUpdate("DELETE FROM schema_version WHERE version >= 3");
               }
             })
@@ -1161,6 +1162,17 @@ class CatalogStateTest {
     assertThat(catalog.stock("unknown")).isEqualTo(plainStock("unknown", 1599, 4, 0, 0, 4, 41));
     catalog.settle(id(1));
     assertThat(reopen().stock("Tux").sold()).isEqualTo(15);
+  }
+
+  @Test
+  @DisplayName("The length of leases counts only in its leader's term, and outlasts a restart")
+  void lengthOfLeasesIsStored() {
+    catalog.apply(new CatalogCommand.LeaseLength(NOW, 1, 1_000));
+    catalog.apply(new CatalogCommand.LeaseLength(NOW, 2, 300));
+
+    assertThat(reopen().state.leaseMs()).isEqualTo(1_000);
+    CatalogPage missed = catalog.state.file().missedAfter(EndedHoldKey.after(-1), 9);
+    assertThat(missed.time().leaseMs()).isEqualTo(1_000);
   }
 
   @Test

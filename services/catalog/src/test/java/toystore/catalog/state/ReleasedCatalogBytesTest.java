@@ -47,7 +47,7 @@ class ReleasedCatalogBytesTest {
             bytes -> MessageCodec.fromCbor(bytes, CatalogPage.class), MessageCodec::toCbor);
 
     CatalogRowChange.Replaced rows = requireNonNull(page.whole());
-    var time = new CatalogRowChange.Time(page.nowMs(), 2, 3, null);
+    var time = new CatalogRowChange.Time(page.nowMs(), 2, 3, null, null);
     var fence = new StockFences.Fence(1, time, rows.products(), rows.openHolds());
     assertThat(Json.toJson(fence.comparable())).isEqualTo(released.nextBytes());
     assertThat(released.rest()).isEmpty();

@@ -208,7 +208,7 @@ adjust Bar -6                          | 409 has only 5 units
     var backup =
         CatalogPage.at(
             new LogPosition(1, 5),
-            new CatalogRowChange.Time(0, CatalogStateMachine.RESTORED_HORIZON_MS, 0, null),
+            new CatalogRowChange.Time(0, CatalogStateMachine.RESTORED_HORIZON_MS, 0, null, null),
             new CatalogRowChange.Replaced(catalog.state.products().all(), List.of()),
             List.of());
     try (CatalogFixture restored = new CatalogFixture(directory.resolve("restored"), backup)) {

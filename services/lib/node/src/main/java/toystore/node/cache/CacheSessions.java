@@ -103,6 +103,10 @@ public class CacheSessions {
     return Duration.ofNanos(closedNanos + lease.toNanos() - ticker.read());
   }
 
+  public Duration lease() {
+    return lease;
+  }
+
   /** From now on, sessions can begin, and all sessions receive each invalidation. */
   public synchronized void open() {
     open = true;

@@ -46,7 +46,7 @@ public class ProductCache {
   public record Miss(UUID session, boolean leased, String name, long invalidations) {}
 
   /** A renewal in progress, and the time on the clock just before it was sent. */
-  record PendingRenewal(long nanos, CacheLeaseMessages.Renewal message) {}
+  public record PendingRenewal(long nanos, CacheLeaseMessages.Renewal message) {}
 
   private final Duration driftAllowance;
   private final Ticker ticker;
