@@ -47,8 +47,8 @@ RUSH_SECONDS = 10
 
 def call(store: Store, path: str, body: object = None) -> Any:
     data = None if body is None else json.dumps(body).encode()
-    request = urllib.request.Request(store.front_end + path, data,
-                                     {"Content-Type": "application/json"})
+    headers = {"Content-Type": "application/json", "Idempotency-Key": str(uuid.uuid4())}
+    request = urllib.request.Request(store.front_end + path, data, headers)
     with HTTP.open(request, timeout=30) as response:
         return json.load(response)["data"]
 

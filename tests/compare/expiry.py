@@ -25,8 +25,9 @@ def connect(url: str) -> http.client.HTTPConnection:
 
 
 def call(store: http.client.HTTPConnection, path: str, body: object = None) -> Any:
+    key = {"Idempotency-Key": str(uuid.uuid4())} if path.startswith("/orders/") else {}
     store.request("POST" if body else "GET", path, json.dumps(body).encode() if body else None,
-                  {"Content-Type": "application/json"})
+                  {"Content-Type": "application/json", **key})
     answer = json.load(store.getresponse())
     if "data" not in answer:
         sys.exit(f"{path}: {answer}")

@@ -124,9 +124,9 @@ export interface paths {
         put?: never;
         /**
          * Changes products and pools.
-         * @description The store makes either all changes of a request or none. Send an `Idempotency-Key`, so that
-         *     a repeated request has no further effect. A change can use a pool that an earlier change of
-         *     the same request adds.
+         * @description The store makes either all changes of a request or none. With an `Idempotency-Key`, a repeated
+         *     request has no further effect. A request needs the key if it has `restock` or `adjust`, or
+         *     both adds and retires. A change can use a pool that an earlier change of the same request adds.
          */
         post: operations["changeProducts"];
         delete?: never;
@@ -224,7 +224,7 @@ export interface paths {
          *     `once` or `paid_by` is answered in the view `all`. Without `pay_back` and `paid_by`, the shop pays
          *     back what it took, and what staff took is `owed`. The reason of a refusal is the first of
          *     `already_refunded`, `too_many`, `cancelled`, `already_admitted` and `too_much` that applies.
-         *     Needs the role `sell`.
+         *     Needs an `Idempotency-Key`, and the role `sell`.
          */
         post: operations["cancelOrder"];
         delete?: never;
@@ -252,7 +252,7 @@ export interface paths {
         /**
          * Records that staff have paid all that an order is owed.
          * @description If nothing is owed, the reason of the refusal is `already_refunded`. It also works for an
-         *     archived order. Needs the role `sell`.
+         *     archived order. Needs an `Idempotency-Key`, and the role `sell`.
          */
         post: operations["payOutOrder"];
         delete?: never;
@@ -440,7 +440,7 @@ export interface paths {
          * Exchanges tickets of an order for others, in one step.
          * @description The old tickets are cancelled at their value, and a new checkout is confirmed. Only what the
          *     new lines need beyond the old tickets must be free. The refusals are those of cancellations
-         *     and checkouts, and change nothing. Needs the role `sell`.
+         *     and checkouts, and change nothing. Needs an `Idempotency-Key`, and the role `sell`.
          */
         post: operations["exchangeTickets"];
         delete?: never;
@@ -489,7 +489,7 @@ export interface paths {
         /**
          * Gives a ticket a new code.
          * @description The old code no longer gets in, and the admissions stay. The reason of a refusal is
-         *     `cancelled` or `too_many`. Needs the role `sell`.
+         *     `cancelled` or `too_many`. Needs an `Idempotency-Key`, and the role `sell`.
          */
         post: operations["replaceTicket"];
         delete?: never;
@@ -2203,7 +2203,8 @@ export interface components {
         };
         /**
          * @description The store cannot answer now. A purchase may have happened nevertheless. It is safe to repeat
-         *     the request with the same `Idempotency-Key`.
+         *     the request with the same `Idempotency-Key`. A purchase, checkout, extension or admission
+         *     without a key gets no `Retry-After` if its outcome is unknown.
          *
          *     In a rush, `POST /orders` and `POST /checkouts` can get the message "too many buyers wait".
          *     Such a request had no effect, and its `Retry-After` is 1 to 5 s at random. From the third
@@ -2330,7 +2331,7 @@ export interface components {
         Replayed: "true";
         /** @description The request header on which the format of the body depends. */
         VaryByAccept: "Accept";
-        /** @description The number of seconds after which the client can repeat the request. */
+        /** @description The number of seconds after which the client can repeat the request. A write of unknown outcome gets none if it is not safe to repeat. */
         RetryAfter: number;
         /** @description The methods that the path allows. Present if the status is 405. */
         Allow: string;
@@ -3052,10 +3053,10 @@ export interface operations {
                     units?: components["schemas"]["Units"];
                     /**
                      * @description Refuses if one of the tickets was ever admitted, even if that was undone.
-                     * @default false
+                     * @default true
                      */
                     if_unused?: boolean;
-                    /** @description Without it, the price of the units, or what is left of the order's total if that is less. */
+                    /** @description Without it, the value of the tickets, which is their price less their part of earlier refunds. */
                     amount?: components["schemas"]["Amount"];
                     /**
                      * @description False if the money is settled in another way, so that the shop pays nothing.
@@ -3288,6 +3289,7 @@ export interface operations {
                         quantity: components["schemas"]["Quantity"];
                     }[];
                     customer?: components["schemas"]["Customer"];
+                    /** @description One that would count as a label in the takings, such as `counter:cash`, needs `paid_by`. */
                     reference?: components["schemas"]["Reference"];
                     /** @default 600 */
                     expires_in?: components["schemas"]["Lifetime"];

@@ -207,7 +207,7 @@ export class ToyStore extends Api {
     options?: T.OrderWriteOptions,
   ): Promise<T.Refund> {
     // Only a request with one of the newer fields is answered with all of them.
-    const { if_unused = false } = fields('body', body);
+    const { if_unused = body.quantity > 0 } = fields('body', body);
     const request = { ...body, if_unused } as T.RequestBody<'/orders/{number}/cancellations'>;
     return (await this.cancel(number, request, options)) as T.Refund;
   }

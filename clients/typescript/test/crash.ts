@@ -150,7 +150,8 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
 /** Exchanges two tickets as release 1.2.0 did. Then one of the new ones is refunded. */
 async function exchange(store: ToyStore, order: number, name: string) {
   const basket = { customer: randomUUID(), reference: `exchange:${order}`, expires_in: 86_400 };
-  const { id } = await store.createCheckout({ ...basket, lines: [{ name, quantity: 2 }] });
+  const wanted = [{ name, quantity: 2 }];
+  const { id } = await store.createCheckout({ ...basket, paid_by: 'counter', lines: wanted });
   const settled = { pay_back: false, reason: 'exchange' };
   await store.refund(order, { quantity: 2, restock: true, amount: '0.00', ...settled });
   const { lines, total } = await store.confirm(id);

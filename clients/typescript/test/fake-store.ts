@@ -113,7 +113,7 @@ export class FakeStore {
     if (proof && !holder) throw refused('wrong_order');
     return this.once(key && `${order_number} ${key}`, () => {
       const { checkout, price, tickets, refunds } = this.order(order_number);
-      const { quantity = 1, units, if_unused = false, pay_back = true } = request;
+      const { quantity = 1, units, if_unused = quantity > 0, pay_back = true } = request;
       const valid = tickets.filter(({ state }) => state === 'valid').reverse();
       const taken = valid.filter(({ unit }) => units?.includes(unit) ?? true).slice(0, quantity);
       if (taken.length < quantity) throw refused('cancelled');

@@ -160,11 +160,11 @@ export function realClientTests(example: ExampleStore): void {
     assert.equal(old.reason === 'replaced' && old.ticket.code, code);
 
     const first = { quantity: 1, restock: false, units: [1] };
-    const used = await refusal(store.refund(order, { ...first, if_unused: true }));
+    const used = await refusal(store.refund(order, first));
     assert.equal(used.reason, 'already_admitted');
     const money = { quantity: 0, amount: '0.30', once: 'interval' } as const;
     const refunds = [
-      await store.refund(order, { ...first, pay_back: false }),
+      await store.refund(order, { ...first, if_unused: false, pay_back: false }),
       await store.refund(order, money),
       await store.refund(order, { quantity: 1, restock: true }),
     ];

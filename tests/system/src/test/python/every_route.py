@@ -3,10 +3,12 @@
 The argument is the address of a front end. The client must keep every value of every answer.
 """
 
+import inspect
 import json
 import re
 import sys
 import time
+import uuid
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
 
@@ -37,6 +39,8 @@ def comparable(value):
 
 def call(method, *arguments, **options):
     called.add(method)
+    if "idempotency_key" in inspect.signature(METHODS[method]).parameters:
+        options.setdefault("idempotency_key", str(uuid.uuid4()))
     answer = METHODS[method](*arguments, **options, _request_timeout=60.0)
     sent = comparable(json.loads(answer.raw_data, parse_float=Decimal))
     read = comparable(to_jsonable_python(answer.data.to_dict()))

@@ -313,9 +313,9 @@ paths:
       tags: [products]
       summary: Changes products and pools.
       description: |
-        The store makes either all changes of a request or none. Send an `Idempotency-Key`, so that
-        a repeated request has no further effect. A change can use a pool that an earlier change of
-        the same request adds.
+        The store makes either all changes of a request or none. With an `Idempotency-Key`, a repeated
+        request has no further effect. A request needs the key if it has `restock` or `adjust`, or
+        both adds and retires. A change can use a pool that an earlier change of the same request adds.
       parameters:
         - name: Idempotency-Key
           in: header
@@ -671,7 +671,7 @@ paths:
         `once` or `paid_by` is answered in the view `all`. Without `pay_back` and `paid_by`, the shop pays
         back what it took, and what staff took is `owed`. The reason of a refusal is the first of
         `already_refunded`, `too_many`, `cancelled`, `already_admitted` and `too_much` that applies.
-        Needs the role `sell`.
+        Needs an `Idempotency-Key`, and the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
         - {$ref: "#/components/parameters/OrderProof"}
@@ -703,9 +703,9 @@ paths:
                 if_unused:
                   description: Refuses if one of the tickets was ever admitted, even if that was undone.
                   type: boolean
-                  default: false
+                  default: true
                 amount:
-                  description: Without it, the price of the units, or what is left of the order's total if that is less.
+                  description: Without it, the value of the tickets, which is their price less their part of earlier refunds.
                   $ref: "#/components/schemas/Amount"
                 pay_back:
                   description: |
@@ -790,7 +790,7 @@ paths:
       summary: Records that staff have paid all that an order is owed.
       description: |
         If nothing is owed, the reason of the refusal is `already_refunded`. It also works for an
-        archived order. Needs the role `sell`.
+        archived order. Needs an `Idempotency-Key`, and the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
         - {$ref: "#/components/parameters/OrderProof"}
@@ -927,7 +927,9 @@ paths:
                       name: {$ref: "#/components/schemas/Name"}
                       quantity: {$ref: "#/components/schemas/Quantity"}
                 customer: {$ref: "#/components/schemas/Customer"}
-                reference: {$ref: "#/components/schemas/Reference"}
+                reference:
+                  description: One that would count as a label in the takings, such as `counter:cash`, needs `paid_by`.
+                  $ref: "#/components/schemas/Reference"
                 expires_in:
                   default: 600
                   $ref: "#/components/schemas/Lifetime"
@@ -1163,7 +1165,7 @@ paths:
       description: |
         The old tickets are cancelled at their value, and a new checkout is confirmed. Only what the
         new lines need beyond the old tickets must be free. The refusals are those of cancellations
-        and checkouts, and change nothing. Needs the role `sell`.
+        and checkouts, and change nothing. Needs an `Idempotency-Key`, and the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
         - {$ref: "#/components/parameters/OrderProof"}
@@ -1256,7 +1258,7 @@ paths:
       summary: Gives a ticket a new code.
       description: |
         The old code no longer gets in, and the admissions stay. The reason of a refusal is
-        `cancelled` or `too_many`. Needs the role `sell`.
+        `cancelled` or `too_many`. Needs an `Idempotency-Key`, and the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
         - {$ref: "#/components/parameters/OrderProof"}
@@ -2065,8 +2067,7 @@ components:
       description: The request header on which the format of the body depends.
       schema: {const: Accept}
     RetryAfter:
-      description: The number of seconds after which the client can repeat the request.
-      required: true
+      description: The number of seconds after which the client can repeat the request. A write of unknown outcome gets none if it is not safe to repeat.
       schema: {type: integer, minimum: 0}
     Allow:
       description: The methods that the path allows. Present if the status is 405.
@@ -2290,7 +2291,8 @@ components:
     Unavailable:
       description: |
         The store cannot answer now. A purchase may have happened nevertheless. It is safe to repeat
-        the request with the same `Idempotency-Key`.
+        the request with the same `Idempotency-Key`. A purchase, checkout, extension or admission
+        without a key gets no `Retry-After` if its outcome is unknown.
 
         In a rush, `POST /orders` and `POST /checkouts` can get the message "too many buyers wait".
         Such a request had no effect, and its `Retry-After` is 1 to 5 s at random. From the third

@@ -42,7 +42,11 @@ final class RefusalHints {
       case ALREADY_WAITING -> "toyctl checkout list --state waiting   # add --customer";
       case QUEUE_FULL -> "toyctl pool list";
       case WAITING -> "toyctl checkout get --help   # --await-turn waits for the turn";
-      case REPLACED, CANCELLED, ALREADY_ADMITTED, NOT_ADMITTED ->
+      case ALREADY_ADMITTED ->
+          ticket == null
+              ? "toyctl order --help   # cancel and exchange take a used ticket with --even-if-used"
+              : "toyctl ticket list " + ticket.orderNumber();
+      case REPLACED, CANCELLED, NOT_ADMITTED ->
           ticket == null
               ? "toyctl ticket list --help   # shows the tickets of an order"
               : "toyctl ticket list " + ticket.orderNumber();

@@ -49,6 +49,21 @@ public final class IdempotencyKey {
     return isIn(request) ? CheckoutIds.of("key", owner(), target, id.toString()) : id;
   }
 
+  /** Like {@link #id(ServerRequest, String)}, for a request that must have a key. */
+  public static UUID requiredId(ServerRequest request, String target) {
+    require(request);
+    return id(request, target);
+  }
+
+  /** Refuses a request without a key, because a repetition could not be told from a new one. */
+  public static void require(ServerRequest request) {
+    if (!isIn(request)) {
+      throw ApiException.badRequest(
+          "this request needs the header Idempotency-Key, so that it takes effect only once; choose"
+              + " a new text for it, such as a UUID, and send the same one in each repetition");
+    }
+  }
+
   /** The owner of the key of the request that this thread answers. */
   public static String owner() {
     IdentifiedClient client = IdentifiedClient.current();

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.node.failure.OverloadedException;
+import toystore.node.failure.UnknownOutcome;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.protocol.api.ApiException;
@@ -114,13 +115,10 @@ public final class Forwarder<R, A> implements AutoCloseable {
   }
 
   static ApiException unknownOutcome(String why, boolean keyed) {
-    return ApiException.unavailable(
-        "the outcome is not known yet ("
-            + why
-            + "); repeating the request "
-            + (keyed
-                ? "with the same Idempotency-Key is safe; without a key, it can take effect twice"
-                : "is safe"));
+    String fact = "the outcome is not known yet (" + why + ")";
+    return keyed
+        ? UnknownOutcome.of(fact)
+        : ApiException.unavailable(fact + "; repeating the request is safe");
   }
 
   @Override

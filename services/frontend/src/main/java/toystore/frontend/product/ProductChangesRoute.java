@@ -81,17 +81,21 @@ public final class ProductChangesRoute {
     Runnable endTurn = order.awaitTurn(id, deadline);
     try {
       return Arrivals.of(List.of(new DeadlineItem<>(id, deadline)), key -> key)
-          .sendWith(() -> send(id, body, deadline));
+          .sendWith(() -> send(request, id, body, deadline));
     } finally {
       endTurn.run();
     }
   }
 
-  private Object send(UUID id, byte[] body, Deadline deadline) throws IOException {
+  private Object send(ServerRequest request, UUID id, byte[] body, Deadline deadline)
+      throws IOException {
     IdentifiedClient client = IdentifiedClient.current();
     ProductChanges changes =
         ProductChangesBody.parse(body, id, client == null ? null : client.name());
 
+    if (changes.needKey()) {
+      IdempotencyKey.require(request);
+    }
     byte[] message = MessageCodec.toCbor(changes);
     if (changes.level() >= FeatureLevel.POOLS && message.length > MAX_POOL_EDIT_BYTES) {
       throw new ApiException(

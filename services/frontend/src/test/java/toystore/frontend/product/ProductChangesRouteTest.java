@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.frontend.FrontendFixtures;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
@@ -47,5 +49,35 @@ class ProductChangesRouteTest {
     assertThat(made).containsExactly(CheckoutPaths.POOL_EDITS, CheckoutPaths.POOL_EDITS);
     assertThat(answers.subList(0, 2)).containsOnly("{\"data\":[]}");
     assertThat(answers.getLast()).contains("\"code\":503", "needs all replicas upgraded");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          400 | 'restock','quantity':1
+          400 | 'adjust','quantity':-1,'reason':'torn'
+          400 | 'retire'},{'name':'Tux','action':'add','price':1,'quantity':1
+          200 | 'add','price':1,'quantity':1
+          200 | 'count','quantity':1,'if_version':1,'reason':'counted'
+          200 | 'price','price':1
+          """)
+  @DisplayName("Changes need a key if their repetition would move stock again")
+  void stockNeedsAKey(int withoutKey, String fields) throws Exception {
+    LeaderClient catalog =
+        FrontendFixtures.orderLeader(
+            ProductChanges.class,
+            (_, _) -> FrontendFixtures.message(new ProductChanges.Changed(List.of())));
+    var route = new ProductChangesRoute(catalog, FrontendFixtures.patient().http());
+    String body =
+        ("{'user':'ada','changes':[{'name':'Tux','action':" + fields + "}]}").replace('\'', '"');
+
+    try (var server =
+        new FrontendFixtures.Server(new NodeRoutes().post("/changes", route::change))) {
+      assertThat(server.post("/changes", body).statusCode()).isEqualTo(withoutKey);
+      assertThat(server.post("/changes", body, "Idempotency-Key", "k").statusCode()).isEqualTo(200);
+    }
   }
 }

@@ -13,10 +13,12 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.frontend.FrontendFixtures;
+import toystore.node.failure.UnknownOutcome;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -48,7 +50,9 @@ class PurchaseRouteTest {
                   new PurchaseRoute(
                       sender,
                       (_, customer) -> {
-                        throw ApiException.unavailable("the journal got " + customer);
+                        throw customer.equals("late")
+                            ? UnknownOutcome.of("no answer")
+                            : ApiException.unavailable("the journal got " + customer);
                       },
                       why -> new ApiException(((CheckoutAnswer.Barred) why).problem()),
                       ApiException::retired,
@@ -108,5 +112,19 @@ class PurchaseRouteTest {
     assertThat(response.headers().firstValue(ApiPaths.PRODUCT_VERSION).orElse(null))
         .isEqualTo(status == 200 ? "17" : null);
     await().pollInterval(Duration.ofMillis(2)).until(() -> timer.count() == before + 1);
+  }
+
+  @Test
+  @DisplayName("Only a purchase with a key is invited to repeat an unknown outcome")
+  void unknownOutcome() throws Exception {
+    String body = "{\"name\":\"new\",\"quantity\":1,\"customer\":\"late\"}";
+
+    HttpResponse<String> keyed = server.post("/orders", body, "Idempotency-Key", "k");
+    HttpResponse<String> keyless = server.post("/orders", body);
+
+    assertThat(keyed.body()).contains("\"code\":503", "repeating the request");
+    assertThat(keyed.headers().firstValue("Retry-After")).isPresent();
+    assertThat(keyless.body()).contains("\"code\":503", "find out").doesNotContain("repeat");
+    assertThat(keyless.headers().firstValue("Retry-After")).isEmpty();
   }
 }

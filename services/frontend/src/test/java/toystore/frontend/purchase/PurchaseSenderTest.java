@@ -156,7 +156,6 @@ class PurchaseSenderTest {
       assertThatThrownBy(() -> forwarder.buy(TUX))
           .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(503))
           .hasMessageContaining("the same Idempotency-Key is safe")
-          .hasMessageContaining("without a key, it can take effect twice")
           .message()
           .doesNotContain("Exception")
           .doesNotContain("toystore.");

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -250,7 +251,15 @@ public final class TestStore implements AutoCloseable {
     return send(HttpRequest.newBuilder(URI.create(url)).GET());
   }
 
-  /** Sends a JSON body to the first front end. Headers are alternating names and values. */
+  /** Whether a write to this path can need an {@code Idempotency-Key}. */
+  public static boolean needsKey(String path) {
+    return path.startsWith("/orders/") || path.equals("/product-changes");
+  }
+
+  /**
+   * Sends a JSON body to the first front end. Headers are alternating names and values. A write
+   * that needs a key and has none gets a new one.
+   */
   public Answer post(String path, String body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(frontEnd() + path))
@@ -258,6 +267,9 @@ public final class TestStore implements AutoCloseable {
     request.header("Content-Type", "application/json");
     if (headers.length > 0) {
       request.headers(headers);
+    }
+    if (needsKey(path) && !List.of(headers).contains("Idempotency-Key")) {
+      request.header("Idempotency-Key", UUID.randomUUID().toString());
     }
     return send(request);
   }

@@ -19,7 +19,10 @@ import toystore.protocol.api.Ticket;
  */
 public record UsedTickets(Tickets api, String oldCode, List<Ticket> tickets, Refund refund) {
   private static final RefundRequest REFUND =
-      RefundRequest.ofUnits(List.of(2), false).withAmount(new BigDecimal("1.25")).onlyOnce("rain");
+      RefundRequest.ofUnits(List.of(2), false)
+          .evenIfUsed()
+          .withAmount(new BigDecimal("1.25"))
+          .onlyOnce("rain");
 
   /** Uses an order of two units of a product that has no pool, and no other admissions. */
   public static UsedTickets of(Sales sales, long order) throws InterruptedException {

@@ -2,6 +2,7 @@ package toystore.lab.check;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -76,29 +77,32 @@ public final class ExpectedOrder {
 
   private record Unit(boolean cancelled, boolean used, int replacements, List<String> admittedAt) {}
 
-  private final BigDecimal price;
   private final Map<String, Integer> places;
   private final List<Unit> units;
   private final Set<String> labels = new TreeSet<>();
   private BigDecimal moneyLeft;
   private int refunds;
 
+  /** What each ticket is worth, in cents, before the values are cut to the money that is left. */
+  private final long[] values;
+
   /** A new order, each of whose tickets has these places at each pool where it is valid. */
   public ExpectedOrder(int quantity, BigDecimal price, Map<String, Integer> places) {
-    this.price = price;
     this.places = Map.copyOf(places);
     this.units =
         new ArrayList<>(Collections.nCopies(quantity, new Unit(false, false, 0, List.of())));
     this.moneyLeft = price.multiply(BigDecimal.valueOf(quantity));
+    this.values = new long[quantity];
+    Arrays.fill(values, cents(price));
   }
 
   public ExpectedOrder(ExpectedOrder from) {
-    price = from.price;
     places = from.places;
     units = new ArrayList<>(from.units);
     labels.addAll(from.labels);
     moneyLeft = from.moneyLeft;
     refunds = from.refunds;
+    values = from.values.clone();
   }
 
   /** Decides a request with a new key. Only an {@link Effect} changes the order. */
@@ -165,10 +169,7 @@ public final class ExpectedOrder {
     }
     List<Integer> chosen =
         terms.units() == null ? valid.subList(0, terms.quantity()) : terms.units();
-    BigDecimal amount =
-        terms.amount() == null
-            ? moneyLeft.min(price.multiply(BigDecimal.valueOf(terms.quantity())))
-            : terms.amount();
+    BigDecimal amount = terms.amount() == null ? valueOf(chosen) : terms.amount();
     if (!valid.containsAll(chosen)) {
       return new Refused(Refusal.Reason.CANCELLED);
     } else if (terms.ifUnused() && chosen.stream().anyMatch(number -> unit(number).used())) {
@@ -176,8 +177,12 @@ public final class ExpectedOrder {
     } else if (amount.compareTo(moneyLeft) > 0) {
       return new Refused(Refusal.Reason.TOO_MUCH);
     }
+    if (chosen.isEmpty()) {
+      lower(values, valid, cents(amount));
+    }
     for (int number : chosen) {
       Unit was = unit(number);
+      values[number - 1] = 0;
       units.set(number - 1, new Unit(true, was.used(), was.replacements(), was.admittedAt()));
     }
     if (once != null) {
@@ -197,9 +202,34 @@ public final class ExpectedOrder {
             once));
   }
 
+  private BigDecimal valueOf(List<Integer> chosen) {
+    long[] now = values.clone();
+    while (Arrays.stream(now).sum() > cents(moneyLeft)) {
+      List<Integer> worthy =
+          IntStream.rangeClosed(1, now.length).filter(unit -> now[unit - 1] > 0).boxed().toList();
+      lower(now, worthy, Arrays.stream(now).sum() - cents(moneyLeft));
+    }
+    return BigDecimal.valueOf(chosen.stream().mapToLong(unit -> now[unit - 1]).sum(), 2);
+  }
+
+  /** Takes an equal part from each of the tickets, and the odd cents from the lowest numbers. */
+  private static void lower(long[] values, List<Integer> tickets, long cents) {
+    long rest = cents;
+    int count = tickets.size();
+    for (int unit : tickets.stream().sorted().toList()) {
+      long part = Math.ceilDiv(rest, count--);
+      rest -= part;
+      values[unit - 1] = Math.max(0, values[unit - 1] - part);
+    }
+  }
+
+  private static long cents(BigDecimal amount) {
+    return amount.movePointRight(2).longValueExact();
+  }
+
   /** Everything that can change. */
   @Override
   public String toString() {
-    return units + " " + labels + " " + moneyLeft + " " + refunds;
+    return units + " " + labels + " " + moneyLeft + " " + refunds + " " + Arrays.toString(values);
   }
 }

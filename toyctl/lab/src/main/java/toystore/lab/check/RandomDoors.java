@@ -119,7 +119,7 @@ public final class RandomDoors implements AutoCloseable {
           default -> RefundRequest.ofAmount(amount);
         };
     terms = random.nextInt(3) == 0 ? terms.withAmount(amount).withoutPayingBack() : terms;
-    terms = random.nextBoolean() ? terms.onlyIfUnused() : terms;
+    terms = random.nextBoolean() ? terms.evenIfUsed() : terms;
     return random.nextBoolean() ? terms.onlyOnce("label") : terms;
   }
 

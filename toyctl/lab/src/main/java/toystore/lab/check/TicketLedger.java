@@ -119,7 +119,8 @@ public final class TicketLedger {
         orders.put(order.number(), new History(start, new ArrayList<>()));
       }
       case FullCancellation made when orders.containsKey(made.orderNumber()) -> {
-        var cancel = new ExpectedOrder.Cancel(RefundRequest.ofQuantity(made.quantity(), false));
+        var cancel =
+            new ExpectedOrder.Cancel(RefundRequest.ofQuantity(made.quantity(), false).evenIfUsed());
         var _ = history(made.orderNumber()).start().decide(cancel);
         addRefund(sums, made.name(), made.quantity(), made.unitPrice().cents() * made.quantity());
       }

@@ -19,14 +19,14 @@ import {Mistake} from './settings.js';
  * @property {object} body
  */
 
-/** @type {(account: import('./account.js').Account, units: number[], quantity: number) => {value?: bigint, owed?: bigint, named: number[]}} */
+/** @type {(account: import('./account.js').Account, units: number[], quantity: number) => {value?: bigint, worth?: bigint, owed?: bigint, named: number[]}} */
 function ticketsIn(account, units, quantity) {
   // Unless tickets are ticked, unused ones go first. The request names them, so that the amount is theirs.
   const tickets = account.tickets.filter(({unit, state}) => (units.length > 0 ? units.includes(unit) : state === 'valid'))
     .sort((a, b) => Math.sign(a.admissions.length) - Math.sign(b.admissions.length) || b.unit - a.unit).slice(0, quantity);
   const value = tickets.length === quantity ? paidFor(tickets) : undefined;
   if (value !== undefined) {
-    return {value, owed: takenFor(tickets, 'staff_took'), named: tickets.map(({unit}) => unit).sort((a, b) => a - b)};
+    return {value, worth: valueOf(tickets), owed: takenFor(tickets, 'staff_took'), named: tickets.map(({unit}) => unit).sort((a, b) => a - b)};
   }
   return {value: amountLeft(account) === priceOf(account.order, ticketsLeft(account)) ? usualAmount(account, quantity) : undefined, named: units};
 }
@@ -42,7 +42,7 @@ function ticketsIn(account, units, quantity) {
 export function wishIn(values, units, account, amounts) {
   const quantity = units.length || Number(values.units);
   const tickets = ticketsIn(account, units, quantity);
-  const [amount, named] = amounts && !values.amount?.trim() ? [tickets.value, tickets.named] : [amounts ? cents(values.amount) : usualAmount(account, quantity), units];
+  const [amount, named] = amounts && !values.amount?.trim() ? [tickets.value, tickets.named] : [amounts ? cents(values.amount) : tickets.worth ?? usualAmount(account, quantity), units];
   if (amount === undefined) {
     throw new Mistake('amount', 'This page does not know the value of these tickets. Please enter the amount.');
   }

@@ -8,6 +8,7 @@ import io.helidon.http.Headers;
 import io.helidon.http.ServerResponseHeaders;
 import io.helidon.http.Status;
 import java.util.List;
+import toystore.node.failure.UnknownOutcome;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.RequestIds;
@@ -58,7 +59,10 @@ final class ErrorFormat {
   static byte[] encode(ApiProblem problem, Headers request, ServerResponseHeaders response) {
     String id = id(request, response);
     response.set(BY_ACCEPT);
-    if (problem.code() == 503 || problem.code() == 429) {
+    ApiProblem unrepeatable = UnknownOutcome.withoutKey(problem, request);
+    if (unrepeatable != null) {
+      problem = unrepeatable;
+    } else if (problem.code() == 503 || problem.code() == 429) {
       response.setIfAbsent(RETRY_SOON);
     }
     if (ListField.names(request, HeaderNames.ACCEPT, PROBLEM_JSON)) {

@@ -12,7 +12,7 @@ import toystore.protocol.codec.Added;
  * @param restock whether the units can be bought again
  * @param units which tickets; without it, the store takes unused ones first
  * @param ifUnused whether the store refuses if one of these tickets was ever admitted
- * @param amount what the buyer gets back; without it, the price, or what is left of the total
+ * @param amount what the buyer gets back; without it, the value of the tickets
  * @param payBack false if the money is settled in another way, so that the shop pays nothing. With
  *     true, the shop pays back what it took, and what staff took is owed
  * @param once a label that the store accepts only once for each order, from whichever client
@@ -42,15 +42,15 @@ public record RefundRequest(
     this(quantity, restock, reason, units, ifUnused, amount, payBack, once, null);
   }
 
-  /** Cancels this many tickets. */
+  /** Cancels this many unused tickets. */
   public static RefundRequest ofQuantity(int quantity, boolean restock) {
-    return new RefundRequest(quantity, restock, null, null, false, null, true, null);
+    return new RefundRequest(quantity, restock, null, null, quantity > 0, null, true, null);
   }
 
-  /** Cancels the tickets with these numbers. */
+  /** Cancels the tickets with these numbers, unless one of them was used. */
   public static RefundRequest ofUnits(List<Integer> units, boolean restock) {
     return new RefundRequest(
-        units.size(), restock, null, List.copyOf(units), false, null, true, null);
+        units.size(), restock, null, List.copyOf(units), true, null, true, null);
   }
 
   /** Gives money back, and cancels no ticket. */
@@ -70,6 +70,12 @@ public record RefundRequest(
 
   public RefundRequest onlyIfUnused() {
     return new RefundRequest(quantity, restock, reason, units, true, amount, payBack, once, paidBy);
+  }
+
+  /** Also cancels tickets that were admitted. */
+  public RefundRequest evenIfUsed() {
+    return new RefundRequest(
+        quantity, restock, reason, units, false, amount, payBack, once, paidBy);
   }
 
   public RefundRequest withoutPayingBack() {

@@ -32,17 +32,9 @@ public sealed interface CheckoutRequest extends CborRecord {
 
   /** The {@link FeatureLevel} that the store must have for this request. */
   default int level() {
-    if (this instanceof Cancel cancel && cancel.terms() != null) {
-      return cancel.terms().paidBy() == null ? FeatureLevel.TICKETS : FeatureLevel.SEASONS;
-    }
     return this instanceof Swap || (this instanceof Create create && create.paidBy() != null)
         ? FeatureLevel.SEASONS
         : FeatureLevel.CHECKOUTS;
-  }
-
-  /** This request without the name of its client, which a log below level 4 cannot have. */
-  default CheckoutRequest anonymous() {
-    return this;
   }
 
   /** This request without {@link RefundDetails#divides}, which a log below level 6 cannot have. */
@@ -56,6 +48,11 @@ public sealed interface CheckoutRequest extends CborRecord {
 
     default RequestKey key() {
       return new RequestKey(keyId(), CheckoutIds.digest(this));
+    }
+
+    /** Whether this is the request that a record has stored under this key. */
+    default boolean repeats(@Nullable RequestKey first) {
+      return key().equals(first);
     }
   }
 
@@ -144,6 +141,9 @@ public sealed interface CheckoutRequest extends CborRecord {
    *
    * @param terms null unless the request has one of these fields
    * @param by the name of the client
+   * @param takesUsed true if the request allows used tickets. Each request that needs {@link
+   *     FeatureLevel#SAFE_DEFAULTS} has a value, so that an older leader refuses it. An older front
+   *     end sends null, which counts as false
    */
   @CborTag(6)
   record Cancel(
@@ -153,28 +153,59 @@ public sealed interface CheckoutRequest extends CborRecord {
       boolean restock,
       @Nullable String reason,
       @Added @Nullable RefundDetails terms,
-      @Added @Nullable String by)
+      @Added @Nullable String by,
+      @Added @Nullable Boolean takesUsed)
       implements CheckoutRequest, Keyed {
+    public Cancel(
+        UUID keyId,
+        long order,
+        int quantity,
+        boolean restock,
+        @Nullable String reason,
+        @Nullable RefundDetails terms,
+        @Nullable String by) {
+      this(keyId, order, quantity, restock, reason, terms, by, null);
+    }
+
     public Cancel(UUID keyId, long order, int quantity, boolean restock, @Nullable String reason) {
       this(keyId, order, quantity, restock, reason, null, null);
     }
 
+    public Cancel takingUsed(boolean allowed) {
+      return new Cancel(keyId, order, quantity, restock, reason, terms, by, allowed);
+    }
+
+    /** Only a request that names its amount and refuses used tickets depends on no default. */
     @Override
-    public Cancel anonymous() {
-      return new Cancel(keyId, order, quantity, restock, reason, terms, null);
+    public int level() {
+      if (quantity > 0 && (terms == null || terms.cents() == null || !terms.ifUnused())) {
+        return FeatureLevel.SAFE_DEFAULTS;
+      }
+      return terms != null && terms.paidBy() != null ? FeatureLevel.SEASONS : FeatureLevel.TICKETS;
     }
 
     @Override
     public Cancel undivided() {
       return terms == null
           ? this
-          : new Cancel(keyId, order, quantity, restock, reason, terms.undivided(), by);
+          : new Cancel(keyId, order, quantity, restock, reason, terms.undivided(), by, takesUsed);
     }
 
     /** The log may have the first attempt without what came with a later level. */
     @Override
     public RequestKey key() {
-      return new RequestKey(keyId, CheckoutIds.digest(anonymous().undivided()));
+      return keyWith(terms);
+    }
+
+    /** The clients of release 1.5.0 sent false for {@code ifUnused} where today's send true. */
+    @Override
+    public boolean repeats(@Nullable RequestKey first) {
+      return key().equals(first) || (terms != null && keyWith(terms.ifUnused(false)).equals(first));
+    }
+
+    private RequestKey keyWith(@Nullable RefundDetails details) {
+      var asked = new Cancel(keyId, order, quantity, restock, reason, details, null);
+      return new RequestKey(keyId, CheckoutIds.digest(asked.undivided()));
     }
 
     @Override

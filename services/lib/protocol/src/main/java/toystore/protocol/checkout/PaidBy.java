@@ -41,9 +41,13 @@ public final class PaidBy {
 
   /** The label of a checkout. The box office of release 1.2.0 put it into the reference. */
   public static @Nullable String of(CheckoutRow checkout) {
-    String reference = checkout.reference();
-    if (checkout.paidBy() != null || reference == null) {
-      return checkout.paidBy();
+    return checkout.paidBy() != null ? checkout.paidBy() : inReference(checkout.reference());
+  }
+
+  /** The label under which a checkout with this reference and without a label counts. */
+  public static @Nullable String inReference(@Nullable String reference) {
+    if (reference == null) {
+      return null;
     }
     Matcher counter = AT_COUNTER.matcher(reference);
     return counter.lookingAt()

@@ -8,7 +8,7 @@ import toystore.protocol.codec.Added;
  * The optional fields of a request to cancel.
  *
  * @param units different tickets in ascending order, or null if the store chooses them
- * @param cents null for the price of the tickets, or what is left of the order's total
+ * @param cents null for the value of the tickets
  * @param divides true if the request names no payer, so that the store chooses; otherwise null
  */
 public record RefundDetails(
@@ -19,7 +19,7 @@ public record RefundDetails(
     @Nullable String once,
     @Added @Nullable String paidBy,
     @Added @Nullable Boolean divides) {
-  /** What a request without these fields means. */
+  /** The details of a request without these fields, before the rules add their defaults. */
   public static final RefundDetails DEFAULT =
       new RefundDetails(null, false, null, true, null, null, true);
 
@@ -30,6 +30,10 @@ public record RefundDetails(
       boolean payBack,
       @Nullable String once) {
     this(units, ifUnused, cents, payBack, once, null, null);
+  }
+
+  public RefundDetails ifUnused(boolean refusesUsed) {
+    return new RefundDetails(units, refusesUsed, cents, payBack, once, paidBy, divides);
   }
 
   /** These details as a store below feature level 6 takes them. */

@@ -53,6 +53,17 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
         : FeatureLevel.NONE;
   }
 
+  /**
+   * Whether a repetition under another id would move stock again. A second {@code add} is refused,
+   * unless the request also retires the product.
+   */
+  public boolean needKey() {
+    List<Action> actions = changes.stream().map(Change::action).toList();
+    return actions.contains(Action.RESTOCK)
+        || actions.contains(Action.ADJUST)
+        || (actions.contains(Action.RETIRE) && actions.stream().anyMatch(Action::adds));
+  }
+
   private static boolean needsSeasons(Change change) {
     SetupChange terms = requireNonNullElse(change.terms(), SetupChange.NONE);
     return terms.description() != null

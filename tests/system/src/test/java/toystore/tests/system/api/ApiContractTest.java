@@ -337,7 +337,14 @@ class ApiContractTest {
       POST /orders/{number}/tickets/{unit}/replace 415 | /orders/$ORDER/tickets/1/replace | \
       Content-Encoding: gzip | {}
       POST /orders/{number}/cancellations 409 already_admitted | /orders/$ORDER/cancellations | | \
-      {"quantity":3,"restock":true,"if_unused":true}
+      {"quantity":3,"restock":true}
+      POST /orders/{number}/cancellations 400 | /orders/$ORDER/cancellations | X-Keyless: yes | \
+      {"quantity":1,"restock":true}
+      POST /orders/{number}/exchanges 400 | /orders/$ORDER/exchanges | X-Keyless: yes | \
+      {"units":[3],"lines":[{"name":"Ibis","quantity":1}],"paid_by":"cash"}
+      POST /orders/{number}/payouts 400 | /orders/$ORDER/payouts | X-Keyless: yes | {"paid_by":"cash"}
+      POST /checkouts 400 | /checkouts | | \
+      {"lines":[{"name":"Ibis","quantity":1}],"reference":"counter:cash"}
       POST /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations | | \
       {"quantity":1,"restock":true,"units":[2],"if_unused":true,"amount":4.5,"pay_back":false}
       POST /orders/{number}/cancellations 409 cancelled | /orders/$ORDER/cancellations | | \
@@ -441,6 +448,9 @@ class ApiContractTest {
                           }))
               .header("Content-Type", "application/json");
       String[] field = header.split(": ", 2);
+      if (method.equals("POST") && TestStore.needsKey(target) && !header.equals("X-Keyless: yes")) {
+        request.setHeader("Idempotency-Key", UUID.randomUUID().toString());
+      }
       request.setHeader(field[0], field[1]);
       if (!accept.isEmpty()) {
         request.setHeader("Accept", accept);

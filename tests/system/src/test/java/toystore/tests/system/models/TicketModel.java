@@ -157,11 +157,11 @@ final class TicketModel extends SaleModel<TicketModel> {
   }
 
   private static RefundRequest quantity(int quantity) {
-    return RefundRequest.ofQuantity(quantity, false);
+    return RefundRequest.ofQuantity(quantity, false).evenIfUsed();
   }
 
   private static RefundRequest units(Integer... units) {
-    return RefundRequest.ofUnits(List.of(units), false);
+    return RefundRequest.ofUnits(List.of(units), false).evenIfUsed();
   }
 
   @Override
@@ -173,7 +173,7 @@ final class TicketModel extends SaleModel<TicketModel> {
   void steps(BiConsumer<String, Consumer<TicketModel>> may) {
     boolean raised = log.level() >= FeatureLevel.TICKETS;
     if (!raised) {
-      may.accept("the feature level rises", next -> next.log.writer(0).raise(FeatureLevel.TICKETS));
+      may.accept("the feature level rises", next -> next.log.writer(0).raise(FeatureLevel.NEWEST));
     }
     for (int key = 0; key < setup.requests().size(); key++) {
       Request request = setup.requests().get(key);
@@ -240,7 +240,9 @@ final class TicketModel extends SaleModel<TicketModel> {
             ? null
             : new RefundDetails(
                 asked.units(), asked.ifUnused(), cents, asked.payBack(), asked.once());
-    var cancel = new CheckoutRequest.Cancel(id, 0, asked.quantity(), false, null, terms, null);
+    var cancel =
+        new CheckoutRequest.Cancel(
+            id, 0, asked.quantity(), false, null, terms, null, !asked.ifUnused());
     var order =
         new OrdersSince.Sale(
             0, new UUID(1, 2), "Pass", setup.quantity(), 100 * PRICE.longValue(), 1);

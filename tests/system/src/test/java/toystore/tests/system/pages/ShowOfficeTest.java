@@ -249,7 +249,7 @@ class ShowOfficeTest {
         "add-pool Faust 'quantity':10,'group':'Faust','starts_at':'2099-01-01T18:00:00Z'",
         BoxOffice.product("Box", 10, "Faust 1"));
     String sale =
-        "{'lines':[{'name':'Box','quantity':%d}],'customer':'ada','reference':'counter:cash','confirm':true}";
+        "{'lines':[{'name':'Box','quantity':%d}],'customer':'ada','paid_by':'cash','confirm':true}";
     long order =
         data(shop.post("/checkouts", sale.formatted(3), "Idempotency-Key", "first"))
             .at("/lines/0/order_number")

@@ -712,7 +712,15 @@ class TicketOfficeTest {
       List<?> lines = List.of(Map.of("name", "Long tour", "quantity", 1));
       String reference = "exchange:" + order + ":" + unit + ":10.00";
       var basket =
-          Map.of("lines", lines, "customer", "box-office-exchange-" + unit, "reference", reference);
+          Map.of(
+              "lines",
+              lines,
+              "customer",
+              "box-office-exchange-" + unit,
+              "reference",
+              reference,
+              "paid_by",
+              "counter");
       String once = "exchange:" + api.post(clerk, "/checkouts", basket).get("id").asText();
       var refund = new HashMap<String, Object>(Map.of("quantity", 1, "units", List.of(unit)));
       refund.putAll(Map.of("restock", true, "amount", 0, "pay_back", false, "once", once));

@@ -6,6 +6,7 @@ import static toystore.tests.system.hosts.DeployedStore.PAUSE;
 import static toystore.tests.system.hosts.DeployedStore.TUX;
 import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.RefundRequest;
 import toystore.protocol.api.Ticket;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.Buyers;
@@ -111,12 +113,14 @@ class RollingUpgradeTest {
           assertThat(client.sales().create(basket, "cart " + host).id()).isEqualTo(reserved);
           assertThat(atThirdHost.sales().confirm(reserved, false).state())
               .isEqualTo(Checkout.State.CONFIRMED);
+          // Without its amount, a refund would wait until all replicas are upgraded.
+          var refund = RefundRequest.ofQuantity(1, true).withAmount(BigDecimal.ONE);
           for (ToyStore stranger : List.of(client, atThirdHost)) {
             expect(
                 "409 wrong_order",
-                () -> stranger.sales().cancel(first, "0".repeat(16), 1, true, null, "stranger"));
+                () -> stranger.sales().tickets().refund(first, "0".repeat(16), refund, "stranger"));
           }
-          assertThat(client.sales().cancel(first, 1, true, null, "refund " + host).remaining())
+          assertThat(client.sales().tickets().refund(first, refund, "refund " + host).remaining())
               .isEqualTo(3 - host);
           if (host == 1) {
             store.on(1, "token", "revoke", "leaked").succeeded();

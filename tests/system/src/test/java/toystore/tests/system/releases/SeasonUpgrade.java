@@ -79,7 +79,9 @@ final class SeasonUpgrade {
         "{'units':[1],'lines':[{'name':'%s','quantity':3}],'paid_by':'cash'}".formatted(tour);
     String mixed = orderOf(second.data(new Call(online + "/exchanges", more)).get("checkout"));
 
-    Call cancel = new Call(mixed + "/cancellations", "{'quantity':3,'restock':true}");
+    Call cancel =
+        new Call(
+            mixed + "/cancellations", "{'quantity':3,'restock':true,'if_unused':true,'amount':60}");
     assertThat(first.data(cancel)).isEqualTo(second.data(cancel));
     assertThat(second.data(get(mixed + "/cancellations?view=all")))
         .map(part -> part.get("amount").asInt() + " " + part.get("pay_back"))

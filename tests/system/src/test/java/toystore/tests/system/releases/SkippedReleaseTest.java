@@ -112,8 +112,10 @@ class SkippedReleaseTest {
     TestStore.Answer sale = post(store, "/checkouts", BASKET.formatted(""));
     assertThat(sale.status()).as(sale.body()).isEqualTo(200);
     String order = "/orders/" + sale.json().at("/data/lines/0/order_number");
-    assertThat(post(store, order + "/cancellations", "{'quantity':1,'restock':true}").status())
-        .isEqualTo(200);
+    assertThat(post(store, order + "/cancellations", "{'quantity':1,'restock':true}").body())
+        .contains("needs all replicas upgraded");
+    String withoutDefaults = "{'quantity':1,'restock':true,'if_unused':true,'amount':1}";
+    assertThat(post(store, order + "/cancellations", withoutDefaults).status()).isEqualTo(200);
     assertThat(post(store, order + "/cancellations", "{'quantity':0,'amount':1}").status())
         .isEqualTo(200);
     assertThat(post(store, "/checkouts", BASKET.formatted(",'paid_by':'cash'")).body())

@@ -417,7 +417,7 @@ final class StoredDataRecorder {
         shop,
         refunds,
         sale + "-cash",
-        "{'quantity':1,'restock':false,'units':[3],'amount':20,'pay_back':false}");
+        "{'quantity':1,'restock':false,'units':[3],'if_unused':false,'amount':20,'pay_back':false}");
     expect(409, Request.post(shop, refunds, sale + "-again", evening));
     expect(409, Request.post(shop, refunds, sale + "-too-much", "{'quantity':0,'amount':90}"));
     for (String code : codes) {
@@ -437,7 +437,7 @@ final class StoredDataRecorder {
               .get("order_number");
       String customer = "box-office-exchange-" + ++exchanges;
       String terms =
-          ",'reference':'exchange:%s:2:20.00','expected_total':50.00,'expires_in':86400"
+          ",'reference':'exchange:%s:2:20.00','paid_by':'counter','expected_total':50.00,'expires_in':86400"
               .formatted(old);
       String checkout =
           reserve(

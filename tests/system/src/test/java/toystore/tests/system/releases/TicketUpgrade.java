@@ -88,7 +88,8 @@ final class TicketUpgrade {
 
   private static void assertCancelsOnce(String order, FrontEnd first, FrontEnd second, int left)
       throws IOException {
-    Call plain = cancel(order, "'quantity':1");
+    // A cancellation that depends on a default would wait until all replicas are upgraded.
+    Call plain = cancel(order, "'quantity':1,'if_unused':true,'amount':10");
     JsonNode made = first.data(plain);
     assertThat(made.get("remaining").asInt()).isEqualTo(left);
     assertThat(second.data(plain)).isEqualTo(made);

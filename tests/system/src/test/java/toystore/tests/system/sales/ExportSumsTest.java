@@ -77,7 +77,7 @@ class ExportSumsTest {
         buy Tux 5
         checkout create Child 4 Pass 2 --confirm --paid-by=cash
         checkout create Adult 3 Pass 1 --confirm --customer==a;b,"c
-        checkout create Late 2 --confirm --reference=counter:card
+        checkout create Late 2 --confirm --paid-by=card
         checkout create Late 1
         """);
     // In Tokyo, the next day has begun.

@@ -15,7 +15,6 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cli.order.RefundText;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.origin.OrderOrigin;
 
 /** {@code toyctl order cancel NUMBER QUANTITY} */
@@ -56,15 +55,18 @@ public final class CancelCommand extends ToyctlCommand {
               + " down).")
   private @Nullable List<Integer> units;
 
-  @Option(names = "--if-unused", description = "Refuse if one of these tickets was ever admitted.")
+  @Option(
+      names = "--if-unused",
+      description = "Refuse if one of these tickets was ever admitted (the default).")
   private boolean ifUnused;
+
+  @Option(names = "--even-if-used", description = "Also cancel tickets that were admitted.")
+  private boolean evenIfUsed;
 
   @Option(
       names = "--amount",
       paramLabel = "AMOUNT",
-      description =
-          "The money that the buyer gets back (default: the price of the units, or what is left of"
-              + " the order's total, with a warning if the tickets were worth less).")
+      description = "The money that the buyer gets back (default: the value of the tickets).")
   private @Nullable BigDecimal amount;
 
   @Option(
@@ -94,24 +96,16 @@ public final class CancelCommand extends ToyctlCommand {
     if (restock == noRestock && (restock || !onlyMoney)) {
       throw usage("order cancel", "give either --restock or --no-restock");
     }
+    if (ifUnused && evenIfUsed) {
+      throw usage("order cancel", "give only one of --if-unused and --even-if-used");
+    }
     ProofOption.Meant meant = proof.of(context, number, key);
-    ValueWarning values =
-        amount != null ? null : ifKnown(sales -> ValueWarning.prepare(sales.tickets(), number));
-    if (units != null || ifUnused || once != null || optionForMoney() != null) {
+    if (units != null || ifUnused || evenIfUsed || once != null || optionForMoney() != null) {
       refund(meant);
     } else {
       cancel(meant);
     }
-    String warning = values == null ? null : ifKnown(sales -> values.text(sales.tickets()));
-    if (warning != null && !warning.isEmpty()) {
-      output.warn(warning);
-    }
     return ExitCode.OK;
-  }
-
-  private <T> @Nullable T ifKnown(ThrowingStoreClient.SalesCall<T> read)
-      throws InterruptedException {
-    return context.clients().store().ifKnown(context.timeout(), read);
   }
 
   /** The option with which the shop must not simply pay the price, or null. */
@@ -128,7 +122,11 @@ public final class CancelCommand extends ToyctlCommand {
             meant.howToRepeat(),
             sales -> sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
     output.outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
-    Payout.Account debt = ifKnown(sales -> sales.tickets().payouts(number));
+    Payout.Account debt =
+        context
+            .clients()
+            .store()
+            .ifKnown(context.timeout(), sales -> sales.tickets().payouts(number));
     warnOfDebt(debt == null ? null : debt.owed());
   }
 
@@ -158,7 +156,7 @@ public final class CancelCommand extends ToyctlCommand {
             restock,
             reason,
             units,
-            ifUnused,
+            ifUnused || (quantity > 0 && !evenIfUsed),
             amount,
             !noPayBack && paidBy == null,
             once,

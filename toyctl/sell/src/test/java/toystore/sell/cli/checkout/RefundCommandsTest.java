@@ -110,6 +110,8 @@ class RefundCommandsTest {
           """
           2 --restock --units 1,3   | "units":[1,3]
           2 --restock --if-unused   | "if_unused":true
+          2 --restock --units 1,3   | "if_unused":true
+          2 --restock --even-if-used | "if_unused":false
           2 --restock --amount 0    | "amount":0
           0 --amount 12,50          | "amount":12.50
           2 --restock --no-pay-back | "pay_back":false

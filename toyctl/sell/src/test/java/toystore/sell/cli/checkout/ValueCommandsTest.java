@@ -68,9 +68,6 @@ class ValueCommandsTest {
     return Reply.data(
         switch (request.method() + " " + request.path()) {
           case "GET /orders/41/tickets" -> List.of(ticket(1), ticket(2), ticket(3));
-          case "GET /orders/41/cancellations" ->
-              List.of(refund("60.00"), refund("60.00", 3)).subList(0, sent.isEmpty() ? 1 : 2);
-          case "POST /orders/41/cancellations" -> refund("60.00", 3);
           case "POST /orders/41/exchanges" ->
               new Exchange(refund("40.00", 3), bought, new BigDecimal(difference));
           case "POST /checkouts" -> bought;
@@ -82,22 +79,10 @@ class ValueCommandsTest {
     return CliHarness.runAgainst(this::answer, directory, command);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", " --units 3", " --paid-by cash"})
-  @DisplayName(
-      "A cancellation warns if its default amount exceeds the value, but not when repeated")
-  void warnsOfTheValue(String option) throws IOException {
-    assertThat(run("order cancel 41 1 --restock --key k" + option).succeeded().err())
-        .contains("refunded 60.00", "worth only 40.00", "--amount");
-    assertThat(sent).singleElement().asString().doesNotContain("amount");
-    assertThat(run("order cancel 41 1 --restock --key k" + option).err()).isEmpty();
-  }
-
   @Test
-  @DisplayName("The list of tickets has their values, and a chosen amount gets no warning")
+  @DisplayName("The list of tickets has their values")
   void showsValues() throws IOException {
     assertThat(run("ticket list 41").out()).contains("VALUE").containsPattern("valid +40.00");
-    assertThat(run("order cancel 41 1 --restock --amount 60").err()).isEmpty();
   }
 
   @ParameterizedTest

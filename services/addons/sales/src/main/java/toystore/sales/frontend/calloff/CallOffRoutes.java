@@ -108,7 +108,7 @@ public record CallOffRoutes(
     }
     var message =
         new PayoutMessage(
-            IdempotencyKey.id(request, order + ApiPaths.PAYOUTS),
+            IdempotencyKey.requiredId(request, order + ApiPaths.PAYOUTS),
             order,
             paidBy,
             IdentifiedClient.currentName());

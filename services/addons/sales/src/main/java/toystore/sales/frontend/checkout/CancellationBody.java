@@ -15,6 +15,7 @@ import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Refund;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.RefundDetails;
+import toystore.protocol.message.FeatureLevel;
 
 /** Reads a request to cancel units of an order, or to give money back. */
 final class CancellationBody {
@@ -41,23 +42,27 @@ final class CancellationBody {
       throw ApiException.badRequest(
           "paid_by says that staff have given the money back, so pay_back cannot be true; leave one of them out");
     }
-    return new CheckoutRequest.Cancel(
-        IdempotencyKey.id(request, Long.toString(order)),
-        order,
-        quantity,
-        restock && quantity > 0,
-        body.optionalText("reason", InputLimits.MAX_REASON),
-        DETAILS.stream().anyMatch(body::has)
-            ? new RefundDetails(
-                body.has("units") ? units(body.object().path("units"), quantity) : null,
-                body.isSet("if_unused"),
-                cents,
-                payBack,
-                body.optionalText("once", Refund.MAX_ONCE),
-                body.paidBy(),
-                (body.has("pay_back") || body.has("paid_by")) ? null : true)
-            : null,
-        IdentifiedClient.currentName());
+    var cancel =
+        new CheckoutRequest.Cancel(
+            IdempotencyKey.requiredId(request, Long.toString(order)),
+            order,
+            quantity,
+            restock && quantity > 0,
+            body.optionalText("reason", InputLimits.MAX_REASON),
+            DETAILS.stream().anyMatch(body::has)
+                ? new RefundDetails(
+                    body.has("units") ? units(body.object().path("units"), quantity) : null,
+                    body.isSet("if_unused"),
+                    cents,
+                    payBack,
+                    body.optionalText("once", Refund.MAX_ONCE),
+                    body.paidBy(),
+                    (body.has("pay_back") || body.has("paid_by")) ? null : true)
+                : null,
+            IdentifiedClient.currentName());
+    return cancel.level() < FeatureLevel.SAFE_DEFAULTS
+        ? cancel
+        : cancel.takingUsed(body.has("if_unused") && !body.flag("if_unused"));
   }
 
   static List<Integer> units(JsonNode items, int quantity) {

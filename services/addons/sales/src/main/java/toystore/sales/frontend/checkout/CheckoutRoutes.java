@@ -11,6 +11,8 @@ import java.util.function.BooleanSupplier;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.http.ProofHeader;
+import toystore.node.failure.OverloadedException;
+import toystore.node.failure.UnknownOutcome;
 import toystore.node.http.ApiResponses;
 import toystore.node.overload.LongBodies;
 import toystore.protocol.api.ApiException;
@@ -160,7 +162,14 @@ public record CheckoutRoutes(
       ServerRequest request, ServerResponse response, CheckoutRequest sale, CheckoutAnswer answer)
       throws InterruptedException {
     switch (answer) {
-      case CheckoutAnswer.Done done -> send(request, response, done.view(), done.replayed());
+      case CheckoutAnswer.Done done -> {
+        try {
+          send(request, response, done.view(), done.replayed());
+        } catch (OverloadedException e) {
+          boolean needsKey = sale instanceof CheckoutRequest.Keyed && !IdempotencyKey.isIn(request);
+          throw needsKey ? UnknownOutcome.of(String.valueOf(e.getMessage())) : e;
+        }
+      }
       case CheckoutAnswer.Cancelled done ->
           send(request, response, done.cancellation(), done.replayed());
       case CheckoutAnswer.Refunded done -> send(request, response, done.view(), done.replayed());

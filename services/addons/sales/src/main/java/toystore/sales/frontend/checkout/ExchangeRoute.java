@@ -47,7 +47,7 @@ public record ExchangeRoute(CheckoutRoutes sales, RefundOptions options) impleme
     long order = RequestParameters.orderNumber(request);
     JsonNode units = body.list("units", Refund.MAX_UNITS);
     return new CheckoutRequest.Swap(
-        IdempotencyKey.id(request, order + ApiPaths.EXCHANGES),
+        IdempotencyKey.requiredId(request, order + ApiPaths.EXCHANGES),
         order,
         CancellationBody.units(units, units.size()),
         CheckoutRoutes.lines(body.list("lines", Basket.MAX_LINES)),

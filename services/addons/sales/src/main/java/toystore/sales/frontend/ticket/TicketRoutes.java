@@ -56,7 +56,7 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
       throw ApiException.notFound(
           "the tickets of an order are numbered from 1 to its quantity", Long.toString(unit), null);
     }
-    UUID keyId = IdempotencyKey.id(request, order + ApiPaths.TICKETS + "/" + unit);
+    UUID keyId = IdempotencyKey.requiredId(request, order + ApiPaths.TICKETS + "/" + unit);
     var replace =
         new TicketRequest.Replace(keyId, order, (int) unit, IdentifiedClient.currentName());
     var _ = answer(request, response, leader.decide(replace, ProofHeader.of(request)), null);

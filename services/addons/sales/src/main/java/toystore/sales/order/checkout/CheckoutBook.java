@@ -100,7 +100,7 @@ public interface CheckoutBook {
     if (first == null) {
       return null;
     }
-    if (!keyed.key().equals(first.entry().key())) {
+    if (!keyed.repeats(first.entry().key())) {
       return CheckoutRules.OTHER_BODY;
     }
     if (first.entry() instanceof OrderCancelled(_, var from, var made, var row)) {

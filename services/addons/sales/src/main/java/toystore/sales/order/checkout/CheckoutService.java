@@ -25,6 +25,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.PaidBy;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
 import toystore.sales.order.payment.Payments;
@@ -44,6 +45,12 @@ import toystore.sales.order.payment.Payments;
 public final class CheckoutService {
   private static final CheckoutAnswer NO_CHECKOUT =
       new CheckoutAnswer.Failed(new ApiProblem(404, "checkout not found"));
+
+  private static final CheckoutAnswer LABEL_IN_REFERENCE =
+      new CheckoutAnswer.Failed(
+          new ApiProblem(
+              400,
+              "this reference would book the sale as one of your staff; choose another reference, or say with paid_by how staff took the money"));
 
   private final OrderLog log;
   private final Journal.View journal;
@@ -142,6 +149,9 @@ public final class CheckoutService {
           when request instanceof CheckoutRequest.Keyed keyed
               && journal.byKey(keyed.keyId()) != null ->
           attempt.leaveToLog();
+      case CheckoutRequest.Create create
+          when create.paidBy() == null && PaidBy.inReference(create.reference()) != null ->
+          attempt.answer(LABEL_IN_REFERENCE);
       case CheckoutRequest.Create create ->
           want(
               attempt,

@@ -37,7 +37,6 @@ record LevelFilter(
     List<CheckoutRequest> known =
         requests.stream()
             .filter(request -> request.level() <= level)
-            .map(request -> level < FeatureLevel.TICKETS ? request.anonymous() : request)
             .map(CheckoutRequest::undivided)
             .toList();
     Iterator<CheckoutAnswer> ofKnown =
@@ -53,6 +52,8 @@ record LevelFilter(
 
   /** The level at which the log takes all of a request. */
   private static int wanted(CheckoutRequest request) {
-    return request instanceof CheckoutRequest.Cancel ? FeatureLevel.PAYMENTS : request.level();
+    return request instanceof CheckoutRequest.Cancel
+        ? Math.max(FeatureLevel.PAYMENTS, request.level())
+        : request.level();
   }
 }

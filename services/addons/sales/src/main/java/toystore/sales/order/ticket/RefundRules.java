@@ -2,6 +2,7 @@ package toystore.sales.order.ticket;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,13 +39,17 @@ public final class RefundRules {
             JournalWriter writer,
             CheckoutRequest.Cancel cancel,
             BoughtOrder bought) {
-          return RefundRules.decide(journal, writer, cancel, bought, null);
+          RefundDetails terms = termsOf(cancel);
+          if (hasSafeDefaults(journal) && cancel.quantity() > 0) {
+            terms = terms.ifUnused(!Boolean.TRUE.equals(cancel.takesUsed()));
+          }
+          return new RefundRules(journal, cancel, terms, bought).decide(writer, null);
         }
 
         @Override
         public CheckoutAnswer atValue(
             JournalBook journal, CheckoutRequest.Cancel cancel, BoughtOrder bought) {
-          return new RefundRules(journal, cancel, bought).atValue();
+          return new RefundRules(journal, cancel, termsOf(cancel), bought).atValue();
         }
       };
 
@@ -66,16 +71,25 @@ public final class RefundRules {
   private int unusedFrom;
   private int allFrom;
 
-  private RefundRules(JournalBook journal, CheckoutRequest.Cancel cancel, BoughtOrder bought) {
+  private RefundRules(
+      JournalBook journal, CheckoutRequest.Cancel cancel, RefundDetails terms, BoughtOrder bought) {
     this.journal = journal;
 
     this.cancel = cancel;
     this.bought = bought;
-    this.details = termsFor(bought, requireNonNullElse(cancel.terms(), RefundDetails.DEFAULT));
+    this.details = termsFor(bought, terms);
     this.tickets = new OrderTickets(journal, cancel.order(), bought.order().quantity());
     this.remainingCents = tickets.remainingCents(bought.order().unitPriceCents());
     this.unusedFrom = tickets.unusedFrom();
     this.allFrom = tickets.allFrom();
+  }
+
+  private static RefundDetails termsOf(CheckoutRequest.Cancel cancel) {
+    return requireNonNullElse(cancel.terms(), RefundDetails.DEFAULT);
+  }
+
+  private static boolean hasSafeDefaults(JournalBook journal) {
+    return journal.level() >= FeatureLevel.SAFE_DEFAULTS;
   }
 
   /**
@@ -98,21 +112,28 @@ public final class RefundRules {
   }
 
   /**
-   * Adds a cancellation with a new key to the journal, or refuses it.
+   * Adds a cancellation that the store itself has worked out. It may take used tickets.
    *
-   * @param parts who has taken the amount, if the caller has worked it out
+   * @param parts who has taken the amount
    */
   public static CheckoutAnswer decide(
       JournalBook journal,
       JournalWriter writer,
       CheckoutRequest.Cancel cancel,
       BoughtOrder bought,
-      @Nullable Paid parts) {
-    return new RefundRules(journal, cancel, bought).decide(writer, parts);
+      Paid parts) {
+    return new RefundRules(journal, cancel, termsOf(cancel), bought).decide(writer, parts);
   }
 
-  private long priceOf(int quantity) {
-    return bought.order().unitPriceCents() * quantity;
+  private long valueOfTaken() {
+    return taken.stream().mapToLong(new TicketValues(journal, bought.order())::of).sum();
+  }
+
+  /** The entries of earlier levels refund the price. */
+  private long defaultCents() {
+    return hasSafeDefaults(journal)
+        ? valueOfTaken()
+        : Math.min(bought.order().unitPriceCents() * cancel.quantity(), remainingCents);
   }
 
   private CheckoutAnswer atValue() {
@@ -123,11 +144,9 @@ public final class RefundRules {
     if (refused != null) {
       return refused;
     }
-    TicketValues values = new TicketValues(journal, bought.order());
-    long cents = units.stream().mapToLong(values::of).sum();
     Paid parts =
         bought.paid() == null ? null : ofTaken(Payments.left(bought, journal, Long.MAX_VALUE));
-    return new CheckoutAnswer.Refunded(made(), bought, row(cents, parts), 0, false);
+    return new CheckoutAnswer.Refunded(made(), bought, row(valueOfTaken(), parts), 0, false);
   }
 
   private CheckoutAnswer decide(JournalWriter writer, @Nullable Paid parts) {
@@ -147,8 +166,7 @@ public final class RefundRules {
     if (refused != null) {
       return refused;
     }
-    long cents =
-        requireNonNullElse(details.cents(), Math.min(priceOf(cancel.quantity()), remainingCents));
+    long cents = requireNonNullElseGet(details.cents(), this::defaultCents);
     if (cents > remainingCents) {
       return refusal(Refusal.Reason.TOO_MUCH, 0);
     }

@@ -31,6 +31,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.codec.Json;
@@ -39,6 +40,7 @@ import toystore.protocol.message.PurchaseRequest;
 /** The routes over a real connection, with a leader that refuses everything. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CheckoutRoutesTest {
+  private static final String[] KEY = {"Idempotency-Key", "k"};
   private static final String BASKET = "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}";
 
   private final List<CheckoutRequest> received = new CopyOnWriteArrayList<>();
@@ -102,18 +104,17 @@ class CheckoutRoutesTest {
   @Test
   @DisplayName("A key gives the same id only on the same path, and a request without one is new")
   void keyBelongsToOnePath() throws Exception {
-    String[] key = {"Idempotency-Key", "k"};
     String cancel = "{\"quantity\":1,\"restock\":true}";
-    UUID first = id("/checkouts", BASKET, key);
+    UUID first = id("/checkouts", BASKET, KEY);
 
-    assertThat(id("/checkouts", BASKET, key)).isEqualTo(first);
+    assertThat(id("/checkouts", BASKET, KEY)).isEqualTo(first);
     assertThat(
             List.of(
                 first,
                 id("/checkouts", BASKET),
                 id("/checkouts", BASKET),
-                id("/orders/1/cancellations", cancel, key),
-                id("/orders/2/cancellations", cancel, key)))
+                id("/orders/1/cancellations", cancel, KEY),
+                id("/orders/2/cancellations", cancel, KEY)))
         .doesNotHaveDuplicates();
   }
 
@@ -196,14 +197,15 @@ class CheckoutRoutesTest {
 
     assertThat(
             (CheckoutRequest.Cancel)
-                sent(path, "{\"quantity\":1,\"restock\":true,\"amount\":null}"))
+                sent(path, "{\"quantity\":1,\"restock\":true,\"amount\":null}", KEY))
         .returns(null, CheckoutRequest.Cancel::terms);
-    assertThat((CheckoutRequest.Cancel) sent(path, all))
+    assertThat((CheckoutRequest.Cancel) sent(path, all, KEY))
         .returns(
             new RefundDetails(List.of(1, 3), true, 150L, false, "x"),
             CheckoutRequest.Cancel::terms);
     assertThat(
-            (CheckoutRequest.Cancel) sent(path, "{\"quantity\":0,\"restock\":true,\"amount\":2}"))
+            (CheckoutRequest.Cancel)
+                sent(path, "{\"quantity\":0,\"restock\":true,\"amount\":2}", KEY))
         .returns(false, CheckoutRequest.Cancel::restock);
   }
 
@@ -224,7 +226,8 @@ class CheckoutRoutesTest {
       throws Exception {
     var cancel =
         (CheckoutRequest.Cancel)
-            sent("/orders/7/cancellations", "{\"quantity\":1,\"restock\":true," + fields + "}");
+            sent(
+                "/orders/7/cancellations", "{\"quantity\":1,\"restock\":true," + fields + "}", KEY);
 
     assertThat(cancel.terms())
         .returns(label, RefundDetails::paidBy)
@@ -256,7 +259,8 @@ class CheckoutRoutesTest {
   void wrongCancellation(String fields, String message) throws Exception {
     int before = received.size();
 
-    assertThat(server.post("/orders/7/cancellations", "{\"restock\":true," + fields + "}").body())
+    assertThat(
+            server.post("/orders/7/cancellations", "{\"restock\":true," + fields + "}", KEY).body())
         .contains("\"code\":400", message);
     assertThat(received).hasSize(before);
   }
@@ -266,7 +270,7 @@ class CheckoutRoutesTest {
   void tooMuchHasTheRest() throws Exception {
     answer = new CheckoutAnswer.NotRefunded(Refusal.Reason.TOO_MUCH, 0, 1_050);
 
-    assertThat(server.post("/orders/7/cancellations", "{\"quantity\":0,\"amount\":11}").body())
+    assertThat(server.post("/orders/7/cancellations", "{\"quantity\":0,\"amount\":11}", KEY).body())
         .contains("\"reason\":\"too_much\"", "\"remaining_amount\":10.50");
   }
 
@@ -284,7 +288,42 @@ class CheckoutRoutesTest {
   void wrongLabels(String path, String fields, String why) throws Exception {
     int before = received.size();
 
-    assertThat(server.post(path, "{" + fields + "}").body()).contains(why);
+    assertThat(server.post(path, "{" + fields + "}", KEY).body()).contains(why);
     assertThat(received).hasSize(before);
+  }
+
+  @Test
+  @DisplayName("A cancellation without a key gets status 400, and the leader hears nothing")
+  void cancellationNeedsAKey() throws Exception {
+    int before = received.size();
+
+    assertThat(server.post("/orders/7/cancellations", "{\"quantity\":1,\"restock\":true}").body())
+        .contains("\"code\":400", "needs the header Idempotency-Key");
+    assertThat(received).hasSize(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "quantity":1                              | false
+          "quantity":1,"amount":1                   | false
+          "quantity":1,"if_unused":true             | false
+          "quantity":1,"if_unused":false            | true
+          "quantity":1,"if_unused":true,"amount":1  |
+          "quantity":0,"if_unused":false,"amount":1 |
+          """)
+  @DisplayName("An older leader can read only a cancellation that needs no default")
+  void defaultsStayOutOfTheKey(String fields, @Nullable Boolean takesUsed) throws Exception {
+    var cancel =
+        (CheckoutRequest.Cancel)
+            sent("/orders/7/cancellations", "{\"restock\":false," + fields + "}", KEY);
+
+    var released =
+        new CheckoutRequest.Cancel(
+            cancel.keyId(), 7, cancel.quantity(), false, null, cancel.terms(), null);
+    assertThat(cancel.takesUsed()).isEqualTo(takesUsed);
+    assertThat(cancel.key().digest()).isEqualTo(CheckoutIds.digest(released.undivided()));
   }
 }

@@ -55,7 +55,8 @@ class WithoutAmountsTest {
               new NodeRoutes()
                   .post("/orders/{number}/exchanges", new ExchangeRoute(sales, options))
                   .post("/pools/{name}/call-off", callOffs::callOff))) {
-        assertThat(server.post(path, body).body()).contains("\"code\":400", answer);
+        assertThat(server.post(path, body, "Idempotency-Key", "k").body())
+            .contains("\"code\":400", answer);
       }
     }
   }

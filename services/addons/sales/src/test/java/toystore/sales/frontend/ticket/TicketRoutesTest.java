@@ -102,6 +102,8 @@ class TicketRoutesTest {
     assertThat(server.post("/orders/1/tickets/0/replace", "").statusCode()).isEqualTo(404);
     assertThat(server.post("/orders/1/tickets/4294967297/replace", "").statusCode()).isEqualTo(404);
 
+    assertThat(server.post("/orders/1/tickets/1/replace", "").body())
+        .contains("\"code\":400", "needs the header Idempotency-Key");
     assertThat(received).isEmpty();
     awaitScans("unknown", 1);
     awaitScans("bad_request", 2);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -18,11 +19,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.order.log.FullOrders;
 import toystore.protocol.api.CallOff;
 import toystore.protocol.api.Refund;
+import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.RefundDetails;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
+import toystore.sales.order.checkout.CheckoutRules;
 import toystore.sales.order.report.StoreTakings;
 import toystore.sales.order.ticket.TicketValues;
 import toystore.tests.support.random.Seeds;
@@ -235,5 +241,43 @@ class SameWayBackTest {
         .asString()
         .startsWith("tickets of Pass also get in at Fri; Sun,");
     assertThat(season.callOff("Sat Pass=2500 dry").warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 40.00 shop + 60.00 shop", "true, 40.00 shop + 40.00 shop"})
+  @DisplayName("A returned pass gets its value after a call-off, and its price in an older log")
+  void returnAfterCallOff(boolean upgraded, String expected) throws Exception {
+    if (upgraded) {
+      season.upgrade();
+    }
+    season.sell("Pass", 2, 6_000);
+    season.callOff("Sat fair");
+
+    season.cancel(0, 1, null);
+
+    assertThat(parts(0)).isEqualTo(expected);
+  }
+
+  @Test
+  @DisplayName("A refund of an older client keeps its outcome when today's client repeats it")
+  void storedRefundRepeats() throws Exception {
+    season.sell("Pass", 2, 6_000);
+    season.refund(0, 0, 4_000, null);
+    UUID key = Uuids.fresh();
+    var old = new CheckoutRequest.Cancel(key, 0, 1, true, null, RefundDetails.DEFAULT, null);
+    season.decide(new CheckoutStep(old, null, season.bought(0)));
+    season.upgrade();
+
+    RefundDetails terms =
+        RefundDetails.DEFAULT.ifUnused(RefundRequest.ofQuantity(1, true).ifUnused());
+    var again = new CheckoutRequest.Cancel(key, 0, 1, true, null, terms, null, false);
+    var other = new CheckoutRequest.Cancel(key, 0, 1, false, null, terms, null, false);
+
+    assertThat(terms.ifUnused()).isTrue();
+    assertThat((CheckoutAnswer.Refunded) season.decide(new CheckoutStep(again, null, null)))
+        .returns(true, CheckoutAnswer.Refunded::replayed)
+        .returns(6_000L, made -> made.row().cents());
+    assertThat(season.decide(new CheckoutStep(other, null, null)))
+        .isEqualTo(CheckoutRules.OTHER_BODY);
   }
 }

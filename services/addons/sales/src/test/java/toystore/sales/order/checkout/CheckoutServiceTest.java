@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -466,5 +467,39 @@ class CheckoutServiceTest {
   private static CheckoutStep.Held freshHold() {
     return new CheckoutStep.Held(
         Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Quote(100, 1, 0)));
+  }
+
+  @Test
+  @DisplayName("A reference that would book cash needs paid_by, unless its checkout is stored")
+  void referenceBooksNoCash() throws Exception {
+    CheckoutRequest stored = referring("counter:cash", null);
+    var held =
+        new CheckoutStep.Held(
+            Uuids.fresh(),
+            log.state().nowMs(),
+            Uuids.fresh(),
+            List.of(new BasketHold.Quote(1, 1, 0)));
+    var _ =
+        proposer.sell(
+            List.of(new CheckoutStep(stored, held, null)), List.of(), Duration.ofMinutes(1));
+
+    assertThat(decide(referring("counter:free:7", null), referring("exchange:1", null)))
+        .allMatch(
+            made -> made instanceof CheckoutAnswer.Failed(var problem) && problem.code() == 400);
+    assertThat(decide(stored, referring("counter:card", "card"), referring("counter:7", null)))
+        .hasOnlyElementsOfType(CheckoutAnswer.Done.class);
+  }
+
+  private static CheckoutRequest referring(String reference, @Nullable String paidBy) {
+    return new CheckoutRequest.Create(
+        Uuids.fresh(),
+        List.of(new Basket.Line("Tux", 1)),
+        null,
+        reference,
+        600,
+        null,
+        true,
+        null,
+        paidBy);
   }
 }

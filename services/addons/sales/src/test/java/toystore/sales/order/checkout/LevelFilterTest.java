@@ -27,6 +27,9 @@ class LevelFilterTest {
       new CheckoutAnswer.Failed(
           new ApiProblem(503, "this request needs all replicas upgraded: order-2 is starting"));
 
+  private static final RefundDetails AMOUNT =
+      new RefundDetails(null, true, 1L, true, null, null, true);
+
   private final List<CheckoutRequest> passed = new ArrayList<>();
 
   private List<CheckoutAnswer> decide(int level, CheckoutRequest... batch) throws Exception {
@@ -50,14 +53,14 @@ class LevelFilterTest {
             new CheckoutRequest.Swap(KEY, 0, List.of(1), LINES, null, null, true, null),
             new CheckoutRequest.Create(KEY, LINES, null, null, 60, null, false),
             new CheckoutRequest.Create(KEY, LINES, null, null, 60, null, true, null, "cash"),
-            new CheckoutRequest.Cancel(KEY, 1, 1, false, null, RefundDetails.DEFAULT, null),
+            new CheckoutRequest.Cancel(KEY, 1, 1, false, null, AMOUNT, null),
             new CheckoutRequest.Cancel(
                 KEY,
                 1,
                 1,
                 false,
                 null,
-                new RefundDetails(null, false, null, false, null, "cash", null),
+                new RefundDetails(null, true, 1L, false, null, "cash", null),
                 null));
 
     assertThat(answers)
@@ -68,26 +71,32 @@ class LevelFilterTest {
   @Test
   @DisplayName("Below the level of payments, a refund is not divided, and keeps its key")
   void dropsTheDivision() throws Exception {
-    var divided = new CheckoutRequest.Cancel(KEY, 1, 1, false, null, RefundDetails.DEFAULT, null);
+    var divided = new CheckoutRequest.Cancel(KEY, 1, 1, false, null, AMOUNT, null);
 
     decide(FeatureLevel.SEASONS, divided);
     decide(FeatureLevel.PAYMENTS, divided);
 
     var released =
         new CheckoutRequest.Cancel(
-            KEY, 1, 1, false, null, new RefundDetails(null, false, null, true, null), null);
+            KEY, 1, 1, false, null, new RefundDetails(null, true, 1L, true, null), null);
     assertThat(passed).containsExactly(released, divided);
     assertThat(divided.key()).isEqualTo(released.key());
   }
 
   @Test
-  @DisplayName("Below the level of tickets, a cancellation loses only the name of its client")
-  void dropsTheClient() throws Exception {
-    var named = new CheckoutRequest.Cancel(KEY, 1, 1, false, "rain", null, "office");
+  @DisplayName("A cancellation that depends on a default waits for the safe one")
+  void defaultsNeedTheirLevel() throws Exception {
+    CheckoutRequest[] batch = {
+      new CheckoutRequest.Cancel(KEY, 1, 1, false, null),
+      new CheckoutRequest.Cancel(KEY, 1, 1, false, null, AMOUNT.ifUnused(false), null),
+      new CheckoutRequest.Cancel(
+          KEY, 1, 1, false, null, RefundDetails.DEFAULT.ifUnused(true), null),
+      new CheckoutRequest.Cancel(KEY, 1, 0, false, null, AMOUNT.ifUnused(false), null),
+      new CheckoutRequest.Cancel(KEY, 1, 1, false, null, AMOUNT, null)
+    };
 
-    assertThat(decide(FeatureLevel.POOLS, named)).containsExactly(DECIDED);
-    assertThat(decide(FeatureLevel.TICKETS, named)).containsExactly(DECIDED);
-
-    assertThat(passed).containsExactly(new CheckoutRequest.Cancel(KEY, 1, 1, false, "rain"), named);
+    assertThat(decide(FeatureLevel.PAYMENTS, batch))
+        .containsExactly(REFUSED, REFUSED, REFUSED, DECIDED, DECIDED);
+    assertThat(decide(FeatureLevel.SAFE_DEFAULTS, batch)).containsOnly(DECIDED);
   }
 }

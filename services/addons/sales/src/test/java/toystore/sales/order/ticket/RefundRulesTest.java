@@ -42,6 +42,7 @@ class RefundRulesTest {
 
   private MemoryJournal journal = new MemoryJournal();
   private int quantity = 4;
+  private boolean takesUsed;
 
   private JournalWriter writer() {
     return new JournalWriter(journal, journal, new JournalRecord.Stamp(1, 1, 1));
@@ -53,9 +54,10 @@ class RefundRulesTest {
   }
 
   private CheckoutAnswer cancel(int units, @Nullable RefundDetails details) {
-    var cancel = new CheckoutRequest.Cancel(Uuids.fresh(), 0, units, false, null, details, "ann");
+    var cancel =
+        new CheckoutRequest.Cancel(Uuids.fresh(), 0, units, false, null, details, "ann", takesUsed);
     var order = new OrdersSince.Sale(0, Uuids.fresh(), "Pass", quantity, PRICE, 1);
-    return RefundRules.decide(journal, writer(), cancel, new BoughtOrder(order, null), null);
+    return RefundRules.REFUNDS.decide(journal, writer(), cancel, new BoughtOrder(order, null));
   }
 
   private TicketRules.Outcome scan(int unit, boolean undo) {
@@ -133,6 +135,36 @@ class RefundRulesTest {
 
     assertThat(Stream.of(1, 2, 3, 4).map(unit -> "" + values.of(unit)))
         .containsExactly(expected.split(" ", -1));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cancel:0:cents=400 cancel:1                    | 2: [4] 9.00
+          cancel:0:cents=402 cancel:2:units=1,3          | 2: [1, 3] 17.99
+          cancel:0:cents=400 cancel:1:cents=1000         | 2: [4] 10.00
+          cancel:1:cents=0 cancel:0:cents=300 cancel:3   | 3: [1, 2, 3] 27.00
+          admit:4 cancel:3                               | 1: [1, 2, 3] 30.00
+          admit:4 cancel:4                               | already_admitted 4
+          admit:1 cancel:1:units=1:cents=5               | already_admitted 1
+          admit:1 cancel:0:cents=5                       | 1: [] 0.05
+          """)
+  @DisplayName("By default, a cancellation refunds the value of its tickets, and takes no used one")
+  void safeDefaults(String steps, String expected) {
+    begin(FeatureLevel.SAFE_DEFAULTS);
+
+    assertThat(take(steps)).isEqualTo(expected);
+  }
+
+  @Test
+  @DisplayName("A cancellation takes a used ticket if its request says so")
+  void takesUsedOnRequest() {
+    begin(FeatureLevel.SAFE_DEFAULTS);
+    takesUsed = true;
+
+    assertThat(take("admit:4 cancel:4")).isEqualTo("1: [1, 2, 3, 4] 40.00");
   }
 
   /** Returns the answer to the last step. */

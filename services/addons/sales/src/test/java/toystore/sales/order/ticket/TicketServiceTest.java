@@ -414,7 +414,7 @@ class TicketServiceTest {
     var _ = cancel(plain);
     Refund first = ((CheckoutAnswer.Refunded) cancel(withSetup)).view();
 
-    assertThat(cancel(plain.anonymous()))
+    assertThat(cancel(new CheckoutRequest.Cancel(plain.keyId(), 0, 1, false, null)))
         .isEqualTo(new CheckoutAnswer.Cancelled(new Cancellation(0, 1, false, null, 0), true));
     assertThat((CheckoutAnswer.Refunded) cancel(withSetup))
         .returns(first, CheckoutAnswer.Refunded::view)
