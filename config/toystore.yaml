@@ -123,7 +123,10 @@ catalog:
   # and 8 on the host of the first listed catalog node. After the first start of a store, only
   # 'toyctl member' changes the catalog replicas.
   replicas: 1
-  # How often the catalog restocks the products that are out of stock.
+  # Whether a new store begins with the ten toys of config/catalog.csv, unless `up` names other
+  # products. 'toyctl config init' writes false.
+  toys: true
+  # How often the catalog restocks the sold-out products that have `restock: auto`.
   restock-interval: 10s
   # The number of units that a product has after a restock. The value 0 turns automatic restocking off.
   restock-to: 100

@@ -86,6 +86,9 @@ record CatalogLeader(
     if (file != null) {
       return ProductCsv.read(Path.of(file));
     }
+    if (!node.config().catalog().toys()) {
+      return List.of();
+    }
     try (InputStream in = CatalogLeader.class.getResourceAsStream("catalog.csv")) {
       if (in == null) {
         throw new IllegalStateException("catalog.csv is missing from the distribution");

@@ -115,6 +115,10 @@ final class CatalogMaintenance implements AutoCloseable {
                     && state.products().isDue(clock.nowMs() + REST.toMillis()));
     clockTimer.start();
     every(settings.restockInterval(), "restocking", this::restock);
+    // Without restocking, as in the store of a backup's check, the products stay as they are.
+    if (settings.restockTo() > 0) {
+      every(METRICS_INTERVAL, "ending default refills", service::endDefaultRefills);
+    }
     Duration tenth = Collections.max(List.of(SHORTEST_PERIOD, settings.doubtAfter().dividedBy(10)));
     this.resolveTimer =
         new RestingTimer(

@@ -15,6 +15,7 @@ import toystore.node.cache.CacheSessions;
 import toystore.node.cache.ChangePublisher;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.pool.SetupChange;
 import toystore.replica.LeadershipListener;
@@ -242,8 +243,12 @@ final class CatalogOpening implements LeadershipListener {
       throws Exception {
     int end = products.size();
     if (end == 0) {
-      var _ = proposer.apply(new CatalogCommand.Import(proposer.timeMs(), 0, 0, List.of()));
+      var _ = proposer.apply(new CatalogCommand.Import(proposer.timeMs(), 0, 0, List.of(), null));
     }
+    boolean choosesRefills =
+        products.stream()
+            .skip(DefaultRefills.toys(products.stream().map(ProductCsv.Item::name).toList()))
+            .anyMatch(item -> item.restock() == RestockPolicy.AUTO);
     while (end > 0 && isCurrent(leadership)) {
       int position = partBefore(products, end);
       long wallMs = System.currentTimeMillis();
@@ -253,7 +258,12 @@ final class CatalogOpening implements LeadershipListener {
               .toList();
       var _ =
           proposer.apply(
-              new CatalogCommand.Import(proposer.timeMs(), products.size(), position, lines));
+              new CatalogCommand.Import(
+                  proposer.timeMs(),
+                  products.size(),
+                  position,
+                  lines,
+                  choosesRefills && position == 0 ? true : null));
       end = position;
     }
     if (end == 0) {

@@ -16,9 +16,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.hold.BasketRules;
@@ -82,6 +85,12 @@ final class CatalogService {
    * the lock and has published knows that readers see all moves up to the cursor.
    */
   private final ReentrantLock following = new ReentrantLock();
+
+  /** Edits share this lock. None may come between a look at {@link DefaultRefills} and its use. */
+  private final ReadWriteLock editing = new ReentrantReadWriteLock();
+
+  /** The leadership in which no product can refill by default any more. */
+  private volatile @Nullable CompletableFuture<Void> defaultRefillsEnded;
 
   private final ConfirmedLeadership confirmed = new ConfirmedLeadership(Ticker.systemTicker());
   private final UpgradeGate gate = new UpgradeGate();
@@ -440,10 +449,58 @@ final class CatalogService {
     do {
       empty = state.products().outOfStock(false, MAX_RESTOCKED);
       if (!empty.isEmpty()) {
-        any |= restock(wanted, empty);
+        editing.writeLock().lockInterruptibly();
+        try {
+          // A restock cannot leave products out, so all wait until the upgrade is complete.
+          if (!endDefaultRefills() && !DefaultRefills.of(state).isEmpty()) {
+            return any;
+          }
+          any |= restock(wanted, empty);
+        } finally {
+          editing.writeLock().unlock();
+        }
       }
     } while (empty.size() == MAX_RESTOCKED);
     return any;
+  }
+
+  /**
+   * Turns off the {@link DefaultRefills}. Each leadership looks for them once, because a restore or
+   * a leader that did not know the level yet can have added some.
+   *
+   * @return false if the store lacks the level for this
+   */
+  boolean endDefaultRefills() throws Exception {
+    CompletableFuture<Void> ended = defaultRefillsEnded;
+    if (ended != null && opening.isCurrent(ended)) {
+      return true;
+    }
+    if (level() < FeatureLevel.SAFE_DEFAULTS) {
+      return false;
+    }
+    editing.writeLock().lockInterruptibly();
+    try {
+      CompletableFuture<Void> leadership = openLeadership();
+      List<ProductRow> rows = DefaultRefills.of(state);
+      if (!rows.isEmpty()) {
+        List<Integer> places = rows.stream().map(ProductRow::place).toList();
+        var _ = commit(new CatalogCommand.EndRefills(proposer.timeMs(), places), Set.of());
+        for (List<String> names :
+            rows.stream()
+                .map(ProductRow::name)
+                .gather(Gatherers.windowFixed(MAX_RESTOCKED))
+                .toList()) {
+          LOG.log(
+              Level.WARNING,
+              "these products no longer refill themselves; ''toyctl product set NAME --restock auto'' turns that on again: {0}",
+              String.join(", ", names));
+        }
+      }
+      defaultRefillsEnded = leadership;
+      return true;
+    } finally {
+      editing.writeLock().unlock();
+    }
   }
 
   private void awaitLastHolds(Deadline deadline) throws InterruptedException {
@@ -497,20 +554,31 @@ final class CatalogService {
         identified
             && KeyIds.isShared(request.id())
             && gate.opens(() -> level() >= FeatureLevel.CHECKOUTS);
+    if (request.changes().stream().anyMatch(change -> change.action().adds())) {
+      // A store that has just started gets its level in a moment.
+      var _ = gate.opens(() -> level() >= FeatureLevel.SAFE_DEFAULTS);
+    }
     publishMissed();
     Set<String> names =
         request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());
-    CatalogCommand.Edit edit =
-        new CatalogCommand.Edit(
-            proposer.timeMs(),
-            request.id(),
-            request.user(),
-            request.changes(),
-            ownKey ? true : null,
-            request.changes().stream().anyMatch(change -> change.terms() != null)
-                ? clock.nowMs()
-                : null);
-    CatalogCommand.Result result = additions.before(edit.changes(), () -> commit(edit, names));
+    CatalogCommand.Result result;
+    editing.readLock().lockInterruptibly();
+    try {
+      CatalogCommand.Edit edit =
+          new CatalogCommand.Edit(
+              proposer.timeMs(),
+              request.id(),
+              request.user(),
+              request.changes(),
+              ownKey ? true : null,
+              request.changes().stream().anyMatch(change -> change.terms() != null)
+                  ? clock.nowMs()
+                  : null,
+              level() >= FeatureLevel.SAFE_DEFAULTS ? true : null);
+      result = additions.before(edit.changes(), () -> commit(edit, names));
+    } finally {
+      editing.readLock().unlock();
+    }
     if (result.refusal() != null) {
       throw ApiException.refused(
           result.refusal(), result.reason() == null ? null : new Refusal(result.reason()));

@@ -54,6 +54,7 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.CheckoutAnswer;
@@ -154,11 +155,12 @@ class CatalogServiceTest {
 
   @BeforeEach
   void start() throws Exception {
-    start(
-        "first",
-        List.of(
-            new ProductCsv.Item("Tux", new Price(1599), 100),
-            new ProductCsv.Item("Fox", new Price(1299), 100)));
+    start("first", List.of(refilling("Tux", 1599, 100), refilling("Fox", 1299, 100)));
+  }
+
+  private static ProductCsv.Item refilling(String name, long cents, long quantity) {
+    return new ProductCsv.Item(
+        name, new Price(cents), quantity, RestockPolicy.AUTO, null, false, null);
   }
 
   private void restartWith(List<ProductCsv.Item> products) throws Exception {
@@ -166,8 +168,9 @@ class CatalogServiceTest {
     start("second", products);
   }
 
-  /** Opens a catalog that leads for the first time. */
-  private void start(String name, List<ProductCsv.Item> products) throws Exception {
+  /** Opens a catalog that leads for the first time, or whose log has these earlier entries. */
+  private void start(String name, List<ProductCsv.Item> products, CatalogCommand... earlier)
+      throws Exception {
     catalog =
         new CatalogFixture(
             directory.resolve(name + "-catalog"),
@@ -193,8 +196,14 @@ class CatalogServiceTest {
             accounted,
             new SaleClock(state.products(), proposer, wallMs::get),
             metrics);
-    // The catalog has no products, so it does not wait for leases.
+    for (CatalogCommand command : earlier) {
+      var _ = proposer.apply(command);
+    }
     opening.leadershipStarted(1);
+    // A catalog without products does not wait for leases.
+    if (earlier.length > 0) {
+      sessions.next().expireLeases();
+    }
     opening.awaitOpen(SOON);
   }
 
@@ -582,7 +591,7 @@ class CatalogServiceTest {
   void restockReachesAllProducts() throws Exception {
     List<ProductCsv.Item> items = new ArrayList<>();
     for (int i = 0; i < 2_500; i++) {
-      items.add(new ProductCsv.Item("Toy " + i, new Price(100), 0));
+      items.add(refilling("Toy " + i, 100, 0));
     }
     restartWith(items);
 
@@ -591,6 +600,100 @@ class CatalogServiceTest {
     assertThat(Objects.requireNonNull(publisher.product("Toy 2499")).product().quantity())
         .isEqualTo(7);
     assertThat(service.restock(7, Duration.ZERO)).isFalse();
+  }
+
+  private static final String TOYS =
+      "Tux Whale Fox Python Barbie Lego Monopoly Frisbee Marbles Giraffe";
+
+  /** Opens a catalog with the sold-out products of a first file that release 1.5.0 has read. */
+  private void restartWithOld(String names) throws Exception {
+    stop();
+    List<CatalogCommand.Line> lines =
+        Stream.of(names.split(" "))
+            .map(name -> new CatalogCommand.Line(name, 100, 0, null, null, null))
+            .toList();
+    start("old", List.of(), new CatalogCommand.Import(1, lines.size(), 0, lines, null));
+    reachLevel(FeatureLevel.PAYMENTS);
+  }
+
+  private ProductChanges request(String changes) throws Exception {
+    var request =
+        new ProductChanges(
+            Uuids.fresh(),
+            "ada",
+            Stream.of(changes.split(",")).map(CatalogFixture::change).toList());
+    var _ = service.edit(request, false);
+    return request;
+  }
+
+  /** Runs a restock, and returns the products that have got units so far. */
+  private String refilled() throws Exception {
+    var _ = service.restock(7, Duration.ZERO);
+    return String.join(
+        " ",
+        state.products().all().stream().filter(p -> p.onHand() > 0).map(p -> p.name()).toList());
+  }
+
+  @Test
+  @DisplayName("A product of the first file or of a request refills only if it says auto")
+  void newProductsRefillOnlyByChoice() throws Exception {
+    restartWith(List.of(new ProductCsv.Item("Tux", new Price(1), 0), refilling("Air", 1, 0)));
+    assertThat(refilled()).isEqualTo("Air");
+    reachLevel(FeatureLevel.SAFE_DEFAULTS);
+
+    request("add Owl 0, add Sand 0 restock=auto, add Mug 0 restock=auto, retire Mug, add Mug 0");
+
+    assertThat(state.products().all())
+        .filteredOn(p -> p.refills())
+        .map(p -> p.name())
+        .containsExactly("Air", "Sand");
+    assertThat(refilled()).isEqualTo("Air Sand");
+  }
+
+  @Test
+  @DisplayName(
+      "Of an old store, only the toys and the products that somebody chose go on refilling")
+  void oldProductsStopRefilling() throws Exception {
+    restartWithOld(TOYS + " Vase Sand Gone");
+    request("set Sand restock=auto, add Air 0 restock=auto, retire Gone, retire Giraffe");
+    ProductChanges keyed = request("add Owl 0, add Giraffe 0");
+    assertThat(refilled()).as("before the level").isEmpty();
+
+    reachLevel(FeatureLevel.SAFE_DEFAULTS);
+
+    assertThat(refilled()).isEqualTo(TOYS.replace("Giraffe", "Sand Air"));
+    assertThat(service.edit(keyed, false).products()).hasSize(2);
+    state.persist().join();
+    var ended =
+        state.file().history(-1, false, 99).stream()
+            .filter(row -> row.recorded().change().restock() == RestockPolicy.NEVER)
+            .toList();
+    assertThat(ended)
+        .map(row -> row.recorded().change().name())
+        .containsExactly("Giraffe", "Vase", "Gone", "Owl");
+    assertThat(ended).allMatch(row -> row.logIndex() == ended.getFirst().logIndex());
+
+    request("set Vase restock=auto");
+    opening.leadershipStarted(2);
+    sessions.next().expireLeases();
+    assertThat(refilled()).contains("Vase").doesNotContain("Owl");
+  }
+
+  @Test
+  @DisplayName("A seller's own Tux is no toy")
+  void ownTuxStopsRefilling() throws Exception {
+    restartWithOld("Tux Whale");
+    reachLevel(FeatureLevel.SAFE_DEFAULTS);
+
+    assertThat(refilled()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("The toys refill during an upgrade, if no other product would")
+  void toysRefillDuringUpgrade() throws Exception {
+    restartWithOld(TOYS);
+
+    assertThat(refilled()).isEqualTo(TOYS);
   }
 
   private void sellOut(String name) throws Exception {

@@ -2390,8 +2390,8 @@ components:
           maximum: 1000000000
         restock:
           description: |
-            Only for `add` and `set` of a product. A new product has `auto` unless this is given. One
-            that uses a pool has `never`.
+            Only for `add` and `set` of a product. Without it, `add` sets `never`. A product that
+            uses a pool cannot have `auto`.
           $ref: "#/components/schemas/Restock"
         limit:
           description: Only for `add`, `add-pool` and `set`.

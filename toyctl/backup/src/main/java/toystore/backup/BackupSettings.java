@@ -103,8 +103,7 @@ public final class BackupSettings {
     }
     if (saved == null && given == null) {
       warnings.accept(
-          "this backup has no settings, so the store gets the defaults, and refills sold-out"
-              + " products; if it had a settings file, start it with --config");
+          "this backup has no settings, so the store gets the defaults; if it had a settings file, start it with --config");
     }
     if (saved != null && given != null) {
       requireComplete(given, saved, warnings);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import toystore.db.storage.Database;
 import toystore.db.storage.Sql;
+import toystore.protocol.codec.Coded;
 import toystore.protocol.message.ProductChanges;
 import toystore.replica.RecordTable;
 
@@ -100,6 +101,19 @@ public final class ProductChangeTable {
             + " ORDER BY number LIMIT ?) ORDER BY number",
         after,
         limit);
+  }
+
+  /** The names in the requested changes that have this value in a column. */
+  public static List<String> names(Connection connection, String column, Coded value)
+      throws SQLException {
+    return Sql.list(
+        connection,
+        "SELECT DISTINCT name FROM requested_changes r"
+            + " LEFT JOIN product_changes c ON c.number = r.number WHERE "
+            + column
+            + " = ?",
+        row -> row.getString(1),
+        value.code());
   }
 
   /** Like {@link #requestedAfter}, without the changes of pools. */

@@ -67,7 +67,7 @@ public record ProductRow(
     terms = SaleSetup.NONE.equals(terms) ? null : terms;
   }
 
-  /** A new product that refills itself, and has no limit. */
+  /** A new product as old log entries mean it: it refills itself, and has no limit. */
   public static ProductRow added(String name, int position, long priceCents, long quantity) {
     return unknown(name, position, priceCents).restockTo(quantity);
   }

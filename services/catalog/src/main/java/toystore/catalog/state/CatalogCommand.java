@@ -24,6 +24,7 @@ import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
@@ -51,9 +52,17 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param total the number of products in all parts together
    * @param position the position of the first product of this part. The part with the last products
    *     is the first to be imported, and the part with position 0 completes the import
+   * @param recordsRefills true if the history shall show which products refill by the choice of the
+   *     file, otherwise null. Only the part that completes the import has it
    */
   @CborTag(9)
-  record Import(long timeMs, int total, int position, List<Line> lines) implements CatalogCommand {
+  record Import(
+      long timeMs,
+      int total,
+      int position,
+      List<Line> lines,
+      @Added @Nullable Boolean recordsRefills)
+      implements CatalogCommand {
     public Import {
       lines = List.copyOf(lines);
     }
@@ -65,11 +74,11 @@ public sealed interface CatalogCommand extends CborRecord {
 
     /** An import of all products with one command. */
     static Import whole(long timeMs, List<Line> lines) {
-      return new Import(timeMs, lines.size(), 0, lines);
+      return new Import(timeMs, lines.size(), 0, lines, null);
     }
   }
 
-  /** One product or pool of an import. */
+  /** One product or pool of an import. Without {@code restock} it refills, as old logs mean it. */
   record Line(
       String name,
       long priceCents,
@@ -93,7 +102,7 @@ public sealed interface CatalogCommand extends CborRecord {
           item.name(),
           item.price().cents(),
           item.quantity(),
-          item.restock(),
+          requireNonNullElse(item.restock(), RestockPolicy.NEVER),
           item.limit(),
           terms.equals(SaleSetup.NONE) ? null : terms);
     }
@@ -180,6 +189,8 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param id the id of the request; a repeated request has no further effect
    * @param ownKey true if the id comes from a key that belongs to the user, otherwise null
    * @param wallMs the time of the leader's wall clock if a change has a setup, otherwise null
+   * @param safeDefaults true if the store has {@link FeatureLevel#SAFE_DEFAULTS}, otherwise null.
+   *     The changes stay as they were sent, so that a repeated request equals the first one
    */
   @CborTag(13)
   record Edit(
@@ -188,7 +199,8 @@ public sealed interface CatalogCommand extends CborRecord {
       String user,
       List<ProductChanges.Change> changes,
       @Added @Nullable Boolean ownKey,
-      @Added @Nullable Long wallMs)
+      @Added @Nullable Long wallMs,
+      @Added @Nullable Boolean safeDefaults)
       implements CatalogCommand {
 
     public Edit {
@@ -217,6 +229,10 @@ public sealed interface CatalogCommand extends CborRecord {
       return in.array(2, i -> new Restock(i.number(), i.number(), Integer.MAX_VALUE));
     }
   }
+
+  /** Turns refills off for the products at these places of the listing. */
+  @CborTag(17)
+  record EndRefills(long timeMs, List<Integer> places) implements CatalogCommand {}
 
   /**
    * Moves the prune horizon: deletes the ended holds that were requested before a time. After this

@@ -1,15 +1,19 @@
 package toystore.catalog.state;
 
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 import toystore.catalog.hold.EndedHold;
 import toystore.catalog.hold.EndedHoldKey;
 import toystore.catalog.hold.EndedHoldTable;
 import toystore.catalog.product.ProductChangeRow;
 import toystore.catalog.product.ProductChangeTable;
 import toystore.db.log.LogPosition;
+import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.LogPositionTable;
+import toystore.protocol.codec.Coded;
 
 /**
  * The history that is too long for memory, and so is only in the H2 file: changes of products and
@@ -40,6 +44,11 @@ public final class CatalogFile {
             connection -> ProductChangeTable.ofProductsAfter(connection, number, limit));
   }
 
+  /** See {@link ProductChangeTable#names}. */
+  public Set<String> changedNames(String column, Coded value) {
+    return Set.copyOf(database.read(c -> ProductChangeTable.names(c, column, value)));
+  }
+
   /**
    * Returns the next page for another catalog, which already has the ended holds up to this key.
    */
@@ -50,15 +59,20 @@ public final class CatalogFile {
         connection -> {
           LogPosition position = LogPositionTable.readApplied(connection);
           List<EndedHold> ended = EndedHoldTable.after(connection, key, position.index(), limit);
-          return CatalogPage.at(
-              position,
-              CatalogTables.time(connection),
-              ended.size() < limit
-                  ? new CatalogRowChange.Replaced(
-                      CatalogTables.products(connection),
-                      List.copyOf(CatalogTables.openHolds(connection).values()))
-                  : null,
-              ended);
+          try {
+            return CatalogPage.at(
+                position,
+                CatalogTables.time(connection),
+                ended.size() < limit
+                    ? new CatalogRowChange.Replaced(
+                        CatalogTables.products(connection),
+                        List.copyOf(CatalogTables.openHolds(connection).values()))
+                    : null,
+                ended);
+          } catch (DamagedFileException e) {
+            // As with damage that H2 finds, the node halts.
+            throw new SQLException(e);
+          }
         });
   }
 

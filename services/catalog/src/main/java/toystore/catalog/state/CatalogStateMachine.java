@@ -26,6 +26,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.node.requestlog.RequestLog;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutAnswer;
@@ -69,15 +70,11 @@ public final class CatalogStateMachine {
   /**
    * Loads the state from a file that contains the changes of all entries up to the given position.
    *
-   * @throws DamagedFileException if the rows contradict each other
+   * @throws DamagedFileException if a row has changed, or the rows contradict each other
    */
   CatalogStateMachine(Database database, LogPosition applied) {
     this.applied = applied;
-    try {
-      database.readForLog(CatalogTables::products).forEach(products::put);
-    } catch (IllegalStateException e) {
-      throw new DamagedFileException(e.getMessage() + ": the file is damaged", e);
-    }
+    database.readForLog(CatalogTables::products).forEach(products::put);
     this.openHolds = database.readForLog(CatalogTables::openHolds);
     String mismatch = heldMismatch(products.all(), openHolds.values());
     if (mismatch != null) {
@@ -91,6 +88,7 @@ public final class CatalogStateMachine {
     leaseMs = time.leaseMs();
     this.endedHolds = new EndedHolds(database, applied);
     this.edits = new ProductEdits(database, applied);
+    var _ = database.write(CatalogTables::addChecksums).join();
   }
 
   /**
@@ -184,7 +182,7 @@ public final class CatalogStateMachine {
     logTimeMs = Math.max(logTimeMs, command.timeMs());
     CatalogCommand.Result result =
         switch (command) {
-          case CatalogCommand.Import part -> importPart(part, changes);
+          case CatalogCommand.Import part -> importPart(part, position, changes);
           case CatalogCommand.Rename rename -> rename(changes);
           case CatalogCommand.Change change -> change(change, position, changes);
           case CatalogCommand.Account account -> account(account, position, changes);
@@ -197,6 +195,7 @@ public final class CatalogStateMachine {
             yield CatalogCommand.Result.EMPTY;
           }
           case CatalogCommand.Restock restock -> restock(restock, position, changes);
+          case CatalogCommand.EndRefills end -> endRefills(end, position, changes);
           case CatalogCommand.Prune prune -> {
             prunedBeforeMs = Math.max(prunedBeforeMs, prune.beforeMs());
             yield CatalogCommand.Result.EMPTY;
@@ -271,7 +270,7 @@ public final class CatalogStateMachine {
    * later part is ignored unless it ends directly before the products that are already imported.
    */
   private CatalogCommand.Result importPart(
-      CatalogCommand.Import part, List<CatalogRowChange> changes) {
+      CatalogCommand.Import part, LogPosition entry, List<CatalogRowChange> changes) {
     int end = part.position() + part.lines().size();
     boolean begins = end == part.total();
     if (!isImported() && (begins || end == products.firstPosition())) {
@@ -287,6 +286,11 @@ public final class CatalogStateMachine {
         ProductRow product = line.firstRow(position++);
         products.put(product);
         changes.add(new CatalogRowChange.ProductChanged(product));
+      }
+      if (part.recordsRefills() != null) {
+        products.all().stream()
+            .filter(ProductRow::refills)
+            .forEach(row -> edits.addRule(row, "(first import)", part.timeMs(), entry, changes));
       }
     }
     return CatalogCommand.Result.EMPTY;
@@ -446,6 +450,24 @@ public final class CatalogStateMachine {
       if (followed > 0) {
         edits.addAutomatic(full, restock.timeMs(), position, changes);
       }
+    }
+    return new CatalogCommand.Result(List.of(), visible);
+  }
+
+  private CatalogCommand.Result endRefills(
+      CatalogCommand.EndRefills end, LogPosition position, List<CatalogRowChange> changes) {
+    Map<String, ProductRow> visible = new HashMap<>();
+    for (int place : end.places()) {
+      ProductRow row =
+          products
+              .after(place - 1, 1)
+              .getFirst()
+              .withRules(RestockPolicy.NEVER, null)
+              .nextVersion();
+      products.put(row);
+      visible.put(row.name(), row);
+      changes.add(new CatalogRowChange.ProductChanged(row));
+      edits.addRule(row, "(upgrade)", end.timeMs(), position, changes);
     }
     return new CatalogCommand.Result(List.of(), visible);
   }

@@ -1,13 +1,16 @@
 package toystore.catalog.state;
 
+import static toystore.catalog.state.CheckedRow.checksumOf;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import toystore.catalog.hold.EndedHold;
 import toystore.catalog.hold.EndedHoldTable;
 import toystore.catalog.hold.HoldRow;
@@ -36,12 +39,21 @@ public final class CatalogTables {
               "V9__seasons.sql",
               "V10__safe_defaults.sql"));
 
-  private static final RecordTable<ProductRow> PRODUCTS =
-      new RecordTable<>("products", ProductRow.class);
-  private static final RecordTable<HoldRow> OPEN_HOLDS =
-      new RecordTable<>("open_holds", HoldRow.class);
-  private static final RecordTable<CatalogRowChange.Time> TIME =
-      new RecordTable<>("log_time", CatalogRowChange.Time.class);
+  private record CheckedProduct(ProductRow row, @Nullable Integer checksum)
+      implements CheckedRow<ProductRow> {}
+
+  private record CheckedHold(HoldRow row, @Nullable Integer checksum)
+      implements CheckedRow<HoldRow> {}
+
+  private record CheckedTime(CatalogRowChange.Time row, @Nullable Integer checksum)
+      implements CheckedRow<CatalogRowChange.Time> {}
+
+  private static final RecordTable<CheckedProduct> PRODUCTS =
+      new RecordTable<>("products", CheckedProduct.class);
+  private static final RecordTable<CheckedHold> OPEN_HOLDS =
+      new RecordTable<>("open_holds", CheckedHold.class);
+  private static final RecordTable<CheckedTime> TIME =
+      new RecordTable<>("log_time", CheckedTime.class);
 
   private CatalogTables() {}
 
@@ -78,13 +90,26 @@ public final class CatalogTables {
         }
       }
     }
-    PRODUCTS.merge(transaction, products.values());
+    writeProducts(transaction, products.values());
     writeHolds(transaction, opened, endedEarlier);
     EndedHoldTable.write(transaction, ended);
     ProductChangeTable.write(transaction, recorded);
     if (time != null) {
       writeTime(transaction, time);
     }
+  }
+
+  private static void writeProducts(Connection transaction, Collection<ProductRow> rows)
+      throws SQLException {
+    PRODUCTS.merge(
+        transaction, rows.stream().map(row -> new CheckedProduct(row, checksumOf(row))).toList());
+  }
+
+  /** Gives checksums to the products that an older release wrote, and returns their number. */
+  static int addChecksums(Connection transaction) throws SQLException {
+    List<ProductRow> old = CheckedRow.select(PRODUCTS, transaction, "WHERE checksum IS NULL");
+    writeProducts(transaction, old);
+    return old.size();
   }
 
   private static void clear(Connection transaction) throws SQLException {
@@ -95,13 +120,15 @@ public final class CatalogTables {
   private static void writeHolds(
       Connection transaction, Map<UUID, HoldRow> opened, List<UUID> endedEarlier)
       throws SQLException {
-    OPEN_HOLDS.insert(transaction, List.copyOf(opened.values()));
+    OPEN_HOLDS.insert(
+        transaction,
+        opened.values().stream().map(row -> new CheckedHold(row, checksumOf(row))).toList());
     Sql.updateEach(transaction, "DELETE FROM open_holds WHERE hold_id = ?", endedEarlier);
   }
 
   private static void writeTime(Connection transaction, CatalogRowChange.Time time)
       throws SQLException {
-    String merge = "MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?, ?, ?)";
+    String merge = "MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?, ?, ?, ?)";
     Sql.update(
         transaction,
         merge,
@@ -109,26 +136,32 @@ public final class CatalogTables {
         time.prunedBeforeMs(),
         time.ordersBelow(),
         time.followed(),
-        time.leaseMs());
+        time.leaseMs(),
+        checksumOf(time));
     UUID oldest = Uuids.smallestAt(time.prunedBeforeMs());
     Sql.update(transaction, "DELETE FROM ended_holds WHERE hold_id < ?", oldest);
   }
 
   /** All products in listing order. */
   static List<ProductRow> products(Connection connection) throws SQLException {
-    return PRODUCTS.select(connection, "ORDER BY position");
+    List<ProductRow> rows = CheckedRow.select(PRODUCTS, connection, "ORDER BY position");
+    // With a damaged index of names, H2 adds a row instead of replacing it.
+    if (rows.stream().map(ProductRow::name).distinct().count() < rows.size()) {
+      throw CheckedRow.damage("a product has two rows");
+    }
+    return rows;
   }
 
   static Map<UUID, HoldRow> openHolds(Connection connection) throws SQLException {
     Map<UUID, HoldRow> holds = new LinkedHashMap<>();
-    OPEN_HOLDS
-        .select(connection, "ORDER BY held_at_ms, hold_id")
+    CheckedRow.select(OPEN_HOLDS, connection, "ORDER BY held_at_ms, hold_id")
         .forEach(hold -> holds.put(hold.holdId(), hold));
     return holds;
   }
 
   static CatalogRowChange.Time time(Connection connection) throws SQLException {
-    return Objects.requireNonNullElse(
-        TIME.find(connection, ""), new CatalogRowChange.Time(0, 0, 0, null, null));
+    return CheckedRow.select(TIME, connection, "").stream()
+        .findFirst()
+        .orElse(new CatalogRowChange.Time(0, 0, 0, null, null));
   }
 }

@@ -26,6 +26,7 @@ import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.ProductChanges;
@@ -137,6 +138,9 @@ final class ProductEdits {
           before == null
               ? first(change, pool, products.size() + added.size())
               : edited(before, change).withRules(change.restock(), change.limit());
+      if (edit.safeDefaults() != null && change.action().adds() && change.restock() == null) {
+        after = after.withRules(RestockPolicy.NEVER, null);
+      }
       SetupChange setup = change.terms();
       if (setup != null) {
         after = rules.apply(after, setup, requireNonNullElse(edit.wallMs(), edit.timeMs()));
@@ -239,6 +243,23 @@ final class ProductEdits {
     add(
         List.of(new ProductChangeRow(position.index(), ProductChanges.AUTOMATIC, recorded)),
         changes);
+  }
+
+  /** Records whether a product refills, if no request has set this. */
+  void addRule(
+      ProductRow row,
+      String user,
+      long timeMs,
+      LogPosition position,
+      List<CatalogRowChange> changes) {
+    RestockPolicy rule = requireNonNullElse(row.restock(), RestockPolicy.AUTO);
+    var change =
+        new ProductChanges.Change(
+            ProductChanges.Action.SET, row.name(), 0, 0, rule, null, null, null, null);
+    var recorded =
+        new ProductChanges.Recorded(nextNumber, timeMs, user, change, row.version(), null);
+    UUID id = new UUID(timeMs, position.index());
+    add(List.of(new ProductChangeRow(position.index(), id, recorded)), changes);
   }
 
   /** The refusal of a change that does not fit the present stock or its use, or null. */

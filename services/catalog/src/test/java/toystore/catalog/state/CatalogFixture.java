@@ -178,7 +178,7 @@ public class CatalogFixture implements AutoCloseable {
   }
 
   /** A change such as {@code add Adult 100 uses=Hall:1+Bar:2 opens=5000 closes=none}. */
-  static ProductChanges.Change change(String text) {
+  public static ProductChanges.Change change(String text) {
     List<String> words = List.of(text.strip().split(" +"));
     var action =
         ProductChanges.Action.valueOf(words.get(0).toUpperCase(Locale.ROOT).replace('-', '_'));
@@ -228,7 +228,8 @@ public class CatalogFixture implements AutoCloseable {
             "ada",
             Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
             null,
-            wallMs));
+            wallMs,
+            null));
   }
 
   public List<ProductChanges.State> edit(String changes) {

@@ -33,6 +33,7 @@ import toystore.catalog.recovery.CatalogBackup;
 import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Sql;
 import toystore.db.storage.WriteBehind;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.backup.BackupFiles;
@@ -192,7 +193,8 @@ class CatalogStateTest {
         position,
         Stream.of(names)
             .map(name -> new CatalogCommand.Line(name, 100, 5, null, null, null))
-            .toList());
+            .toList(),
+        null);
   }
 
   private List<String> listing() {
@@ -559,9 +561,21 @@ class CatalogStateTest {
   }
 
   @ParameterizedTest
-  @DisplayName("A file counts as damaged if its rows contradict each other")
+  @DisplayName("A file counts as damaged if a row has changed, or its rows contradict each other")
   @CsvSource({
-    "open_holds, quantity = 2, 'Tux has 3 units held, but its open holds add up to 2'",
+    "open_holds, 'quantity = 2, checksum = NULL', 'Tux has 3 units held, but its open holds add up to 2'",
+    "open_holds, unit_price_cents = 1, does not match its checksum",
+    "products, price_cents = price_cents + 1, does not match its checksum",
+    "products, name = name || 1, does not match its checksum",
+    "products, position = -1 - position, does not match its checksum",
+    "products, 'stocked = stocked + 1, on_hand = on_hand + 1', does not match its checksum",
+    "products, version = 1, does not match its checksum",
+    "products, shortfall = 1, does not match its checksum",
+    "products, restock = 1, does not match its checksum",
+    "products, restock = 3, the file is damaged",
+    "products, customer_limit = 1, does not match its checksum",
+    "products, terms = STRINGTOUTF8(name), the file is damaged",
+    "products, held = held; INSERT INTO products SELECT * FROM products, has two rows",
     "products, sold = 5, the stock of Tux would not add up"
   })
   void fileWithContradictionsIsDamaged(String table, String change, String message) {
@@ -586,6 +600,19 @@ class CatalogStateTest {
     assertThatThrownBy(this::reopen)
         .isInstanceOf(DamagedFileException.class)
         .hasMessageContaining(message.replace("Tux", "'Tux'"));
+  }
+
+  @Test
+  @DisplayName("The products of an older release get checksums when the file is opened")
+  void oldProductsGetChecksums() {
+    catalog.apply(products(10));
+    Stock.Report before = reopen().state.report();
+    catalog.database.write(c -> Sql.update(c, "UPDATE products SET checksum = NULL")).join();
+    assertThat(reopen().state.report()).isEqualTo(before);
+
+    catalog.database.write(c -> Sql.update(c, "UPDATE products SET price_cents = 1")).join();
+
+    assertThatThrownBy(this::reopen).isInstanceOf(DamagedFileException.class);
   }
 
   @Test
@@ -710,9 +737,9 @@ class CatalogStateTest {
         .write(
             connection -> {
               try (var statement = connection.createStatement()) {
-                statement.executeUpdate("ALTER TABLE open_holds DROP COLUMN order_id");
+                statement.executeUpdate("ALTER TABLE open_holds DROP COLUMN order_id, checksum");
                 statement.executeUpdate(
-                    "ALTER TABLE log_time DROP COLUMN orders_below, followed, lease_ms");
+                    "ALTER TABLE log_time DROP COLUMN orders_below, followed, lease_ms, checksum");
                 return statement.executeUpdate("DELETE FROM schema_version WHERE version >= 3");
               }
             })
@@ -943,7 +970,8 @@ class CatalogStateTest {
     for (int request = 0; request < 4; request++) {
       var all = new ProductChanges.Change(Action.ADJUST, "Tux", 0, -1);
       log.add(
-          new CatalogCommand.Edit(NOW, id(1_000_000 + request), "ada", List.of(all), null, null));
+          new CatalogCommand.Edit(
+              NOW, id(1_000_000 + request), "ada", List.of(all), null, null, null));
       log.add(new CatalogCommand.Restock(NOW, 1, 1));
     }
     return log;
@@ -1055,6 +1083,7 @@ class CatalogStateTest {
         id(1_000_000 + request),
         "ada",
         Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1799, 5)).toList(),
+        null,
         null,
         null);
   }

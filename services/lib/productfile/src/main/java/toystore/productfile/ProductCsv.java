@@ -83,10 +83,7 @@ public final class ProductCsv {
    * @param invented the columns whose values only stand for "without limit"
    */
   public record ShopRow(String plainName, String nameWithHandle, Set<String> invented) {
-    /**
-     * The stock of what a shop sells without limit. A refill alone would not do: it takes seconds,
-     * and a real store often has it turned off.
-     */
+    /** The stock of a product whose stock a shop does not track. */
     public static final long PLENTY = 1_000_000;
   }
 

@@ -22,8 +22,6 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
 
   private static final Pattern NO = Pattern.compile("(?i)0([.,]0+)?|false|no|deny");
 
-  private static final Pattern ZERO = Pattern.compile("0([.,]0+)?");
-
   private static final int KEPT_AT_EACH_END = 26;
 
   final CsvTable table;
@@ -181,22 +179,27 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     boolean hasOwnRule = isFromSeller("restock", cells, chosen);
     cells.computeIfPresent("restock", (_, cell) -> restock(hasOwnRule ? cell : backOrders(row)));
     boolean refills = "auto".equalsIgnoreCase(cells.get("restock"));
+    if (refills && !hasOwnRule) {
+      // Only the seller's own column makes a product refill.
+      cells.put("restock", "");
+    }
     String stock = cells.getOrDefault("quantity", "");
     boolean isNegative = NEGATIVE.matcher(stock).matches();
-    boolean isEmpty = isNegative || stock.isEmpty() || ZERO.matcher(stock).matches();
     boolean isUntracked = supply == Supply.UNTRACKED && (refills || !hasOwnRule);
     boolean takesBackOrders = supply == Supply.COUNTED && refills && !hasOwnRule;
-    boolean needsFigure = !isUntracked && !takesBackOrders && supply != Supply.SOLD_OUT;
+    boolean needsFigure = !isUntracked && supply != Supply.SOLD_OUT;
     String lack =
         lack(offer, supply, needsFigure && stock.isEmpty(), cells.getOrDefault("price", ""));
     if (lack != null) {
       warnings.add("left out, because they " + lack, offer.name());
       return false;
     }
-    if (isUntracked || (takesBackOrders && isEmpty && !hasOwnFigure)) {
-      String why =
-          isUntracked ? "does not track their stock" : "goes on selling them without stock";
-      sellWithoutLimit(offer, cells, why);
+    if (isUntracked) {
+      warnings.add(
+          "read with %s units if they are new, because %s does not track their stock"
+              .formatted(ShopRow.PLENTY, system()),
+          offer.name());
+      cells.put("quantity", Long.toString(ShopRow.PLENTY));
       invented.addAll(hasOwnRule ? Set.of("quantity") : Set.of("quantity", "restock"));
     } else if (supply == Supply.SOLD_OUT) {
       warnings.add("read as sold out, because they are marked so", offer.name());
@@ -204,10 +207,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     } else if (isNegative) {
       warnings.add("a stock below 0 is read as 0", offer.name(), "has " + stock.replace("'", ""));
       cells.put("quantity", "0");
-    } else if (takesBackOrders) {
+    }
+    if (takesBackOrders) {
       warnings.add(
-          system()
-              + " sells these beyond their stock, so they refill themselves unless catalog.restock-to is 0",
+          system() + " sells these beyond their stock, which the store does only with restock auto",
           offer.name());
     }
     return true;
@@ -219,18 +222,6 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     String usual = titles().getOrDefault(column, column);
     return !cells.getOrDefault(column, "").isEmpty()
         && (usual.equals(column) || !usual.equalsIgnoreCase(chosen.getOrDefault(column, usual)));
-  }
-
-  private void sellWithoutLimit(Offer offer, Map<String, String> cells, String why) {
-    warnings.add(
-        "read with %s units if they are new, because %s %s"
-            .formatted(ShopRow.PLENTY, system(), why),
-        offer.name());
-    cells.put("quantity", Long.toString(ShopRow.PLENTY));
-    // A product that uses a pool cannot refill itself.
-    if (cells.getOrDefault("uses", "").isEmpty()) {
-      cells.put("restock", "auto");
-    }
   }
 
   private static @Nullable String lack(

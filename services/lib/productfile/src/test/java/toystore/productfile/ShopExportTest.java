@@ -69,13 +69,14 @@ class ShopExportTest {
 
     assertThat(read(header + rows))
         .containsExactly(
-            "Wool sock - Large / Red: 1000000 at 6.50, auto",
+            "Wool sock - Large / Red: 0 at 6.50, null",
             "Wool cap: 4 at 12.00, never",
             "Wool sock - Small / Red: 3 at 6.00, never");
   }
 
   @ParameterizedTest
-  @DisplayName("What Shopify sells whatever its figure is on sale, and the warnings name it")
+  @DisplayName(
+      "Nothing refills because Shopify sells it whatever its figure, and the warnings name it")
   @ValueSource(
       strings = {
         "Handle,Title,Variant Inventory Tracker,Variant Inventory Qty,Variant Inventory Policy,Variant Price",
@@ -99,16 +100,16 @@ class ShopExportTest {
         .containsExactly(
             "Gone: 0 at 1.00, never",
             "Oversold: 0 at 1.00, never",
-            "Zero: 1000000 at 1.00, auto",
-            "Below: 1000000 at 1.00, auto",
-            "Stale: 1000000 at 1.00, auto",
-            "Blank: 1000000 at 1.00, auto",
-            "Ordered: 1000000 at 1.00, auto",
-            "Few: 3 at 1.00, auto");
+            "Zero: 1000000 at 1.00, never",
+            "Below: 1000000 at 1.00, never",
+            "Stale: 1000000 at 1.00, never",
+            "Blank: 1000000 at 1.00, null",
+            "Ordered: 0 at 1.00, null",
+            "Few: 3 at 1.00, null");
     assertThat(warnings(header + rows, Map.of()))
         .anyMatch(line -> line.endsWith("track their stock: 'Zero'; 'Below'; 'Stale'; 'Blank'"))
-        .anyMatch(line -> line.contains("1000000 units") && line.endsWith(": 'Ordered'"))
-        .anyMatch(line -> line.contains("catalog.restock-to") && line.endsWith(": 'Few'"));
+        .anyMatch(
+            line -> line.contains("beyond their stock") && line.endsWith(": 'Ordered'; 'Few'"));
     assertThat(read("Handle,Title,Variant Inventory Qty,Variant Price\na,No column,0,1"))
         .containsExactly("No column: 0 at 1.00, null");
   }
@@ -119,9 +120,9 @@ class ShopExportTest {
     String header = "Handle,Title,Variant Price,Variant Inventory Tracker,";
 
     assertThat(read(header + "Variant Inventory Policy,quantity\na,A,1,,deny,0\nb,B,1,,deny,"))
-        .containsExactly("A: 0 at 1.00, never", "B: 1000000 at 1.00, auto");
+        .containsExactly("A: 0 at 1.00, never", "B: 1000000 at 1.00, never");
     assertThat(read(header + "Variant Inventory Qty,restock\na,A,1,,4,never\nb,B,1,,4,"))
-        .containsExactly("A: 4 at 1.00, never", "B: 1000000 at 1.00, auto");
+        .containsExactly("A: 4 at 1.00, never", "B: 1000000 at 1.00, null");
   }
 
   @Test
@@ -146,11 +147,11 @@ class ShopExportTest {
 
     assertThat(read(text))
         .containsExactly(
-            "Song: 1000000 at 1.00, auto",
-            "Ordered: 1000000 at 1.00, auto",
+            "Song: 1000000 at 1.00, never",
+            "Ordered: 1000000 at 1.00, never",
             "Gone: 0 at 1.00, never",
-            "Shirt - S: 1000000 at 1.00, auto",
-            "Tea - Tin: 1000000 at 1.00, auto");
+            "Shirt - S: 1000000 at 1.00, never",
+            "Tea - Tin: 1000000 at 1.00, never");
   }
 
   @Test
@@ -177,7 +178,7 @@ class ShopExportTest {
         .containsExactly(
             "Salt & pepper: 5 at 8.00, never",
             "Apron - Red, S: 3 at 12.00, never",
-            "Apron - Blue, L, long: 1000000 at 15.00, auto");
+            "Apron - Blue, L, long: 0 at 15.00, null");
   }
 
   @Test
@@ -236,21 +237,23 @@ class ShopExportTest {
   }
 
   @ParameterizedTest
-  @DisplayName("Where an added column restock is empty, the shop's rule holds")
+  @DisplayName("Only auto in an added column restock makes a product refill")
   @ValueSource(
       strings = {
         "Handle,Title,Variant Price,Variant Inventory Qty,Variant Inventory Policy,restock",
         "Type,Name,Regular price,Stock,Backorders allowed?,restock"
       })
   void emptyOwnRule(String header) throws IOException {
-    String rows = "\na,Stops,1,2,no,\nb,Goes on,1,0,yes,\nc,Few,1,3,yes,\nd,Own,1,0,yes,never";
+    String rows =
+        "\na,Stops,1,2,no,\nb,Goes on,1,0,yes,\nc,Few,1,3,yes,\nd,Own,1,0,yes,never\ne,Chosen,1,0,no,auto";
 
     assertThat(read(header + rows))
         .containsExactly(
             "Stops: 2 at 1.00, never",
-            "Goes on: 1000000 at 1.00, auto",
-            "Few: 3 at 1.00, auto",
-            "Own: 0 at 1.00, never");
+            "Goes on: 0 at 1.00, null",
+            "Few: 3 at 1.00, null",
+            "Own: 0 at 1.00, never",
+            "Chosen: 0 at 1.00, auto");
   }
 
   @ParameterizedTest

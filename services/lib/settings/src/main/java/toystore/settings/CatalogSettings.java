@@ -10,6 +10,7 @@ import java.time.Duration;
  */
 public record CatalogSettings(
     int replicas,
+    boolean toys,
     Duration restockInterval,
     int restockTo,
     Duration doubtAfter,
@@ -40,6 +41,13 @@ public record CatalogSettings(
 
   CatalogSettings withReplicas(int count) {
     return new CatalogSettings(
-        count, restockInterval, restockTo, doubtAfter, retention, productMetrics, rehearseBefore);
+        count,
+        toys,
+        restockInterval,
+        restockTo,
+        doubtAfter,
+        retention,
+        productMetrics,
+        rehearseBefore);
   }
 }

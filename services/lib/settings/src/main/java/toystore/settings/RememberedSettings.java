@@ -25,9 +25,7 @@ public final class RememberedSettings {
     return data.resolve("settings-file");
   }
 
-  /**
-   * A second pointer. Without its settings, a store would refill the products that are sold out.
-   */
+  /** A second pointer. Without its settings, a store would start with the defaults. */
   public static Path sparePointer(Path data) {
     return data.resolve("settings-file.copy");
   }

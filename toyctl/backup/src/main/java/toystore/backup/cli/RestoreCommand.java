@@ -40,7 +40,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
     })
 public final class RestoreCommand extends ToyctlCommand {
   private static final String CHANGES_LOST =
-      "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never, and changes of pools and sale times";
+      "changes of products after the backup are lost; repeat them, above all prices and limits, and changes of pools and sale times";
 
   @Mixin private final MomentOption which = new MomentOption();
 

@@ -67,7 +67,7 @@ class HostCommandsTest {
   @DisplayName("config init --restock never turns restocking off, on one host and on several")
   @CsvSource({"--restock=never, 5, BUILTIN", "'--restock=never --hosts=a,b,c', 9, RATIS"})
   void restockingCanBeTurnedOff(String options, int nodes, Engine engine) {
-    assertThat(init(options.split(" ", -1)).succeeded().out()).doesNotContain("refill themselves");
+    var _ = init(options.split(" ", -1)).succeeded();
     assertThat(written().catalog().restockTo()).isZero();
     assertThat(written().nodes()).hasSize(nodes);
     assertThat(written().cache().size()).isEqualTo(10_000);
@@ -154,13 +154,14 @@ class HostCommandsTest {
   }
 
   @Test
-  @DisplayName("Without --restock never, config init says that products refill themselves")
-  void restockingIsMentioned() {
+  @DisplayName("A store of config init begins without the toys")
+  void storeBeginsEmpty() {
     assertThat(init("--restock", "sometimes").exitCode()).isEqualTo(2);
     assertThat(init("--hosts", ",").exitCode()).isEqualTo(2);
     assertThat(directory).isEmptyDirectory();
 
-    assertThat(init().out()).contains("refill themselves to 100", "--restock never");
+    var _ = init().succeeded();
+    assertThat(written().catalog().toys()).isFalse();
   }
 
   @Test

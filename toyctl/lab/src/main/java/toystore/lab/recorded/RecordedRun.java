@@ -63,7 +63,10 @@ public record RecordedRun(
     run.get("final_catalog")
         .properties()
         .forEach(product -> stock.put(product.getKey(), product.getValue().asLong()));
-    return new RecordedRun(run.get("start_catalog").asText(), steps, orders, stock);
+    // All products of the recorded system refilled themselves.
+    String catalog =
+        run.get("start_catalog").asText().replace("\n", ",auto\n").replaceFirst("auto", "restock");
+    return new RecordedRun(catalog, steps, orders, stock);
   }
 
   private static Step step(JsonNode step) {

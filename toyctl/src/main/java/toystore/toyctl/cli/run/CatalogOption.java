@@ -15,7 +15,8 @@ final class CatalogOption {
   @Option(
       names = "--catalog",
       paramLabel = "FILE",
-      description = "File with the products of a new store (default: config/catalog.csv).")
+      description =
+          "File with the products of a new store (default: config/catalog.csv, but none with the settings of config init).")
   private @Nullable Path file;
 
   @Option(names = "--empty", description = "Start a new store without any product.")

@@ -74,7 +74,7 @@ final class ProcessCommands {
     }
     Path products = catalog == null ? distribution.shippedCatalog() : catalog;
     if (nodes.stream().anyMatch(one -> one.role() == Role.CATALOG)
-        && (catalog != null || Files.isRegularFile(products))) {
+        && (catalog != null || (config.catalog().toys() && Files.isRegularFile(products)))) {
       command.addAll(List.of("--catalog", products.toAbsolutePath().toString()));
     }
     return command;

@@ -27,8 +27,8 @@ import toystore.toyctl.cluster.doctor.ProxyChecks;
 @Command(
     name = "init",
     description = {
-      "Writes the settings file of a new store.",
-      "With --one-server, the store has one node of each kind, and sells only what you stock.",
+      "Writes the settings file of a new store, which begins without products.",
+      "With --one-server, the store has one node of each kind.",
       "With --hosts, each host gets an order replica, a catalog replica and a front end, and all"
           + " hosts use the same file."
     })
@@ -88,8 +88,7 @@ public final class ConfigInitCommand extends ToyctlCommand {
       names = "--restock",
       paramLabel = "auto|never",
       description =
-          "Whether sold-out products refill themselves (default: auto, but never with"
-              + " --one-server). A real sale needs never.")
+          "With never, not even a product with --restock auto refills itself (default: auto, but never with --one-server).")
   private @Nullable Restock restock;
 
   /** The JSON output. */
@@ -136,14 +135,7 @@ public final class ConfigInitCommand extends ToyctlCommand {
     ProxyChecks.obstacles(config.security()).forEach(output::warn);
     NewSettings written =
         new NewSettings(path.toString(), config.nodes().stream().map(Node::name).toList());
-    String refills =
-        restock == Restock.NEVER
-            ? ""
-            : "\nsold-out products refill themselves to "
-                + config.catalog().restockTo()
-                + " units; --restock never, or catalog.restock-to: 0, turns this off";
-    output.outcome(
-        written, () -> "wrote " + file + " with " + written.nodes().size() + " nodes" + refills);
+    output.outcome(written, () -> "wrote " + file + " with " + written.nodes().size() + " nodes");
     String next = hosts == null ? " up" : " certs init";
     output.hint("toyctl --config " + ShellWord.quoted(file.toString()) + next);
     return ExitCode.OK;
@@ -179,7 +171,8 @@ public final class ConfigInitCommand extends ToyctlCommand {
 
     catalog:
       replicas: %d
-      # With the value 0, sold-out products do not refill themselves.
+      toys: false
+      # With the value 0, not even a product with `restock: auto` refills itself.
       %srestock-to: 0
 
     replication:

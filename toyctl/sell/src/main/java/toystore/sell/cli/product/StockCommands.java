@@ -31,7 +31,7 @@ public final class StockCommands {
         names = "--restock",
         paramLabel = "auto|never",
         description =
-            "Whether the product refills itself when it is sold out. A new product does, unless catalog.restock-to is 0.")
+            "Whether the product refills itself when it is sold out. A new product does not.")
     private @Nullable RestockPolicy restock;
 
     @Option(
@@ -77,7 +77,7 @@ public final class StockCommands {
               ? "It refills itself when it is sold out; --restock never ends that."
               : !SetupWords.uses(product).isEmpty()
                   ? "It uses a pool, so it never refills itself."
-                  : "It is never restocked automatically (by --restock never or catalog.restock-to: 0).")
+                  : "It is never restocked automatically.")
           + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".")
           + (product.state() == null || product.state() == SaleState.OPEN
               ? ""

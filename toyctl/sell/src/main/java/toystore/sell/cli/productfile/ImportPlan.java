@@ -316,10 +316,8 @@ final class ImportPlan {
   private void warnOfEmptyRules(Item item, Item now, Set<String> columns) {
     if (columns.contains("restock")
         && item.restock() == null
-        && now.restock() == RestockPolicy.NEVER
-        && ItemSetup.uses(ItemSetup.after(now, item)).isEmpty()
-        && mode.storeRefills()) {
-      warnings.add("an empty restock changes nothing, but auto would", item.name(), "keeps never");
+        && now.restock() == RestockPolicy.AUTO) {
+      warnings.add("an empty restock changes nothing, but never would", item.name(), "keeps auto");
     }
     if (columns.contains("limit")
         && item.limit() == null

@@ -166,17 +166,6 @@ final class ImportedQuantities {
           item.name(),
           "has " + reserved + " reserved, so " + wanted + " can be bought");
     }
-    RestockPolicy restock =
-        item.restock() == null && known != null ? known.product().restock() : item.restock();
-    boolean isPooled =
-        item.pool()
-            || !ItemSetup.uses(ItemSetup.after(known == null ? null : known.product(), item))
-                .isEmpty();
-    if (wanted == 0 && restock != RestockPolicy.NEVER && !isPooled && mode.storeRefills()) {
-      warnings.add(
-          "the store will refill these sold-out products within seconds, and sell units that you may not have; to prevent this, set their restock to never, or catalog.restock-to to 0",
-          item.name());
-    }
     return wanted;
   }
 

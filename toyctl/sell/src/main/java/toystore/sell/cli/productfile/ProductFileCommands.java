@@ -343,11 +343,8 @@ public final class ProductFileCommands {
     }
 
     private void export(List<Pool> pools, List<FullProduct> full) {
-      // A store that uses no rules, or no pools and times, gets no columns for them.
+      // A store that uses no pools and times gets no columns for them.
       boolean hasSetup = !pools.isEmpty() || full.stream().anyMatch(SetupWords::hasSetup);
-      boolean hasRules =
-          hasSetup
-              || full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0);
       List<Item> items = new ArrayList<>();
       Map<String, Long> reserved = new HashMap<>();
       for (Pool pool : pools) {
@@ -356,12 +353,7 @@ public final class ProductFileCommands {
       }
       for (FullProduct p : full) {
         Item item = StoredProduct.item(p);
-        items.add(
-            hasSetup
-                ? item
-                : hasRules
-                    ? item.withSetup(SetupChange.NONE)
-                    : new Item(item.name(), item.price(), item.quantity()));
+        items.add(hasSetup ? item : item.withSetup(SetupChange.NONE));
         reserved.put(p.name(), p.reserved());
       }
       List<Exported> data = new ArrayList<>();

@@ -99,7 +99,7 @@ record StoredProduct(
     return !storeRefills
         || product.pool()
         || !uses().isEmpty()
-        || product.restock() == RestockPolicy.NEVER;
+        || product.restock() != RestockPolicy.AUTO;
   }
 
   /** The same product on sale, with the rules of a row, this further setup, and this stock. */

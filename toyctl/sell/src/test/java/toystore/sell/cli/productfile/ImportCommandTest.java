@@ -188,11 +188,11 @@ class ImportCommandTest {
     restock = RestockPolicy.AUTO;
     limit = 0;
     CliHarness.Result plain = cli.run("product", "export");
-    assertThat(plain.out()).isEqualTo(HEADER + "Stalls,20.00,6\n");
+    assertThat(plain.out()).isEqualTo("name,price,quantity,restock,limit\nStalls,20.00,6,auto,0\n");
     assertThat(plain.err()).contains(SET, "'Stalls' has 4 reserved", "export --with-reserved");
     assertThat(cli.run("product", "export", "-o", "json").json().get(0).fieldNames())
         .toIterable()
-        .containsExactly("name", "price", "quantity");
+        .containsExactly("name", "price", "quantity", "restock", "limit");
 
     CliHarness.Result asked = cli.run("product", "export", "--with-reserved");
     assertThat(asked.out()).isEqualTo("name,price,quantity,plus_reserved\nStalls,20.00,6,4\n");
@@ -319,12 +319,20 @@ class ImportCommandTest {
     assertThat(sent).containsExactly("add New\u00a0name 0");
     assertThat(result.err().lines())
         .anyMatch(line -> line.matches(".*empty limit.*'A' keeps 4"))
-        .anyMatch(line -> line.matches(".*empty restock.*'B' keeps never"))
         .anyMatch(line -> line.matches(".*'A' has 5, not the file's 6.*'B' has 5.*"))
         .anyMatch(line -> line.matches(".*stay on sale.*'Old name'"))
-        .anyMatch(line -> line.matches(".*refill.*'New.name'"))
+        .noneMatch(line -> line.contains("refill"))
         .anyMatch(line -> line.contains("'New\\u00a0name'"))
         .anyMatch(line -> line.endsWith("not read: column 6"));
+  }
+
+  @Test
+  @DisplayName("An empty cell gets a warning if it leaves a product refilling")
+  void emptyRuleKeepsAuto() throws IOException {
+    restock = RestockPolicy.AUTO;
+    has("A", 5, 0, false);
+
+    assertThat(imports("name,price,quantity,restock\nA,20,5,").err()).contains("'A' keeps auto");
   }
 
   @Test

@@ -49,15 +49,14 @@ class RepeatedShopImportTest {
   }
 
   @ParameterizedTest
-  @DisplayName("Only a new product gets the stock and the rule that stand for no limit")
+  @DisplayName("Only a new product gets the stock that stands for no limit")
   @EnumSource(Quantities.class)
   void finiteGoodsStayFinite(Quantities quantities) throws IOException {
     has("name,price,quantity,restock\nMug,1,3,never\nPin,1,0,never\nOld,1,2,never");
     store.computeIfPresent("Mug", (_, p) -> new StoredProduct(p.product(), false, 1, 1, 4, 0));
     store.computeIfPresent("Old", (_, p) -> new StoredProduct(p.product(), true, 0, 0, 0, 0));
     has("name,price,quantity,is_pool,uses\nHall,,5,yes,\nSeat,1,5,,Hall");
-    String rows =
-        "s,Seat,1,,,\nm,Mug,2,,0,deny\np,Pin,1,shopify,0,continue\no,Old,1,,,\nn,New,1,,0,deny";
+    String rows = "s,Seat,1,,,\nm,Mug,2,,0,deny\np,Pin,1,,0,continue\no,Old,1,,,\nn,New,1,,0,deny";
 
     ImportPlan plan = plan(STOCK + rows, quantities);
 
@@ -65,7 +64,7 @@ class RepeatedShopImportTest {
         .containsExactly(
             "{action=price, name=Mug, price=2.00}",
             "{action=add, name=Old, price=1.00, quantity=0, restock=never}",
-            "{action=add, name=New, price=1.00, quantity=1000000, restock=auto}");
+            "{action=add, name=New, price=1.00, quantity=1000000, restock=never}");
     assertThat(plan.offered()).isEmpty();
     assertThat(String.join("\n", plan.warnings()))
         .contains("product restock", "'Mug' has 3; 'Pin' is sold out; 'Old' has 2");
@@ -92,9 +91,13 @@ class RepeatedShopImportTest {
         .containsExactly(
             "{action=set, name=Mug, restock=never}",
             "{action=adjust, name=Mug, quantity=-999988, reason=import}",
-            "{action=adjust, name=Pin, quantity=-1000000, reason=import}");
+            "{action=adjust, name=Pin, quantity=-1000000, reason=import}",
+            "{action=adjust, name=Cap, quantity=-999997, reason=import}");
     assertThat(plan.warnings())
-        .anyMatch(line -> line.contains("now limits") && line.endsWith(": 'Mug'; 'Pin'"));
+        .anyMatch(
+            line ->
+                line.contains("now limits")
+                    && line.endsWith(": 'Mug'; 'Pin'; 'Cap' still refills itself"));
     assertThat(sent(plan("name,price,quantity\nPin,1,3", Quantities.KEPT))).isEmpty();
   }
 
