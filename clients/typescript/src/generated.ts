@@ -954,8 +954,8 @@ export interface components {
              */
             quantity?: number;
             /**
-             * @description Only for `add` and `set` of a product. A new product has `auto` unless this is given. One
-             *     that uses a pool has `never`.
+             * @description Only for `add` and `set` of a product. Without it, `add` sets `never`. A product that
+             *     uses a pool cannot have `auto`.
              */
             restock?: components["schemas"]["Restock"];
             /** @description Only for `add`, `add-pool` and `set`. */

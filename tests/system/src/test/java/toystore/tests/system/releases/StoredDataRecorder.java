@@ -128,6 +128,7 @@ final class StoredDataRecorder {
         .succeeded();
     String text =
         Files.readString(file)
+            .replace("toys: false", "toys: true")
             .replace("engine: builtin", "engine: " + engine)
             .replaceFirst("certificates: '.*'", "certificates: '" + CERTIFICATES + "'");
     Files.writeString(file, text);

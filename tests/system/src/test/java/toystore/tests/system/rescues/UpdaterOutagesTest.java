@@ -70,6 +70,7 @@ class UpdaterOutagesTest {
       Process updater = null;
       try {
         run("up --skip-cache --config " + settings);
+        run("product add Tux --price=1 --quantity=100");
         updater = toyctl.start(log, "backup", "follow", "--dir=" + S3Server.BUCKET);
         sellAndAwaitTheCopy();
         assertThat(toyctl.run("status").out())

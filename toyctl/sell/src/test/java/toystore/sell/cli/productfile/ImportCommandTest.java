@@ -195,10 +195,11 @@ class ImportCommandTest {
         .containsExactly("name", "price", "quantity", "restock", "limit");
 
     CliHarness.Result asked = cli.run("product", "export", "--with-reserved");
-    assertThat(asked.out()).isEqualTo("name,price,quantity,plus_reserved\nStalls,20.00,6,4\n");
+    assertThat(asked.out())
+        .isEqualTo("name,price,quantity,restock,limit,plus_reserved\nStalls,20.00,6,auto,0,4\n");
     assertThat(asked.err()).isEmpty();
     assertThat(cli.run("product", "export", "--with-reserved", "-o", "json").out())
-        .contains("\"quantity\":6,\"plus_reserved\":4}");
+        .contains("\"quantity\":6,\"restock\":\"auto\",\"limit\":0,\"plus_reserved\":4}");
   }
 
   /** The stock of a product that had 50 units, of which 40 are on hand. */
