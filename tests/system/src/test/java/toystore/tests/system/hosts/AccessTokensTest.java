@@ -209,7 +209,11 @@ class AccessTokensTest {
         .allMatch(answer -> answer.contains("\"by\":\"" + winner + "\""))
         .filteredOn(answer -> answer.contains("already_admitted"))
         .hasSize(1);
-    post(seller, SECOND, order + "/cancellations", "{'quantity':1,'restock':false}");
+    post(
+        seller,
+        SECOND,
+        order + "/cancellations",
+        "{'quantity':1,'restock':false,'if_unused':false}");
     assertThat(data(get(seller, order + "/cancellations?view=all")).findValuesAsText("by"))
         .containsExactly("office");
     assertThat(post(seller, FIRST, "/pools/Hall/call-off", "{}")).contains("\"code\":403");

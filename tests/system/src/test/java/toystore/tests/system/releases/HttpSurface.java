@@ -105,7 +105,8 @@ final class HttpSurface {
       /tickets/CODE
       /orders/ORDER/cancellations {"quantity":0,"amount":1,"once":"rain"}
       /orders/ORDER/cancellations {"quantity":0,"amount":999}
-      /orders/ORDER/cancellations {"quantity":1,"restock":false,"units":[1],"pay_back":false}
+      /orders/ORDER/cancellations {"quantity":1,"restock":false,"units":[1],"pay_back":false,\
+      "if_unused":false}
       /orders/ORDER/cancellations?view=all
       /orders/ORDER/tickets
       /refund-options

@@ -104,7 +104,7 @@ class SaleOperationsTest {
       String lostReplacement = tickets.replace(1, 1, "after the backup").code();
       tickets.undo(lostReplacement, "Tux", "exit");
       List<Ticket> lostOrder = tickets.ofOrder(2);
-      run(store, "order cancel 1 1 --restock");
+      run(store, "order cancel 1 1 --restock --even-if-used");
       String lost = sales.endOfFeed();
       store.kill("order-1");
       DurableFiles.deleteTree(store.data().resolve("order-1"));

@@ -367,11 +367,12 @@ class TicketApiTest {
         "cash");
     assertReported(2, "75.01");
     sales.cancel(order, 1, false, null, "rest");
-    assertReported(3, "90.00");
+    assertReported(3, "88.34");
 
-    assertThat(tickets.refunds(order).getLast().amount()).isEqualByComparingTo("14.99");
+    assertThat(tickets.refunds(order).getLast().amount()).isEqualByComparingTo("13.33");
     expect(
-        "409 too_much", () -> tickets.refund(order, RefundRequest.ofAmount(BigDecimal.ONE), run));
+        "409 too_much",
+        () -> tickets.refund(order, RefundRequest.ofAmount(new BigDecimal("1.67")), run));
     FeedSums.assertReported(path -> store.get(store.frontEnd() + path));
     store.assertExact();
   }
