@@ -65,7 +65,7 @@ class FollowedStore(OneServerStore):
             end([process])
 
     def sell(self, rate: int, seconds: int) -> None:
-        self.toyctl("bench", "--running", "--clients", "16", "--rate", str(rate),
+        self.toyctl("bench", "--running", "--yes", "--clients", "16", "--rate", str(rate),
                     "--warm-up", "1s", "--duration", f"{seconds}s")
 
 

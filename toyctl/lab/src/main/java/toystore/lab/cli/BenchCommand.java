@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.lab.load.BenchReport;
 import toystore.lab.load.BenchRequest;
@@ -87,6 +88,8 @@ public final class BenchCommand extends ToyctlCommand {
       })
   private boolean running;
 
+  @Mixin private final PurchaseConsent consent = new PurchaseConsent();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     check();
@@ -118,6 +121,9 @@ public final class BenchCommand extends ToyctlCommand {
     if (names.isEmpty()) {
       throw new ToyctlException(
           ExitCode.FAILED, "bench", "the store has no products", "toyctl product list");
+    }
+    if (what != BenchRequest.READ) {
+      consent.require(context, config, names);
     }
     return measure(StoreClients.frontEndUrls(config), names);
   }

@@ -2,6 +2,7 @@ package toystore.lab.cli;
 
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,7 @@ import toystore.toyctl.cluster.ThrowingStoreClient;
     name = "check",
     description =
         "Runs clients against the running store and checks every promise of the store. You may"
-            + " stop or kill nodes during the check. The clients buy, so do not check a real sale.")
+            + " stop or kill nodes during the check.")
 public final class CheckCommand extends ToyctlCommand {
   private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(60);
 
@@ -47,6 +48,7 @@ public final class CheckCommand extends ToyctlCommand {
   private int clients = 8;
 
   @Mixin private final SeedOption seed = new SeedOption();
+  @Mixin private final PurchaseConsent consent = new PurchaseConsent();
 
   /** The JSON output. */
   record Checked(
@@ -77,14 +79,15 @@ public final class CheckCommand extends ToyctlCommand {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     requireRange("--clients", clients, 1, 1000);
     StoreConfig config = context.settings().load(OWN_PORTS);
     List<String> frontEnds = config.nodes(Role.FRONTEND).stream().map(config::url).toList();
-    long begun = System.nanoTime();
-    WorkloadMonitor monitor = new WorkloadMonitor();
     ThrowingStoreClient store = context.clients().store(config);
     List<String> products = store.products(context.timeout()).stream().map(Product::name).toList();
+    consent.require(context, config, products);
+    long begun = System.nanoTime();
+    WorkloadMonitor monitor = new WorkloadMonitor();
 
     List<FullProduct> full = store.sales("check", null, context.timeout(), Sales::products);
     List<String> withoutLimit =

@@ -2,6 +2,7 @@ package toystore.lab.cli;
 
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,15 +63,19 @@ public final class LoadCommand extends ToyctlCommand {
   private boolean trace;
 
   @Mixin private final SeedOption seed = new SeedOption();
+  @Mixin private final PurchaseConsent consent = new PurchaseConsent();
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     check();
     StoreConfig config = context.settings().load(OWN_PORTS);
     List<String> names = context.clients().productNames(config);
     if (names.isEmpty()) {
       throw new ToyctlException(
           ExitCode.FAILED, "load", "the store has no products", "toyctl product list");
+    }
+    if (buyProbability > 0) {
+      consent.require(context, config, names);
     }
     LoadStatistics statistics = new LoadStatistics();
     long begin = System.nanoTime();

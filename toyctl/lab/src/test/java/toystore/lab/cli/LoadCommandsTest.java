@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,33 @@ import toystore.toyctl.cluster.ExitCode;
 /** Tests {@code load} and {@code bench}. */
 @Tag("slow")
 class LoadCommandsTest extends FakeStoreFixture {
+  @BeforeEach
+  void sellOnlyToys() {
+    store.stock.remove("Käpt'n Blau/Bär");
+    store.stock.put("Fox", 5L);
+  }
+
+  @Test
+  @DisplayName("Test clients buy in a store with a seller's products only if they are asked to")
+  void realStoreNeedsConsent() {
+    store.stock.put("Poster", 300L);
+
+    for (String line :
+        List.of(
+            "load --requests=9",
+            "bench --running --warm-up=0s --duration=1s",
+            "check --duration=1s")) {
+      CliHarness.Result refused = cli.run(line.split(" ", -1));
+      assertThat(refused.exitCode()).as(line).isEqualTo(ExitCode.USAGE);
+      assertThat(refused.err()).contains("Poster", "--yes");
+    }
+    cli.succeeds("load", "--requests=9", "--buy-probability=0");
+    assertThat(store.purchaseRequests()).isZero();
+
+    cli.succeeds("load", "--requests=9", "--buy-probability=1", "--yes");
+    assertThat(store.purchaseRequests()).isPositive();
+  }
+
   @Test
   @DisplayName("If a front end is down, load uses the next one")
   void loadUsesTheNextFrontEnd() throws IOException {
@@ -60,7 +88,7 @@ class LoadCommandsTest extends FakeStoreFixture {
   @DisplayName("load counts the requests of its clients")
   void loadCountsRequests() {
     store.stock.put("Tux", 1_000_000L);
-    store.stock.remove("Käpt'n Blau/Bär");
+    store.stock.remove("Fox");
 
     CliHarness.Result load =
         cli.succeeds(
@@ -87,7 +115,7 @@ class LoadCommandsTest extends FakeStoreFixture {
     List<Order> first = List.copyOf(store.orders);
     store.orders.clear();
     store.stock.put("Tux", 100L);
-    store.stock.put("Käpt'n Blau/Bär", 5L);
+    store.stock.put("Fox", 5L);
     store.stock.put("Whale", 1_000L);
 
     cli.succeeds(line);

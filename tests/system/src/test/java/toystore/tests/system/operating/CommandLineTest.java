@@ -150,7 +150,7 @@ class CommandLineTest {
   @DisplayName("toyctl load reads every order back, and its report has all documented fields")
   void loadReportsDocumentedFieldsAndVerifies(TestStore store) {
     ToyctlProcess.Outcome outcome =
-        store.toyctl().succeeds("load", "--requests", "200", "--seed", "1", "-o", "json");
+        store.toyctl().succeeds("load", "--yes", "--requests", "200", "--seed", "1", "-o", "json");
 
     JsonNode report = outcome.json();
     assertThat(report.get("queries").asLong()).isEqualTo(200);
