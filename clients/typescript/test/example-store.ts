@@ -33,6 +33,7 @@ export class ExampleStore {
     STORE_URLS: this.addresses.join(),
     DEMO_STORE_URLS: this.addresses.join(),
     STORE_CA: join(this.directory, 'certificates', 'ca.pem'),
+    SHOP_PRETEND_PAYMENTS: 'yes',
     DEMO_OPENS_IN: '86400',
   };
 

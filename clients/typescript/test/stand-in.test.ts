@@ -1,11 +1,12 @@
 // The stand-in refuses what Stripe's documents forbid, so that the shop's tests mean something.
 
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { test, type TestContext } from 'node:test';
 import Stripe from 'stripe';
 import { ApiError } from '../example/stand-in-gate.js';
 import { StandIn } from '../example/stand-in.js';
-import { collect, frontEnd, ok } from './support.js';
+import { collect, frontEnd, ok, PACKAGE } from './support.js';
 
 /** A stand-in whose clock stands still, and the package without retries. */
 async function start(t: TestContext) {
@@ -78,4 +79,11 @@ test('refunds end at the payment, and their list has pages', async (t) => {
   assert.equal((await stripe.refunds.list({ payment_intent })).data.length, 10);
   const amounts = (await collect(stripe.refunds.list({ payment_intent }))).map((one) => one.amount);
   assert.deepEqual(amounts, [40, ...Array<number>(10).fill(1)]);
+});
+
+test('the shop does not pretend to take payments unless it is asked to', () => {
+  const program = `${PACKAGE}build/example/trial.js`;
+  const { status, stderr } = spawnSync(process.execPath, [program], { env: {}, encoding: 'utf8' });
+  assert.equal(status, 2);
+  assert.match(stderr, /SHOP_PRETEND_PAYMENTS=yes/);
 });
