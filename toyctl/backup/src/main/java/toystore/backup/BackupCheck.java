@@ -28,14 +28,16 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.Distribution;
 import toystore.toyctl.cluster.process.NodeLauncher;
+import toystore.toyctl.cluster.process.NodeOverrides;
 import toystore.toyctl.cluster.process.NodePorts;
+import toystore.toyctl.cluster.process.ThrowawayCertificates;
 import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 /**
  * Checks a backup: restores it to a temporary directory, starts one replica of each group on free
  * ports, verifies them like {@code toyctl verify}, and compares them with the backup. Then deletes
- * them.
+ * them. The replicas have real data, so they get certificates that only the check can read.
  */
 public final class BackupCheck {
   private static final Duration START_TIME = Duration.ofMinutes(2);
@@ -72,12 +74,15 @@ public final class BackupCheck {
 
   private VerifyReport restoreAndVerify(BackupFiles backup, StoreConfig config, Path directory)
       throws IOException, InterruptedException {
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      Path data = CheckDirectory.data(directory);
-      // A refilled product would differ from the backup.
-      Path file = Files.writeString(directory.resolve("check.yaml"), "catalog: {restock-to: 0}");
-      var _ = new BackupRestorer(config, file, distribution).restore(backup, data);
-      return verify(backup, config, data, new NodeClient(http, config));
+    Path data = CheckDirectory.data(directory);
+    // A refilled product would differ from the backup.
+    Path file = Files.writeString(directory.resolve("check.yaml"), "catalog: {restock-to: 0}");
+    var _ = new BackupRestorer(config, file, distribution).restore(backup, data);
+    StoreConfig closed =
+        config.withCertificates(directory.resolve("certificates").toAbsolutePath().toString());
+    try (ThrowawayCertificates _ = new ThrowawayCertificates(closed);
+        ApiHttpClient http = new ApiHttpClient()) {
+      return verify(backup, closed, data, new NodeClient(http, closed));
     }
   }
 
@@ -103,7 +108,17 @@ public final class BackupCheck {
 
   private VerifyReport verify(BackupFiles backup, StoreConfig config, Path data, NodeClient client)
       throws IOException, InterruptedException {
-    new Cluster(config, data, () -> new NodeLauncher(distribution, config, null, data), client)
+    // A variable takes precedence over all files, and replaces one of the user's.
+    Map<String, String> variables =
+        Map.of(
+            StoreConfig.ENVIRONMENT_PREFIX + "SECURITY_CERTIFICATES",
+            config.security().certificates());
+    NodeOverrides overrides = new NodeOverrides.SameForAll(null, true, variables);
+    new Cluster(
+            config,
+            data,
+            () -> new NodeLauncher(distribution, config, overrides, data, distribution.aotCaches()),
+            client)
         .startUntilReady(config.replicas(), null, Deadline.in(START_TIME));
     Verifier verifier = new Verifier(config, client, timeout);
     VerifyReport report = verifier.verify();

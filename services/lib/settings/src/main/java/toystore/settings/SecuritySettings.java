@@ -83,8 +83,9 @@ public record SecuritySettings(
     return new SocketDirectory(Path.of(proxySockets));
   }
 
-  SecuritySettings withoutCertificates() {
-    return new SecuritySettings("", anonymous, requestsPerClient, connectionsPerClient, "", "");
+  SecuritySettings withCertificates(String directory) {
+    return new SecuritySettings(
+        directory, anonymous, requestsPerClient, connectionsPerClient, "", "");
   }
 
   /** Whether all connections to and between nodes are encrypted. */

@@ -180,7 +180,12 @@ public record StoreConfig(
 
   /** Returns the same settings for a store that does not encrypt its connections. */
   public StoreConfig withoutCertificates() {
-    return with(topology, frontends, security.withoutCertificates(), catalog, replication);
+    return withCertificates("");
+  }
+
+  /** Returns the same settings with the certificates of this directory, and no proxy. */
+  public StoreConfig withCertificates(String directory) {
+    return with(topology, frontends, security.withCertificates(directory), catalog, replication);
   }
 
   /**

@@ -33,6 +33,7 @@ import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodeOverrides;
 import toystore.toyctl.cluster.process.NodePorts;
 import toystore.toyctl.cluster.process.NodeProcess;
+import toystore.toyctl.cluster.process.ThrowawayCertificates;
 
 /**
  * Creates the AOT caches (ahead-of-time caches of the JVM) of the distribution. This class runs a
@@ -189,8 +190,8 @@ public final class AotCacheTraining {
       names.add(AotCaches.TOYCTL);
     }
     caches.deleteWritten(names);
-    try (TrainingCertificates _ =
-        config.security().encrypted() ? new TrainingCertificates(config) : null) {
+    try (ThrowawayCertificates _ =
+        config.security().encrypted() ? new ThrowawayCertificates(config) : null) {
       runStore();
     } catch (IOException | InterruptedException | RuntimeException e) {
       // Half-written caches are large, and of no use.

@@ -5,17 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.codec.Json;
+import toystore.settings.RecordedSettings;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
+import toystore.tests.system.TlsProbe;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;
 
@@ -60,6 +67,32 @@ class BackupRoundTripTest {
                     .containsPattern(pattern));
   }
 
+  private static void assertCheckAnswersNoStranger(ToyctlInTest toyctl, Path temporary) {
+    var check =
+        CompletableFuture.supplyAsync(
+            () -> toyctl.run("backup", "check", "--temp-dir", temporary.toString()));
+    List<String> answers = new ArrayList<>();
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .until(
+            () -> {
+              try (var own = Files.newDirectoryStream(temporary, "toystore-backup-check-*")) {
+                for (Path directory : own) {
+                  RecordedSettings started = RecordedSettings.read(directory.resolve("data"));
+                  if (started != null) {
+                    answers.add(
+                        TlsProbe.plain(started.portBase() + 2, TlsProbe.request("GET", "/status")));
+                  }
+                }
+              } catch (IOException _) {
+                // The order replica of the check does not listen yet, or no longer.
+              }
+              return check.isDone();
+            });
+    check.join().succeeded();
+    assertThat(answers).isNotEmpty().noneMatch(answer -> answer.startsWith("HTTP/"));
+  }
+
   @Test
   @DisplayName("Text that imitates a backup's files is restored, and the nodes know of the backup")
   void restoresTextAndReportsAge() {
@@ -102,7 +135,7 @@ class BackupRoundTripTest {
       awaitObserved(store, "/metrics", "toystore_backup_age_seconds \\d");
       toyctl.run("backup", "check", "--temp-dir", store.directory().resolve("none").toString());
       awaitObserved(store, "/metrics", "toystore_backup_check_failed 1");
-      toyctl.run("backup", "check").succeeded();
+      assertCheckAnswersNoStranger(toyctl, store.directory());
       awaitObserved(store, "/metrics", "toystore_backup_check_failed 0");
       toyctl.run("down", "--wipe", "--yes").succeeded();
       toyctl.run("backup", "restore").succeeded();

@@ -1,4 +1,4 @@
-package toystore.toyctl.cli.training;
+package toystore.toyctl.cluster.process;
 
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
@@ -13,10 +13,10 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * The certificates of a store that runs only to create AOT caches. Until this object is closed, new
+ * The certificates of a store that runs only during one command. Until this object is closed, new
  * connections of this process use the certificate of that store's operator.
  */
-final class TrainingCertificates implements AutoCloseable {
+public final class ThrowawayCertificates implements AutoCloseable {
   /** Processes warn of a certificate that expires within a few weeks. */
   private static final Duration VALIDITY = Duration.ofDays(90);
 
@@ -25,7 +25,7 @@ final class TrainingCertificates implements AutoCloseable {
   /**
    * Creates a certificate authority and all certificates in the directory that the settings name.
    */
-  TrainingCertificates(StoreConfig config) throws IOException, InterruptedException {
+  public ThrowawayCertificates(StoreConfig config) throws IOException, InterruptedException {
     CertificateAuthority authority =
         new CertificateAuthority(
             new CertificateFiles(config.security().certificateDirectory()), config.cluster());
