@@ -1,6 +1,7 @@
 package toystore.order;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.token.EndedTokens;
 import toystore.replica.PeerReader;
 import toystore.replica.ReachabilityMonitor;
 import toystore.replica.Replica;
@@ -85,9 +87,10 @@ public record OrderLeader(
     return new PurchaseService(replica.state().lookup(), proposer, holds, baskets, metrics);
   }
 
-  TokenService tokens(Node node) {
+  TokenService tokens(Node node) throws IOException {
     return new TokenService(
         replica.state(),
+        EndedTokens.read(node.directory().resolveSibling(EndedTokens.FILE)),
         proposer::changeTokens,
         () -> node.config().nodes(Role.FRONTEND).stream().map(Topology.Node::name).toList(),
         () -> replica.log().status().term(),

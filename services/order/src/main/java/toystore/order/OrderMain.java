@@ -1,5 +1,6 @@
 package toystore.order;
 
+import java.io.IOException;
 import java.time.Duration;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.AddOns;
@@ -35,7 +36,7 @@ public final class OrderMain {
     NodeStart.run(args, Role.ORDER, OrderMain::assemble);
   }
 
-  private static void assemble(Node node) {
+  private static void assemble(Node node) throws IOException {
     node.limitHeap(HeapGrowthLimit::startForReplica);
     SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT));
     LogEngines engines = new LogEngines(new BuiltinLogEngine());

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalWriter;
@@ -23,21 +25,24 @@ public final class TokenFeature implements OrderFeature {
   private static final UUID CHANGES = CheckoutIds.of("tokens");
 
   private final JournalBook journal;
-  private volatile TokenTable table;
+  private final Set<String> names = ConcurrentHashMap.newKeySet();
+  private volatile TokenTable table = TokenTable.NONE;
 
   public TokenFeature(Journal journal) {
     this.journal = journal.forLog();
-    TokenTable stored = TokenTable.NONE;
     for (long number : this.journal.list(CHANGES, -1, Integer.MAX_VALUE)) {
-      stored = TokensChanged.after(stored, requireNonNull(this.journal.record(number)));
+      add(requireNonNull(this.journal.record(number)));
     }
-
-    this.table = stored;
   }
 
   /** The tokens after the newest record. */
   public TokenTable table() {
     return table;
+  }
+
+  /** Whether any token has had this name, whose idempotency keys the store remembers. */
+  boolean hasHad(String name) {
+    return names.contains(name);
   }
 
   @Override
@@ -68,6 +73,9 @@ public final class TokenFeature implements OrderFeature {
 
   @Override
   public void add(JournalRecord record) {
+    if (record.entry() instanceof TokensChanged(var change)) {
+      change.added().forEach(token -> names.add(token.name()));
+    }
     table = TokensChanged.after(table, record);
   }
 }

@@ -22,6 +22,7 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.token.EndedTokens;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
@@ -53,6 +54,7 @@ public final class TokenService {
 
   private final JournalBook journal;
   private final TokenFeature tokens;
+  private final EndedTokens ended;
   private final Proposer proposer;
   private final Supplier<List<String>> frontEnds;
   private final LongSupplier term;
@@ -69,12 +71,14 @@ public final class TokenService {
 
   public TokenService(
       OrderLog log,
+      EndedTokens ended,
       Proposer proposer,
       Supplier<List<String>> frontEnds,
       LongSupplier term,
       LongSupplier nanos) {
     this.journal = log.journal();
     this.tokens = log.feature(TokenFeature.class);
+    this.ended = ended;
     this.proposer = proposer;
     this.frontEnds = frontEnds;
     this.term = term;
@@ -115,12 +119,25 @@ public final class TokenService {
         proposeNoted(noted);
       }
     }
+    endAgain();
     TokenTable table = table();
     return new TokenMessages.Answer(
         true,
         table.tag(),
         table.tag().equals(poll.tag()) ? null : table.tokens(),
         FeatureLevel.asAdded(journal.level()));
+  }
+
+  /** Repeats the revocations and replacements that a restore has dropped. */
+  private void endAgain() throws Exception {
+    while (!ended.dueIn(table()).stream().allMatch(this::isLogged)) {
+      changing.lockInterruptibly();
+      try {
+        propose(ended.dueIn(table()));
+      } finally {
+        changing.unlock();
+      }
+    }
   }
 
   /**
@@ -149,7 +166,7 @@ public final class TokenService {
 
   private boolean takesUsedName(TokenChange change) {
     return change.ended() == null
-        && change.added().stream().anyMatch(token -> table().has(token.name()));
+        && change.added().stream().anyMatch(token -> tokens.hasHad(token.name()));
   }
 
   /** Why the log cannot take the tokens over now, or an empty text if it can. */
@@ -216,20 +233,23 @@ public final class TokenService {
   /**
    * Makes the change of an operator, after the takeover.
    *
-   * @throws ApiException with status 409 if the name to create exists, or the one to end does not
+   * @throws ApiException with status 409 if the name to create has ever existed, or the one to end
+   *     does not exist
    */
   public void change(TokenChange change) throws Exception {
     changing.lockInterruptibly();
     try {
-      String ended = change.ended();
-      boolean possible = ended == null ? !takesUsedName(change) : table().has(ended);
+      String name = change.ended();
+      boolean possible = name == null ? !takesUsedName(change) : table().has(name);
       // The log applies each id once, so a copy of a refused request cannot succeed later.
       propose(List.of(possible ? change : withoutEffect(change)));
       if (requireNonNull(journal.byKey(change.id())).entry() instanceof TokensChanged(var logged)
           && logged.equals(withoutEffect(change))) {
         throw new ApiException(
             409,
-            ended == null ? "a token has this name already" : "there is no token with this name");
+            name == null
+                ? "a token has this name already, or had it; a new client needs another name, or it would inherit the old one's keys"
+                : "there is no token with this name");
       }
     } finally {
       changing.unlock();

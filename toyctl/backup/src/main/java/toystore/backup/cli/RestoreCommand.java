@@ -18,6 +18,7 @@ import toystore.backup.DroppedSales;
 import toystore.backup.LeftBehind;
 import toystore.backup.Moment;
 import toystore.backup.MoneyRows;
+import toystore.backup.TokenHistory;
 import toystore.backup.cli.BackupCommand.Backup;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.journal.RestoreEffects;
@@ -92,13 +93,16 @@ public final class RestoreCommand extends ToyctlCommand {
       dropped = DroppedSales.byRestoring(files, place, ends);
       Path settings = BackupSettings.forRestore(files, context.configFile(), output::warn);
       StoreConfig config = context.settings().newStore(settings);
+      RestoreEffects effects = files.restoreEffects();
+      TokenHistory tokens = new TokenHistory(files, place);
       report =
           RestoreReport.of(
-              files.restoreEffects(),
+              effects.without(tokens.revoked()),
               files.manifest().orders().count(),
               config,
               "after the backup");
       replicas = new BackupRestorer(config, settings, context.distribution()).restore(files, data);
+      tokens.save(data);
       BackupCommand.notes(context).succeeded(place, files);
       Instant lastSale = BackupHistory.lastSale(files);
       output.warn(

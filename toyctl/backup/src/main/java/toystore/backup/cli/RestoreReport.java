@@ -64,11 +64,7 @@ public record RestoreReport(
               + " expired for good; the queues are empty, and customers must enter them again");
     }
     if (!tokens.isEmpty()) {
-      warnings.add(
-          "these access tokens are valid again, even if you revoked or replaced them "
-              + when
-              + ": "
-              + String.join(", ", tokens));
+      warnings.add("these access tokens are valid: " + String.join(", ", tokens));
     }
     return new RestoreReport(effects.closed(), waiting, tokens, warnings);
   }

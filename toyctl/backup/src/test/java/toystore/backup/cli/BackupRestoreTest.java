@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.backup.BackupDirectory;
+import toystore.backup.TokenHistory;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.protocol.api.Checkout;
@@ -35,6 +37,8 @@ import toystore.protocol.journal.TicketEntry;
 import toystore.protocol.journal.TicketSecret;
 import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.token.EndedTokens;
+import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.runtime.authority.TokenFile;
 import toystore.runtime.authority.TokenRole;
@@ -311,8 +315,48 @@ class BackupRestoreTest {
 
     CliHarness.Result result = cli.run("backup", "restore", "-o", "json");
 
-    assertThat(result.err()).contains("valid again", "after the backup: late, shop");
+    assertThat(result.err()).contains("tokens are valid: late, shop");
     assertThat(result.json().path("tokens")).map(JsonNode::asText).containsExactly("late", "shop");
+  }
+
+  private void changeToken(String name, boolean ends, String... hashes) {
+    List<StoredToken> added =
+        Stream.of(hashes)
+            .map(hash -> new StoredToken(name, "buy", "2026-12-01", hash, null))
+            .toList();
+    journal.add(
+        new TokensChanged(new TokenChange(UUID.randomUUID(), ends ? name : null, 60_000, added)));
+  }
+
+  @Test
+  @DisplayName("A restore learns from the backups of all histories which secrets have ended")
+  void keepsTokensEnded() throws Exception {
+    List.of("kept", "revoked", "replaced", "forked")
+        .forEach(name -> changeToken(name, false, name));
+    Path early = backup("early", 1, "");
+    int shared = journal.size();
+    changeToken("revoked", true);
+    changeToken("forked", true, "one");
+    backup("dropped", 2, "");
+    journal.subList(shared, journal.size()).clear();
+    changeToken("replaced", true, "new");
+    changeToken("forked", true, "other");
+    changeToken("stranger", false, "stranger");
+    backup("last", 3, "");
+    Files.createDirectories(cli.data);
+
+    TokenHistory history =
+        new TokenHistory(BackupFiles.open(early), new BackupDirectory(backups, _ -> {}));
+    history.save(cli.data);
+
+    assertThat(history.revoked()).containsExactly("revoked", "forked");
+    var ended = EndedTokens.read(cli.data.resolve(EndedTokens.FILE)).byHash();
+    assertThat(ended).containsOnlyKeys("revoked", "replaced", "forked");
+    assertThat(ended.values()).allMatch(change -> change.overlapMs() == 0);
+    assertThat(ended.values())
+        .flatMap(TokenChange::added)
+        .map(StoredToken::hash)
+        .containsExactly("new");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.message.RehearsalCue;
+import toystore.protocol.token.EndedTokens;
 import toystore.runtime.logs.RotatedLog;
 import toystore.runtime.notes.BackupState;
 import toystore.settings.EngineChange;
@@ -81,6 +82,7 @@ public final class DataWipe {
     deleteIfEmpty(logs);
     RestoreDirectory.deleteAbandoned(data);
     Files.deleteIfExists(EngineChange.file(data));
+    Files.deleteIfExists(data.resolve(EndedTokens.FILE));
     new RecoveryFiles(data).delete();
     Files.deleteIfExists(BackupState.createFile(data));
     Files.deleteIfExists(BackupState.checkFile(data));

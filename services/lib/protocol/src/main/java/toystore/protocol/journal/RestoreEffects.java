@@ -32,6 +32,13 @@ public record RestoreEffects(
   public record Reservation(
       UUID id, BigDecimal total, @Nullable String customer, @Nullable String reference) {}
 
+  /** The effects if the tokens with these names stay revoked. */
+  public RestoreEffects without(List<String> revoked) {
+    List<String> valid =
+        tokens == null ? null : tokens.stream().filter(name -> !revoked.contains(name)).toList();
+    return new RestoreEffects(closed, valid, tokenChanges, waiting, keepsCodes);
+  }
+
   /** Reads a journal from its beginning. The records of the restore may end it, or be missing. */
   public static final class Reader {
     private final Map<UUID, Reservation> open = new LinkedHashMap<>();

@@ -118,7 +118,7 @@ class AccessTokensTest {
     assertThat(toyctl.run("token", "create", "shop", "--role=buy").exitCode()).isEqualTo(2);
     assertThat(toyctl.run("token", "revoke", "nobody").exitCode()).isEqualTo(2);
 
-    String next = run("token replace shop");
+    String next = run("token replace shop --overlap=1h");
     awaitStatus(next, 200);
     assertThat(statuses(shop)).as("during the overlap").containsOnly(200);
 
@@ -126,7 +126,7 @@ class AccessTokensTest {
     run("token revoke old");
     assertThat(statuses("old secret")).as("as soon as the command ends").containsOnly(401);
     Files.writeString(file, released + "older buy 2026-01-01 " + AccessToken.hash("older") + "\n");
-    String last = run("token replace shop --overlap=0s");
+    String last = run("token replace shop");
     for (String secret : List.of(shop, next, "old secret", "older")) {
       assertThat(statuses(secret)).containsOnly(401);
     }
@@ -283,8 +283,13 @@ class AccessTokensTest {
     String shop = run("token create shop --role=buy");
     String stolen = run("token create stolen --role=buy");
     String backups = " --dir=" + temp.resolve("backups");
-    run("backup create" + backups);
+    String moment =
+        Json.mapper().readTree(run("backup create -o json" + backups)).get("name").asText();
     run("token revoke stolen");
+    String replaced = shop;
+    shop = run("token replace shop");
+    assertThat(toyctl.run("token", "create", "stolen", "--role=buy").exitCode()).isEqualTo(2);
+    run("backup create" + backups);
 
     run("stop order-2 order-3 --kill");
     awaitStatus(shop, 503);
@@ -304,11 +309,12 @@ class AccessTokensTest {
     run("verify");
 
     run("down --wipe --yes");
-    assertThat(toyctl.run(("backup restore" + backups).split(" ", -1)).succeeded().err())
-        .contains("valid again", "stolen");
+    assertThat(toyctl.run(("backup restore " + moment + backups).split(" ", -1)).succeeded().err())
+        .contains("tokens are valid: late, shop");
     run("up --wait-timeout=200");
     awaitStatus(shop, 200);
-    awaitStatus(stolen, 200);
+    assertThat(statuses(stolen)).containsOnly(401);
+    assertThat(statuses(replaced)).containsOnly(401);
     awaitStatus(late, 200);
     awaitStatus(early, 401);
   }

@@ -108,7 +108,9 @@ final class StoreTokens {
     if (started && !log.awaitsTakeover()) {
       context
           .output()
-          .warn(whyFiles() + "; the token will not work if the store has one with this name");
+          .warn(
+              whyFiles()
+                  + "; the token will not work if the store has ever had one with this name");
     }
     if (started && !otherHosts().isEmpty()) {
       context

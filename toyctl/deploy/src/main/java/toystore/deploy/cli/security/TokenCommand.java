@@ -47,7 +47,9 @@ public final class TokenCommand {
             + " user name, which can be anything, and for a password, which is the secret."
       })
   public static final class CreateCommand extends ToyctlCommand {
-    @Parameters(paramLabel = "NAME", description = "A name by which you can revoke the token.")
+    @Parameters(
+        paramLabel = "NAME",
+        description = "A name that no token of this store has had. You revoke the token by it.")
     private String name = "";
 
     @Option(
@@ -91,8 +93,9 @@ public final class TokenCommand {
         names = "--overlap",
         paramLabel = "DURATION",
         converter = DurationConverter.class,
-        description = "How long the old secret stays valid, for example 0s or 30m. Default: 1h.")
-    private Duration overlap = Duration.ofHours(1);
+        description =
+            "How long the old secret stays valid, for example 30m. By default it ends at once.")
+    private Duration overlap = Duration.ZERO;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -105,7 +108,7 @@ public final class TokenCommand {
           role -> output.data(new Created(name, role.word(), secret), () -> secret));
       if (overlap.isPositive() && !output.isQuiet()) {
         Instant until = Instant.now().plus(overlap).truncatedTo(ChronoUnit.SECONDS);
-        output.warn("earlier secrets can stay valid until " + until + "; see --overlap");
+        output.warn("earlier secrets can stay valid until " + until);
       }
       return ExitCode.OK;
     }

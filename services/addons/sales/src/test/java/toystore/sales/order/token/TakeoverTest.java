@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.token.EndedTokens;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
@@ -39,6 +42,7 @@ import toystore.protocol.token.TokenMessages;
 class TakeoverTest {
   private static final long NOW = 1_800_000_000_000L;
 
+  private final Map<String, TokenChange> ended = new HashMap<>();
   private final Path path;
   private final TokenService service;
   @AutoClose private OrderFile orders;
@@ -51,7 +55,12 @@ class TakeoverTest {
     orders = new OrderFile(path);
     service =
         new TokenService(
-            orders.log, this::commit, () -> List.of("one", "two"), () -> term, () -> nanos);
+            orders.log,
+            new EndedTokens(ended),
+            this::commit,
+            () -> List.of("one", "two"),
+            () -> term,
+            () -> nanos);
   }
 
   private List<?> commit(OrderLogCommand command) {
@@ -98,13 +107,14 @@ class TakeoverTest {
   @DisplayName("A token that a host has made without the log never shares the name of another one")
   void notedTokenTakesNoName() throws Exception {
     takeOver("a1");
-    List<TokenChange> noted = List.of(create("a2"), create("b1"), revoke("b"), create("b2"));
+    List<TokenChange> noted =
+        List.of(create("a2"), create("b1"), revoke("b"), create("b2"), create("c1"));
     poll("one", noted);
-    assertThat(valid()).containsExactly("a1", "b2");
+    assertThat(valid()).containsExactly("a1", "c1");
 
     service.change(revoke("a"));
     poll("one", noted);
-    assertThat(valid()).containsExactly("b2");
+    assertThat(valid()).containsExactly("c1");
   }
 
   @Test
@@ -149,6 +159,32 @@ class TakeoverTest {
       service.change(change);
       assertThat(valid()).isEmpty();
     }
+  }
+
+  @Test
+  @DisplayName("After a restore, no front end gets a secret that the backups know as ended")
+  void endedSecretsStayEnded() throws Exception {
+    ended.put("a1", revoke("a"));
+    ended.put("b1", new TokenChange(UUID.randomUUID(), "b", 0, List.of(token("b2"))));
+    ended.put("b2", new TokenChange(UUID.randomUUID(), "b", 0, List.of(token("b3"))));
+    ended.put("c0", revoke("c"));
+    ended.put("d1", revoke("d"));
+    takeOver("a1", "b1", "c1");
+
+    var answer = service.answer(new TokenMessages.Poll("one", "", null, List.of(create("d1"))));
+
+    assertThat(answer.tokens()).containsExactly(token("c1"), token("b3"));
+  }
+
+  @Test
+  @DisplayName("No new token gets the name of a revoked one, and with it the keys of its client")
+  void revokedNameStaysTaken() throws Exception {
+    takeOver("a1");
+    service.change(revoke("a"));
+
+    assertThatThrownBy(() -> service.change(create("a2"))).hasMessageContaining("another name");
+    poll("one", List.of(create("a3")));
+    assertThat(valid()).isEmpty();
   }
 
   @Test
