@@ -74,5 +74,6 @@ test('An amount above the value of its tickets is pointed out', () => {
 test('Where amounts are off, a refund has none', () => {
   const values = {units: '1', amount: '5', payment: 'cash', restock: 'no', used: 'on'};
   assert.deepEqual(sent(values, [], account(), false), {quantity: 1, restock: false, if_unused: false, once: 'office:0'});
+  assert.equal(wishIn(values, [], LOWERED, false).amount, 1334n);
   assert.deepEqual(sent(values, [], account({paid_by: 'card'}), false), {quantity: 1, restock: false, if_unused: false, once: 'office:0', pay_back: false, paid_by: 'cash'});
 });
