@@ -36,9 +36,10 @@ frontends: 1
 # files and toyctl always have bare numbers with two decimal places.
 currency: ''
 
-# The seller's time zone, by its IANA name, such as Europe/Berlin. GET /seller tells it to shops. The
-# API always has times in UTC.
-zone: ''
+# The store's time zone, by its IANA name, such as Europe/Berlin. It decides the days of reports, and
+# each time without an offset in commands, files and pages. GET /seller tells it to shops. Timestamps
+# of the API and of exports are always in UTC.
+zone: UTC
 
 office:
   # Whether the box office of a store that ran release 1.1.0 or an earlier one offers refunds of an

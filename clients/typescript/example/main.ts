@@ -11,7 +11,7 @@
 //   SHOP_PORT              the port on the loopback interface (3000)
 //   SHOP_URL               the address that buyers use, which can have a path (that port)
 //   SHOP_NAME              the seller's name on pages and in mails (Ticket shop)
-//   SHOP_ZONE              a time zone, such as Europe/Berlin (the store's, or else the computer's)
+//   SHOP_ZONE              a time zone, such as Europe/Berlin (the store's)
 //   SHOP_POOL              sell only the products that use this pool (all shows, and the pool Hall)
 //   SHOP_PROGRAMME         the path of a file for evenings that the store lacks; see programme.ts
 //   SHOP_SMTP_URL          such as smtps://user:password@mail.example (files in SHOP_DATA/mails)

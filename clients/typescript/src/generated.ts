@@ -4,7 +4,7 @@ import type { Money } from './money.js';
 
 export const moneyFields: ReadonlySet<string> = new Set(["amount","by_hand","difference","each","expected_difference","expected_total","free","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","shop_took","staff_took","total","unit_price","value"]);
 
-export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","counts_under","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","free","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","shop_took","since_ms","sold","staff_took","starts_at","starts_before","starts_from","state","status","still_owed","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
+export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","allow_oversell","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","counts_under","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","free","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","shop_took","since_ms","sold","staff_took","starts_at","starts_before","starts_from","state","status","still_owed","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
 
 export const eventNames: ReadonlySet<string> = new Set(["alive","changes","checkout.confirmed","checkout.expired","checkout.extended","checkout.released","checkout.reserved","checkout.waiting","cluster","end","history","order","order.cancelled","order.placed","order.refunded","orders","pool.drawn","products","restored","start","ticket.admitted","ticket.replaced","ticket.undone","verdict"]);
 
@@ -934,7 +934,7 @@ export interface components {
         Name: string;
         Price: Money;
         /**
-         * @description `add` adds a product, or sells a retired product again and adds to its old stock.
+         * @description `add` adds a product, or sells a retired product again with only the new `quantity` on hand.
          *     `restock` adds units to the stock.
          *     `retire` ends the sale of a product. `set` changes the settings that it has.
          *     `adjust` corrects the stock by a difference, and `count` sets it; neither takes reserved or
@@ -948,8 +948,8 @@ export interface components {
             /** @description The new price. Required for `add` and `price`, and not allowed otherwise. */
             price?: components["schemas"]["Price"];
             /**
-             * @description The additional units for `add`, `add-pool`, `restock` and `adjust`, or the own units on
-             *     hand after `count`. Required for these actions, and not allowed otherwise. Only
+             * @description The additional units for `restock` and `adjust`, or the own units on hand after `add`,
+             *     `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
              *     `adjust` takes a number below 0.
              */
             quantity?: number;
@@ -962,6 +962,11 @@ export interface components {
             limit?: components["schemas"]["Limit"];
             /** @description Only for `add` and `set` of a product. An empty list removes all pools. */
             uses?: components["schemas"]["Uses"];
+            /**
+             * @description Only for `add` and `set` of a product. With true, the product may leave a pool, take less
+             *     of one, or join one although it has sold or reserved units.
+             */
+            allow_oversell?: boolean;
             /** @description Only for `add`, `add-pool` and `set`. */
             opens_at?: components["schemas"]["NewSaleTime"];
             /** @description Only for `add`, `add-pool` and `set`. It must be after the opening. */
@@ -1184,7 +1189,7 @@ export interface components {
          * @enum {string}
          */
         Availability: "called_off" | "closed" | "upcoming" | "on_sale" | "all_reserved" | "sold_out";
-        /** @description A field is missing if its setting is empty. */
+        /** @description The currency is missing if its setting is empty. */
         Seller: {
             /** @description A code of ISO 4217. */
             currency?: string;
@@ -1744,9 +1749,10 @@ export interface components {
          *       finds that nothing is owed.
          *     - `wrong_order`: the order with this `Order-Proof` does not have this number. A restore may
          *       have lost it.
+         *     - `would_oversell`: the new `uses` could let a pool oversell, and need `allow_oversell`.
          * @enum {string}
          */
-        RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use" | "replaced" | "cancelled" | "wrong_place" | "already_admitted" | "not_admitted" | "too_much" | "already_refunded" | "wrong_order";
+        RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use" | "replaced" | "cancelled" | "wrong_place" | "already_admitted" | "not_admitted" | "too_much" | "already_refunded" | "wrong_order" | "would_oversell";
         /**
          * @description With the reason `expired`, why a late payment could not take the units again.
          * @enum {string}
@@ -2269,7 +2275,7 @@ export interface components {
         /** @description The last day. Without it, the report ends now. */
         LastDay: components["schemas"]["Day"];
         /**
-         * @description The name of the IANA time zone whose days count.
+         * @description The name of the IANA time zone whose days count. Without it, the store's zone.
          * @example Europe/Berlin
          */
         Zone: string;
@@ -3794,7 +3800,7 @@ export interface operations {
                 /** @description The last day. Without it, the report ends now. */
                 to?: components["parameters"]["LastDay"];
                 /**
-                 * @description The name of the IANA time zone whose days count.
+                 * @description The name of the IANA time zone whose days count. Without it, the store's zone.
                  * @example Europe/Berlin
                  */
                 zone?: components["parameters"]["Zone"];
@@ -3841,7 +3847,7 @@ export interface operations {
                 /** @description Without it, today. */
                 day?: components["schemas"]["Day"];
                 /**
-                 * @description The name of the IANA time zone whose days count.
+                 * @description The name of the IANA time zone whose days count. Without it, the store's zone.
                  * @example Europe/Berlin
                  */
                 zone?: components["parameters"]["Zone"];
@@ -3879,7 +3885,7 @@ export interface operations {
                 /** @description The last day. Without it, the report ends now. */
                 to?: components["parameters"]["LastDay"];
                 /**
-                 * @description The name of the IANA time zone whose days count.
+                 * @description The name of the IANA time zone whose days count. Without it, the store's zone.
                  * @example Europe/Berlin
                  */
                 zone?: components["parameters"]["Zone"];

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {load, pool, product} from './page.js';
 
-const {addition, differences} = await load('office/changes');
+const {addition, differences, overselling} = await load('office/changes');
 const {settingsOf, valuesOf} = await load('office/settings');
 
 /** Opens the form of an item, types, and saves when the store has `present`. */
@@ -37,7 +37,7 @@ test('A skipped time is refused, and a repeated one needs a choice', () => {
 
 test('A change of one pool keeps what a colleague has done to the others, and says so', () => {
   const {changes, notes} = save(product({Fri: 1, Sat: 1, Sun: 1, Mon: 1}), {'takes-0': '2', 'pool-1': ''}, product({Fri: 1, Sat: 1, Sun: 3, Tue: 1}));
-  assert.deepEqual(changes, [{action: 'set', name: 'Ticket', uses: product({Fri: 2, Sun: 3, Tue: 1}).uses}]);
+  assert.deepEqual(changes, [{action: 'set', name: 'Ticket', uses: product({Fri: 2, Sun: 3, Tue: 1}).uses, allow_oversell: true}]);
   assert.match(notes.join(), /1 of “Tue”\. You now change that to 2 of “Fri”, 3 of “Sun” and 1 of “Tue”/);
 });
 
@@ -61,10 +61,16 @@ test('Nothing that was typed or ticked is dropped without a word', () => {
   }
 });
 
+test('A change of pools that could oversell is sent only with a question', () => {
+  const [hall, bar] = [{name: 'Hall', quantity: 2}, {name: 'Bar', quantity: 1}];
+  assert.deepEqual(overselling(product({Hall: 2}), [hall, bar]), []);
+  assert.match(overselling(product({Hall: 2}), [bar]).join(), /“Hall” can oversell.* 0 of its places in place of 2/);
+  assert.match(overselling(product({Hall: 2}, {reserved: 1}), [hall, bar]).join(), /“Bar” can oversell.*earlier sales/);
+});
+
 test('A retired name gets every setting and the stock of the form', () => {
-  const none = {name: 'Club', quantity: 0, limit: 0, opens_at: 'none', closes_at: 'none', title: '', group: ''};
-  const count = {action: 'count', name: 'Club', quantity: 50};
-  assert.deepEqual(add('pool', {}, true).changes, [{action: 'add-pool', ...none, queue: false, pace: 0, starts_at: 'none', door: true}, count]);
-  assert.deepEqual(add('product', {price: '5'}, true).changes, [{action: 'add', ...none, price: 5, restock: 'never', uses: []}, count]);
+  const none = {name: 'Club', quantity: 50, limit: 0, opens_at: 'none', closes_at: 'none', title: '', group: ''};
+  assert.deepEqual(add('pool', {}, true).changes, [{action: 'add-pool', ...none, queue: false, pace: 0, starts_at: 'none', door: true}]);
+  assert.deepEqual(add('product', {price: '5'}, true).changes, [{action: 'add', ...none, price: 5, restock: 'never', uses: [], allow_oversell: true}]);
   assert.match(add('pool', {}, true).notes.join(), /earlier sales come on top/);
 });

@@ -1,8 +1,9 @@
-// Loads the modules of the pages as a browser in Berlin would, and makes what the store would answer.
+// Loads the modules of the pages as a browser in Tokyo would for a store in Berlin, and makes what the store would answer.
 
 import process from 'node:process';
 
-process.env.TZ = 'Europe/Berlin';
+process.env.TZ = 'Asia/Tokyo';
+globalThis.document = {querySelector: (meta) => (meta.includes('zone') ? {getAttribute: () => 'Europe/Berlin'} : null)};
 
 export const load = (name) => import(`../../main/resources/toystore/page/${name}.js`);
 

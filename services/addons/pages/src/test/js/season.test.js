@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {byName, load, pool, product} from './page.js';
 
-// The browser is in Berlin.
 globalThis.document = {querySelector: (meta) => (meta.includes('zone') ? {getAttribute: () => 'America/New_York'} : null)};
 const {eveningsOf, labelOf, periodOf, ticketWords} = await load('common/season');
 

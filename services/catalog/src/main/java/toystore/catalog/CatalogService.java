@@ -545,7 +545,10 @@ final class CatalogService {
    * @throws ApiException if one of the changes is impossible; then nothing has changed
    */
   ProductChanges.Changed edit(ProductChanges request, boolean identified) throws Exception {
-    int needed = request.level();
+    int needed =
+        request.changes().stream().anyMatch(this::addsRetired)
+            ? FeatureLevel.SAFE_DEFAULTS
+            : request.level();
     if (needed > FeatureLevel.NONE) {
       // A correction needs a stock that is right.
       awaitLevel(needed);
@@ -574,7 +577,8 @@ final class CatalogService {
               request.changes().stream().anyMatch(change -> change.terms() != null)
                   ? clock.nowMs()
                   : null,
-              level() >= FeatureLevel.SAFE_DEFAULTS ? true : null);
+              level() >= FeatureLevel.SAFE_DEFAULTS ? true : null,
+              request.mayOversell());
       result = additions.before(edit.changes(), () -> commit(edit, names));
     } finally {
       editing.readLock().unlock();
@@ -594,6 +598,11 @@ final class CatalogService {
                       Level.INFO, "{0}: {1} {2}", request.user(), change.action(), change.name()));
     }
     return new ProductChanges.Changed(result.edited());
+  }
+
+  private boolean addsRetired(ProductChanges.Change change) {
+    ProductRow row = state.products().get(change.name());
+    return change.action().adds() && row != null && row.retired();
   }
 
   /** The last restock by this node since its start, or null if there was none. */

@@ -621,7 +621,8 @@ class CatalogServiceTest {
         new ProductChanges(
             Uuids.fresh(),
             "ada",
-            Stream.of(changes.split(",")).map(CatalogFixture::change).toList());
+            Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
+            null);
     var _ = service.edit(request, false);
     return request;
   }
@@ -655,8 +656,8 @@ class CatalogServiceTest {
       "Of an old store, only the toys and the products that somebody chose go on refilling")
   void oldProductsStopRefilling() throws Exception {
     restartWithOld(TOYS + " Vase Sand Gone");
-    request("set Sand restock=auto, add Air 0 restock=auto, retire Gone, retire Giraffe");
-    ProductChanges keyed = request("add Owl 0, add Giraffe 0");
+    request("set Sand restock=auto, add Air 0 restock=auto, retire Gone");
+    ProductChanges keyed = request("add Owl 0, retire Giraffe, add Giraffe 0");
     assertThat(refilled()).as("before the level").isEmpty();
 
     reachLevel(FeatureLevel.SAFE_DEFAULTS);
@@ -773,8 +774,8 @@ class CatalogServiceTest {
 
   private void edit(ProductChanges.Action action, String... names) throws Exception {
     List<ProductChanges.Change> changes =
-        Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1599, 0)).toList();
-    var _ = service.edit(new ProductChanges(Uuids.fresh(), "ada", changes), false);
+        Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1599, 10)).toList();
+    var _ = service.edit(new ProductChanges(Uuids.fresh(), "ada", changes, null), false);
   }
 
   @Test
@@ -792,6 +793,7 @@ class CatalogServiceTest {
     }
     assertThat(state.products().count()).isEqualTo(4);
     edit(ProductChanges.Action.RETIRE, "Day pass", "Day\u00a0pass");
+    reachLevel(FeatureLevel.SAFE_DEFAULTS);
     edit(ProductChanges.Action.ADD, "Day pass", "Day\u00a0pass", "Daypass");
     assertGranted(hold("Day\u00a0pass", 10), 4);
   }
@@ -1073,7 +1075,10 @@ class CatalogServiceTest {
     return service
         .baskets(
             new BasketHold.Batch(
-                new StockMove.Page(0, List.of(begun), 1, FeatureLevel.POOLS), List.of(), holds, 0))
+                new StockMove.Page(0, List.of(begun), 1, FeatureLevel.SAFE_DEFAULTS),
+                List.of(),
+                holds,
+                0))
         .answers();
   }
 
@@ -1094,7 +1099,9 @@ class CatalogServiceTest {
             ProductChanges.Action.SET, "Tux", 0, 0, null, null, null, null, IN_HALL);
     var edit =
         Background.call(
-            () -> service.edit(new ProductChanges(Uuids.fresh(), "ada", List.of(joins)), false));
+            () ->
+                service.edit(
+                    new ProductChanges(Uuids.fresh(), "ada", List.of(joins), null), false));
     Invalidation invalidation = next();
     soon().until(() -> Objects.requireNonNull(state.products().get("Tux")).shared());
     assertThat(views.product("Tux").product().product().quantity()).isEqualTo(100);

@@ -16,8 +16,6 @@ record SellerRoute(StoreConfig config) implements Handler {
     ApiResponses.sendData(
         request,
         response,
-        new Seller(
-            config.currency().isEmpty() ? null : config.currency(),
-            config.zone().isEmpty() ? null : config.zone()));
+        new Seller(config.currency().isEmpty() ? null : config.currency(), config.zone()));
   }
 }

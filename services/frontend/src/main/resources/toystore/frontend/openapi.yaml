@@ -1958,8 +1958,8 @@ components:
     Zone:
       name: zone
       in: query
-      description: The name of the IANA time zone whose days count.
-      schema: {type: string, default: UTC}
+      description: The name of the IANA time zone whose days count. Without it, the store's zone.
+      schema: {type: string}
       example: Europe/Berlin
     OrderNumber:
       name: number
@@ -2363,7 +2363,7 @@ components:
     Price: {type: number, minimum: 0, maximum: 10000000, x-money: true}
     Action:
       description: |
-        `add` adds a product, or sells a retired product again and adds to its old stock.
+        `add` adds a product, or sells a retired product again with only the new `quantity` on hand.
         `restock` adds units to the stock.
         `retire` ends the sale of a product. `set` changes the settings that it has.
         `adjust` corrects the stock by a difference, and `count` sets it; neither takes reserved or
@@ -2382,8 +2382,8 @@ components:
           $ref: "#/components/schemas/Price"
         quantity:
           description: |
-            The additional units for `add`, `add-pool`, `restock` and `adjust`, or the own units on
-            hand after `count`. Required for these actions, and not allowed otherwise. Only
+            The additional units for `restock` and `adjust`, or the own units on hand after `add`,
+            `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
             `adjust` takes a number below 0.
           type: integer
           minimum: -1000000000
@@ -2399,6 +2399,11 @@ components:
         uses:
           description: Only for `add` and `set` of a product. An empty list removes all pools.
           $ref: "#/components/schemas/Uses"
+        allow_oversell:
+          description: |
+            Only for `add` and `set` of a product. With true, the product may leave a pool, take less
+            of one, or join one although it has sold or reserved units.
+          type: boolean
         opens_at:
           description: Only for `add`, `add-pool` and `set`.
           $ref: "#/components/schemas/NewSaleTime"
@@ -2583,7 +2588,7 @@ components:
       type: string
       enum: [called_off, closed, upcoming, on_sale, all_reserved, sold_out]
     Seller:
-      description: A field is missing if its setting is empty.
+      description: The currency is missing if its setting is empty.
       type: object
       properties:
         currency: {description: A code of ISO 4217., type: string}
@@ -3245,11 +3250,12 @@ components:
           finds that nothing is owed.
         - `wrong_order`: the order with this `Order-Proof` does not have this number. A restore may
           have lost it.
+        - `would_oversell`: the new `uses` could let a pool oversell, and need `allow_oversell`.
       type: string
       enum: [out_of_stock, limit_exceeded, price_changed, confirmed, released, expired, too_many,
         below_zero, version_changed, not_open, closed, others_waiting, already_waiting, queue_full,
         waiting, in_use, replaced, cancelled, wrong_place, already_admitted, not_admitted, too_much,
-        already_refunded, wrong_order]
+        already_refunded, wrong_order, would_oversell]
     Cause:
       description: With the reason `expired`, why a late payment could not take the units again.
       type: string

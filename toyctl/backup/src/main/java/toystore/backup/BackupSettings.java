@@ -141,10 +141,7 @@ public final class BackupSettings {
     }
   }
 
-  /**
-   * The zone of the store's pages, by a given settings file or the newest backup, or else the local
-   * one.
-   */
+  /** The zone of the store, by a given settings file or the newest backup, or else UTC. */
   public static ZoneId zone(BackupDirectory directory, @Nullable Path given) throws IOException {
     String zone = given == null ? null : StoreConfig.load(given).zone();
     for (Iterator<BackupFiles> all = directory.all(_ -> {}).reversed().iterator();
@@ -153,12 +150,12 @@ public final class BackupSettings {
       try {
         directory.target().fetch(backup.directory().resolve("settings.yaml"));
         Path saved = backup.settings();
-        zone = saved == null ? "" : StoreConfig.load(saved).zone();
+        zone = saved == null ? "UTC" : StoreConfig.load(saved).zone();
       } catch (IOException | ConfigException _) {
         // An older backup most likely has the same zone.
       }
     }
-    return zone == null || zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone);
+    return ZoneId.of(zone == null ? "UTC" : zone);
   }
 
   /** Whether a file is a part of a backup, which may be deleted while the store needs the file. */

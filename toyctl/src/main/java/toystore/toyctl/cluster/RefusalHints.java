@@ -12,18 +12,17 @@ final class RefusalHints {
   private RefusalHints() {}
 
   /** Continues the store's message, whose times are in UTC. */
-  static String addition(@Nullable Refusal refusal) {
-    if (refusal != null && refusal.ticket() != null) {
-      String admissions = TicketText.admissions(refusal.ticket());
+  static String addition(Refusal refusal, ZoneId zone) {
+    if (refusal.ticket() != null) {
+      String admissions = TicketText.admissions(refusal.ticket(), zone);
       return "; it is "
           + TicketText.name(refusal.ticket())
           + (admissions == null ? "" : ", admitted at " + admissions);
     }
-    if (refusal == null || refusal.opensAt() == null) {
+    if (refusal.opensAt() == null) {
       return "";
     }
-    String local =
-        TimeText.format(Instant.parse(refusal.opensAt()).toEpochMilli(), ZoneId.systemDefault());
+    String local = TimeText.format(Instant.parse(refusal.opensAt()).toEpochMilli(), zone);
     return local.endsWith("Z") ? "" : ", which is " + local;
   }
 

@@ -1,8 +1,12 @@
 package toystore.toyctl.cluster;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ import toystore.productfile.NameAppearance;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.Spelling;
 import toystore.protocol.message.ProductChanges;
@@ -316,7 +321,7 @@ public final class ThrowingStoreClient {
         throw new ToyctlException(
             e.status() == WRONG_ARGUMENT ? ExitCode.USAGE : ExitCode.FAILED,
             what,
-            ErrorText.reason(e.failure()) + RefusalHints.addition(e.refusal()),
+            ErrorText.reason(e.failure()) + addition(e.refusal(), limit),
             RefusalHints.remedy(e.refusal(), "toyctl " + what.split(" ", 2)[0] + " --help"),
             e);
       }
@@ -339,6 +344,18 @@ public final class ThrowingStoreClient {
           "toyctl status",
           e);
     }
+  }
+
+  private String addition(@Nullable Refusal refusal, Duration limit) throws InterruptedException {
+    return refusal == null || (refusal.ticket() == null && refusal.opensAt() == null)
+        ? ""
+        : RefusalHints.addition(
+            refusal, requireNonNullElse(ifKnown(limit, ThrowingStoreClient::zone), ZoneOffset.UTC));
+  }
+
+  /** The time zone of the store. */
+  public static ZoneId zone(Sales sales) throws InterruptedException {
+    return ZoneId.of(requireNonNullElse(sales.seller().zone(), "UTC"));
   }
 
   /** Reads what only adds to the output of a command. Null if the store cannot tell. */

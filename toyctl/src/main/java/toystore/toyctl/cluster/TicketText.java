@@ -23,24 +23,26 @@ public final class TicketText {
   }
 
   /** Where, when and by whom a ticket is admitted, or null if it is nowhere. */
-  public static @Nullable String admissions(Ticket ticket) {
+  public static @Nullable String admissions(Ticket ticket, ZoneId zone) {
     return ticket.admissions().isEmpty()
         ? null
-        : ticket.admissions().stream().map(TicketText::inWords).collect(Collectors.joining(", "));
+        : ticket.admissions().stream()
+            .map(made -> inWords(made, zone))
+            .collect(Collectors.joining(", "));
   }
 
-  private static String inWords(Ticket.Admission made) {
+  private static String inWords(Ticket.Admission made, ZoneId zone) {
     return TextTable.printable(
         made.at()
             + " ("
-            + local(made.time())
+            + local(made.time(), zone)
             + (made.by() == null ? "" : " by " + made.by())
             + ")");
   }
 
-  /** A time of the API in the local zone, in whole seconds. */
-  public static String local(String time) {
+  /** A time of the API in a zone, in whole seconds. */
+  public static String local(String time, ZoneId zone) {
     return TimeText.format(
-        Instant.parse(time).truncatedTo(ChronoUnit.SECONDS).toEpochMilli(), ZoneId.systemDefault());
+        Instant.parse(time).truncatedTo(ChronoUnit.SECONDS).toEpochMilli(), zone);
   }
 }

@@ -19,6 +19,7 @@ import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SaleSetup;
 import toystore.protocol.pool.SaleTimes;
 import toystore.protocol.pool.SetupChange;
+import toystore.protocol.pool.UsesChange;
 
 /**
  * The rules for requested changes of pools, of their use, and of sale times. One object serves one
@@ -126,6 +127,14 @@ public final class SetupRules {
     return Boolean.TRUE.equals(given.queue())
         ? first(users(row.name()).map(this::twoQueues)).orElse(null)
         : null;
+  }
+
+  /** See {@link UsesChange#risk}. A retired pool sells nothing, so a product may leave it. */
+  public @Nullable String risk(ProductRow before, ProductRow after) {
+    List<PoolUse> from =
+        before.saleSetup().uses().stream().filter(use -> unusable(use) == null).toList();
+    return new UsesChange(from, after.saleSetup().uses(), before.stocked() - before.onHand())
+        .risk();
   }
 
   private boolean isEvening(String name) {

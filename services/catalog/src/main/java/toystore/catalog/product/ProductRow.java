@@ -171,9 +171,9 @@ public record ProductRow(
     return at(name, -1 - place(), priceCents, version + 1, shortfall);
   }
 
-  /** Ends the retirement. */
-  public ProductRow sellAgain(long newPriceCents, long quantity) {
-    return at(name, place(), newPriceCents, version, shortfall).restock(quantity);
+  /** Ends the retirement, and keeps the version. */
+  public ProductRow sellAgain(long newPriceCents) {
+    return at(name, place(), newPriceCents, version, shortfall);
   }
 
   public ProductRow withName(String newName) {

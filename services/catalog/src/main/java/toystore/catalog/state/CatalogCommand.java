@@ -191,6 +191,7 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param wallMs the time of the leader's wall clock if a change has a setup, otherwise null
    * @param safeDefaults true if the store has {@link FeatureLevel#SAFE_DEFAULTS}, otherwise null.
    *     The changes stay as they were sent, so that a repeated request equals the first one
+   * @param mayOversell see {@link ProductChanges}
    */
   @CborTag(13)
   record Edit(
@@ -200,7 +201,8 @@ public sealed interface CatalogCommand extends CborRecord {
       List<ProductChanges.Change> changes,
       @Added @Nullable Boolean ownKey,
       @Added @Nullable Long wallMs,
-      @Added @Nullable Boolean safeDefaults)
+      @Added @Nullable Boolean safeDefaults,
+      @Added @Nullable List<String> mayOversell)
       implements CatalogCommand {
 
     public Edit {

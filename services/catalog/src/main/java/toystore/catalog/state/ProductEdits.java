@@ -137,7 +137,8 @@ final class ProductEdits {
       ProductRow after =
           before == null
               ? first(change, pool, products.size() + added.size())
-              : edited(before, change).withRules(change.restock(), change.limit());
+              : edited(before, change, edit.safeDefaults() != null)
+                  .withRules(change.restock(), change.limit());
       if (edit.safeDefaults() != null && change.action().adds() && change.restock() == null) {
         after = after.withRules(RestockPolicy.NEVER, null);
       }
@@ -161,6 +162,14 @@ final class ProductEdits {
       if (problem != null) {
         return CatalogCommand.Result.refused(problem, null);
       }
+      String risk = before == null || !isGuarded(edit, change) ? null : rules.risk(before, after);
+      if (risk != null) {
+        return conflict(
+            Refusal.Reason.WOULD_OVERSELL,
+            change,
+            risk
+                + "; uses replaces all pools, and allow_oversell (--allow-oversell in toyctl) accepts the risk");
+      }
       rows.add(
           new ProductChangeRow(
               position.index(),
@@ -182,6 +191,11 @@ final class ProductEdits {
             });
     add(rows, changes);
     return made(products, changed);
+  }
+
+  private static boolean isGuarded(CatalogCommand.Edit edit, ProductChanges.Change change) {
+    List<String> accepted = edit.mayOversell();
+    return edit.safeDefaults() != null && (accepted == null || !accepted.contains(change.name()));
   }
 
   private static CatalogCommand.Result made(ProductTable products, Map<String, ProductRow> rows) {
@@ -374,9 +388,12 @@ final class ProductEdits {
     return new ApiProblem(status, message, change.name(), null);
   }
 
-  private static ProductRow edited(ProductRow product, ProductChanges.Change change) {
+  private static ProductRow edited(ProductRow product, ProductChanges.Change change, boolean safe) {
     return switch (change.action()) {
-      case ADD, ADD_POOL -> product.sellAgain(change.priceCents(), change.quantity());
+      case ADD, ADD_POOL -> {
+        ProductRow again = product.sellAgain(change.priceCents());
+        yield safe ? again.restockTo(change.quantity()) : again.restock(change.quantity());
+      }
       case PRICE -> product.withPrice(change.priceCents());
       case SET -> product.nextVersion();
       case COUNT -> product.restockTo(change.quantity());

@@ -220,7 +220,7 @@ public class CatalogFixture implements AutoCloseable {
   }
 
   /** Requests changes that commas separate. */
-  CatalogCommand.Result tryEdit(String changes) {
+  CatalogCommand.Result tryEdit(String changes, String... mayOversell) {
     return apply(
         new CatalogCommand.Edit(
             LOG_MS,
@@ -229,7 +229,8 @@ public class CatalogFixture implements AutoCloseable {
             Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
             null,
             wallMs,
-            null));
+            level >= FeatureLevel.SAFE_DEFAULTS ? true : null,
+            mayOversell.length == 0 ? null : List.of(mayOversell)));
   }
 
   public List<ProductChanges.State> edit(String changes) {

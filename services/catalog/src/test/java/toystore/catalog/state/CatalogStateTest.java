@@ -971,7 +971,7 @@ class CatalogStateTest {
       var all = new ProductChanges.Change(Action.ADJUST, "Tux", 0, -1);
       log.add(
           new CatalogCommand.Edit(
-              NOW, id(1_000_000 + request), "ada", List.of(all), null, null, null));
+              NOW, id(1_000_000 + request), "ada", List.of(all), null, null, null, null));
       log.add(new CatalogCommand.Restock(NOW, 1, 1));
     }
     return log;
@@ -1083,6 +1083,7 @@ class CatalogStateTest {
         id(1_000_000 + request),
         "ada",
         Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1799, 5)).toList(),
+        null,
         null,
         null,
         null);

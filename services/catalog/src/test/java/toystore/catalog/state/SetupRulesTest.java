@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.catalog.product.ProductRow;
 import toystore.db.log.LogPosition;
 import toystore.protocol.api.ApiProblem;
@@ -24,6 +26,7 @@ import toystore.protocol.api.SaleState;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.checkout.StockMove;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
 
@@ -104,6 +107,50 @@ adjust Bar -6                          | 409 has only 5 units
     assertThat(catalog.state.products().poolsAfter(-1, 9))
         .extracting(ProductRow::name)
         .containsExactly("Hall", "Tent");
+  }
+
+  @Test
+  @DisplayName("New pools that could oversell are refused, unless the request accepts that")
+  void usesNeedConsent() {
+    catalog.level = FeatureLevel.SAFE_DEFAULTS;
+    catalog.edit("add-pool Yard 9, add Pair 9 uses=Bar:2, add Idle 9, add Kite 9, add Fox 9");
+    var _ = catalog.hold("Tux:1").granted();
+    catalog.follow(catalog.hold("Kite:1").move(StockMove.Way.HELD_TO_RESERVED));
+    catalog.follow(catalog.hold("Fox:1").move(StockMove.Way.HELD_TO_SOLD));
+    for (String change :
+        List.of(
+            "set Adult uses=Yard:1",
+            "set Adult uses=",
+            "set Pair uses=Bar:1",
+            "retire Pair, add Pair 1 uses=Yard:1",
+            "set Tux uses=Yard:1",
+            "set Kite uses=Yard:1",
+            "set Fox uses=Yard:1")) {
+      assertThat(catalog.tryEdit(change, "Idle").reason())
+          .as(change)
+          .isEqualTo(Refusal.Reason.WOULD_OVERSELL);
+    }
+    assertThat(catalog.tryEdit("set Fox uses=Yard:1, set Adult uses=", "Fox", "Adult").refusal())
+        .isNull();
+    catalog.edit("set Idle uses=Yard:1, set Pair uses=Yard:1+Bar:3, set Fox uses=Yard:2");
+    catalog.edit("retire Pair, retire Bar, add Pair 1 uses=Yard:1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 8", "7, 5"})
+  @DisplayName("A retired product returns with only the new quantity, and older entries add to it")
+  void retiredProductReturns(int level, int onHand) {
+    catalog.level = level;
+    CatalogFixture.Asked returning = catalog.hold("Tux:1");
+    catalog.follow(returning.move(StockMove.Way.HELD_TO_RESERVED));
+    catalog.follow(catalog.hold("Tux:1").move(StockMove.Way.HELD_TO_RESERVED));
+    catalog.follow(catalog.hold("Tux:1").move(StockMove.Way.HELD_TO_SOLD));
+    catalog.edit("retire Tux");
+    catalog.follow(returning.move(StockMove.Way.RESERVED_TO_ON_HAND));
+
+    catalog.edit("add Tux 5");
+
+    assertThat(catalog.units("Tux")).isEqualTo(onHand + " 0 1 1");
   }
 
   private SaleState state() {

@@ -25,8 +25,9 @@ import toystore.protocol.pool.SetupChange;
 final class ProductChangesBody {
   private static final int MAX_CHANGES = 1_000;
   private static final int MAX_USER = 64;
+  private static final String ALLOW_OVERSELL = "allow_oversell";
 
-  /** A change with all fields and eight pools has 75 tokens. */
+  /** A change with all fields and eight pools has 77 tokens. */
   private static final int MAX_TOKENS = 80 * MAX_CHANGES;
 
   private ProductChangesBody() {}
@@ -50,9 +51,15 @@ final class ProductChangesBody {
     BodyFields body = parsed.fields("user", "changes");
     JsonNode items = body.list("changes", MAX_CHANGES);
     List<ProductChanges.Change> changes = new ArrayList<>();
-    items.forEach(item -> changes.add(change(item, changes)));
+    List<String> mayOversell = new ArrayList<>();
+    for (JsonNode item : items) {
+      changes.add(change(item, changes, mayOversell));
+    }
     return new ProductChanges(
-        id, client == null ? user(body.object().path("user")) : client, changes);
+        id,
+        client == null ? user(body.object().path("user")) : client,
+        changes,
+        mayOversell.isEmpty() ? null : mayOversell);
   }
 
   private static String user(JsonNode node) {
@@ -76,7 +83,8 @@ final class ProductChangesBody {
         && earlier.getLast().name().equals(InputLimits.checkName(name));
   }
 
-  private static ProductChanges.Change change(JsonNode node, List<ProductChanges.Change> earlier) {
+  private static ProductChanges.Change change(
+      JsonNode node, List<ProductChanges.Change> earlier, List<String> mayOversell) {
     Action action = action(node.path("action"));
     String[] known =
         switch (action) {
@@ -89,6 +97,7 @@ final class ProductChangesBody {
                 "restock",
                 "limit",
                 "uses",
+                ALLOW_OVERSELL,
                 "opens_at",
                 "closes_at",
                 "title",
@@ -121,6 +130,7 @@ final class ProductChangesBody {
                 "restock",
                 "limit",
                 "uses",
+                ALLOW_OVERSELL,
                 "opens_at",
                 "closes_at",
                 "queue",
@@ -142,6 +152,9 @@ final class ProductChangesBody {
           "a change with the action set needs restock, limit, uses, opens_at, closes_at, queue, pace, title, group, listed, starts_at, part_of or door; null changes nothing, and \"none\" removes a time");
     }
     String name = change.text("name");
+    if (change.has(ALLOW_OVERSELL) && change.flag(ALLOW_OVERSELL)) {
+      mayOversell.add(InputLimits.checkName(name));
+    }
     long least =
         action == Action.ADJUST ? -ProductChanges.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
     return new ProductChanges.Change(

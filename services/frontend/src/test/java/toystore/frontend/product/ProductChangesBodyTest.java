@@ -44,7 +44,8 @@ class ProductChangesBodyTest {
                     new ProductChanges.Change(Action.ADD, "Owl", 1250, 0),
                     new ProductChanges.Change(Action.PRICE, "Tux", 1799, 0),
                     new ProductChanges.Change(Action.RESTOCK, "Tux", 0, 3),
-                    new ProductChanges.Change(Action.RETIRE, "Fox", 0, 0))));
+                    new ProductChanges.Change(Action.RETIRE, "Fox", 0, 0)),
+                null));
   }
 
   @Test

@@ -11,10 +11,10 @@ import toystore.protocol.pool.SaleTimes;
 
 /** Reads and writes the columns of a product file for a {@link Description}. */
 final class DescriptionColumns {
-  /**
-   * Many files have a foreign column such as title. So only a file with this one has descriptions.
-   */
   static final String PART_OF = "part_of";
+
+  /** Other files have such columns too, so only one with is_pool and part_of means ours. */
+  static final List<String> OFTEN_FOREIGN = List.of("title", "group", PART_OF, "door");
 
   /** The word none removes a text. An apostrophe before it makes it a text. */
   private static final Pattern LIKE_NONE = Pattern.compile("(?i)'*" + SaleTimes.NONE);

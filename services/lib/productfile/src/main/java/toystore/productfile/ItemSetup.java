@@ -135,7 +135,7 @@ public final class ItemSetup {
       Item pool = result.get(use.name());
       if (pool == null || !pool.pool()) {
         problems.add(
-            "'%s' uses '%s', which is %s; a pool needs a row with is_pool yes"
+            "'%s' uses '%s', which is %s; a pool needs a row with is_pool yes, and a retired one also --reopen"
                 .formatted(
                     row.name(),
                     use.name(),

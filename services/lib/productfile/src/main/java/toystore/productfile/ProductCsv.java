@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
@@ -93,7 +96,6 @@ public final class ProductCsv {
    * @param lines maps the name of each product to the number of its line
    * @param columns those of {@link #COLUMNS} that the file has
    * @param warnings what was passed over, or not read as it stands
-   * @param unreadSetup whether a column such as uses was passed over, because is_pool is missing
    * @param shopRows by the number of the line; empty for a plain file
    */
   public record Content(
@@ -101,7 +103,6 @@ public final class ProductCsv {
       Map<String, Integer> lines,
       Set<String> columns,
       List<String> warnings,
-      boolean unreadSetup,
       Map<Integer, ShopRow> shopRows) {
     /**
      * The pools and then the products of a new store, checked as a whole. It needs at least one.
@@ -125,18 +126,19 @@ public final class ProductCsv {
    * @throws ConfigException if the file is missing or invalid; the message has a line for each of
    *     the first bad rows
    */
-  public static List<Item> read(Path file) {
-    Content content = read(file, Map.of(), MAX_QUANTITY);
+  public static List<Item> read(Path file, ZoneId zone) {
+    Content content = read(file, Map.of(), MAX_QUANTITY, () -> zone);
     return content.items().isEmpty() ? List.of() : content.firstProducts(file.toString());
   }
 
   /**
-   * Reads the products of a new store from a stream.
+   * Reads the products of a new store from a stream. Its times are in UTC unless they have an
+   * offset.
    *
    * @param fileName the name of the file in error messages
    */
   public static List<Item> read(InputStream in, String fileName) throws IOException {
-    return read(in, fileName, Map.of(), MAX_QUANTITY).firstProducts(fileName);
+    return read(in, fileName, Map.of(), MAX_QUANTITY, () -> ZoneOffset.UTC).firstProducts(fileName);
   }
 
   /**
@@ -144,37 +146,36 @@ public final class ProductCsv {
    *
    * @param titles maps some of {@link #COLUMNS} to their different names in the file. An empty name
    *     turns an optional column off
-   * @throws ConfigException as {@link #read(Path)} does
+   * @param zone the store's, which is asked only for a time without an offset
+   * @throws ConfigException as {@link #read(Path, ZoneId)} does
    */
-  public static Content read(Path file, Map<String, String> titles, long maxQuantity) {
+  public static Content read(
+      Path file, Map<String, String> titles, long maxQuantity, Supplier<ZoneId> zone) {
     try (InputStream in = Files.newInputStream(file)) {
-      return read(in, file.toString(), titles, maxQuantity);
+      return read(in, file.toString(), titles, maxQuantity, zone);
     } catch (IOException e) {
       throw new ConfigException(file + ": " + FailureText.reason(e), e);
     }
   }
 
   private static Content read(
-      InputStream in, String fileName, Map<String, String> titles, long maxQuantity)
+      InputStream in,
+      String fileName,
+      Map<String, String> titles,
+      long maxQuantity,
+      Supplier<ZoneId> zone)
       throws IOException {
     String text =
         UnicodeText.decode(
             UnicodeText.bytes(in, fileName, "a product file", MAX_MEBIBYTES), fileName);
     CsvTable table = CsvTable.find(fileName, text, ProductRows.wanted(titles));
-    try {
-      return new ProductRows(table, titles, null, maxQuantity).read();
-    } catch (ConfigException e) {
-      // An export that is a valid file with the user's titles is read as such a file.
-      boolean isPlain = titles.isEmpty() && table.has(ProductRows.wanted(titles));
-      ShopExport shop = isPlain ? null : ShopExport.find(fileName, text);
-      if (shop == null) {
-        if (!isPlain && titles.isEmpty()) {
-          ShopifyExport.refuseInventory(fileName, text);
-        }
-        throw e;
-      }
-      return new ProductRows(shop.table, titles, shop, maxQuantity).read();
+    boolean isPlain = titles.isEmpty() && table.has(ProductRows.wanted(titles));
+    ShopExport shop = isPlain ? null : ShopExport.find(fileName, text);
+    if (shop == null && !isPlain && titles.isEmpty()) {
+      ShopifyExport.refuseInventory(fileName, text);
     }
+    return new ProductRows(shop == null ? table : shop.table, titles, shop, maxQuantity, zone)
+        .read();
   }
 
   /** The file that {@link #read} turns into these products, without the final line break. */

@@ -2,6 +2,7 @@ package toystore.productfile;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -9,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,8 +21,6 @@ import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.RestockPolicy;
-import toystore.protocol.api.Spelling;
-import toystore.protocol.pool.Description;
 import toystore.protocol.pool.SetupChange;
 import toystore.settings.BadRows;
 import toystore.settings.ConfigException;
@@ -46,7 +45,7 @@ final class ProductRows {
   private final long maxQuantity;
   private final NumberNotation numbers = new NumberNotation(false);
   private final TotalsRows totals = new TotalsRows();
-  private final SetupColumns setup = new SetupColumns();
+  private final SetupColumns setup;
 
   /** Maps those of {@link ProductCsv#COLUMNS} that the file has to their indexes. */
   private final Map<String, Integer> columns = new LinkedHashMap<>();
@@ -60,7 +59,8 @@ final class ProductRows {
   /** The indexes of the columns in which some row has a value. */
   private final BitSet filledColumns = new BitSet();
 
-  private boolean unreadSetup;
+  /** The unread columns that could keep products from being sold or offered, by their indexes. */
+  private final Map<Integer, SimilarColumn> similarColumns = new LinkedHashMap<>();
 
   /**
    * Finds the columns.
@@ -69,7 +69,12 @@ final class ProductRows {
    * @param shop the format of the file, or null if each row is a product
    */
   ProductRows(
-      CsvTable table, Map<String, String> chosen, @Nullable ShopExport shop, long maxQuantity) {
+      CsvTable table,
+      Map<String, String> chosen,
+      @Nullable ShopExport shop,
+      long maxQuantity,
+      Supplier<ZoneId> zone) {
+    this.setup = new SetupColumns(zone);
     this.table = table;
     this.chosen = chosen;
     this.shop = shop;
@@ -87,20 +92,14 @@ final class ProductRows {
               ? advice
               : "no column is called " + String.join(" or ", missing) + remedy());
     }
-    // A shop's file may have a column of its own that is called Uses or Pace.
-    boolean event =
-        SetupColumns.ALL.stream().anyMatch(column -> !titles.getOrDefault(column, "").isEmpty())
-            || !table.columns(SetupColumns.IS_POOL).isEmpty()
-            || !table.columns("is pool").isEmpty();
-    boolean described =
-        event
-            && !(table.columns(DescriptionColumns.PART_OF).isEmpty()
-                && table.columns("part of").isEmpty());
+    boolean described = has(SetupColumns.IS_POOL) && has(DescriptionColumns.PART_OF);
     List<String> known =
         ProductCsv.COLUMNS.stream()
             .filter(
                 column ->
-                    described || chosen.containsKey(column) || !Description.FIELDS.contains(column))
+                    described
+                        || chosen.containsKey(column)
+                        || !DescriptionColumns.OFTEN_FOREIGN.contains(column))
             .toList();
     for (String column : known) {
       String title = titles.getOrDefault(column, column);
@@ -108,10 +107,6 @@ final class ProductRows {
       if (found.isEmpty() && !titles.containsKey(column) && !column.equals(ProductCsv.RESERVED)) {
         // Passing over a column "Opens at" would open the sale at once.
         found = table.columns(column.replace('_', ' '));
-      }
-      if (!event && SetupColumns.ALL.contains(column)) {
-        unreadSetup |= !found.isEmpty();
-        continue;
       }
       if (found.size() > 1) {
         throw invalid(
@@ -124,28 +119,27 @@ final class ProductRows {
         columns.put(column, found.getFirst());
       }
     }
-    if (event) {
-      refuseMistypedColumns(known, titles.keySet());
+    List<String> lacking =
+        known.stream()
+            .filter(column -> !columns.containsKey(column) && !titles.containsKey(column))
+            .toList();
+    for (int i = 0; i < table.header().size(); i++) {
+      SimilarColumn similar =
+          SimilarColumn.of(table.header().get(i).strip(), lacking, has(SetupColumns.IS_POOL));
+      // An export has rules of its own for what the shop does not offer.
+      if (similar != null
+          && !columns.containsValue(i)
+          && (shop == null
+              || !similar.title().matches("(?i)status|published|visibility in catalog"))) {
+        similarColumns.put(i, similar);
+      }
     }
   }
 
-  /** Passing over a mistyped column would open a sale at once, or sell beyond a pool. */
-  private void refuseMistypedColumns(List<String> known, Set<String> named) {
-    List<String> lacking =
-        known.stream()
-            .filter(column -> !columns.containsKey(column) && !named.contains(column))
-            .toList();
-    for (int i = 0; i < table.header().size(); i++) {
-      String title = table.header().get(i).strip();
-      String meant =
-          columns.containsValue(i) ? null : Spelling.nearest(title.replace(' ', '_'), lacking);
-      if (meant != null) {
-        throw invalid(
-            table.line(),
-            "the column %s looks like a mistyped %s; rename it, or pass over it with --columns %s="
-                .formatted(title, meant, meant));
-      }
-    }
+  private boolean has(String column) {
+    return !chosen.getOrDefault(column, "").isEmpty()
+        || !table.columns(column).isEmpty()
+        || !table.columns(column.replace('_', ' ')).isEmpty();
   }
 
   /** The titles of the columns that a file must have. */
@@ -190,10 +184,7 @@ final class ProductRows {
         items,
         lines,
         columns.keySet(),
-        Stream.of(unreadExport(), warnings(), setup.warnings.lines())
-            .flatMap(List::stream)
-            .toList(),
-        unreadSetup,
+        Stream.of(warnings(), setup.warnings.lines()).flatMap(List::stream).toList(),
         shop == null ? Map.of() : shop.rows);
   }
 
@@ -210,19 +201,6 @@ final class ProductRows {
     }
   }
 
-  /** An export that is a valid file with the user's titles is read without the shop's rules. */
-  private List<String> unreadExport() throws IOException {
-    ShopExport unread =
-        shop != null || chosen.isEmpty() ? null : ShopExport.find(table.fileName(), table.text());
-    return unread == null
-        ? List.of()
-        : List.of(
-            "with these --columns, each row of this export is a product, and drafts go on sale too;"
-                + " to read it as "
-                + unread.system()
-                + " means it, leave name and price out of the option");
-  }
-
   private List<String> warnings() {
     List<String> header = table.header();
     if (shop != null) {
@@ -235,7 +213,7 @@ final class ProductRows {
               shop.warnings.lines().stream())
           .toList();
     }
-    // A mistyped column limit must not go unnoticed.
+
     String unused =
         IntStream.range(0, header.size())
             .filter(i -> !columns.containsValue(i))
@@ -244,7 +222,7 @@ final class ProductRows {
             .collect(Collectors.joining(", "));
     boolean unreadDescription =
         columns.containsKey(SetupColumns.IS_POOL)
-            && Description.FIELDS.stream()
+            && DescriptionColumns.OFTEN_FOREIGN.stream()
                 .anyMatch(
                     column ->
                         !chosen.containsKey(column)
@@ -254,15 +232,14 @@ final class ProductRows {
         : List.of(
             "these columns are not read: "
                 + unused
-                + (unreadSetup
-                    ? "; pools and sale times are read only if the file has a column is_pool"
-                    : unreadDescription
-                        ? "; descriptions are read only if the file has a column part_of"
-                        : ""));
+                + (unreadDescription
+                    ? "; title, group and door are read only if the file has a column part_of"
+                    : ""));
   }
 
   private void add(List<String> row, int line) {
     requireWidth(row, line);
+    similarColumns.forEach((index, column) -> column.requireHarmless(CsvTable.cell(row, index)));
     Map<String, String> cells = new HashMap<>();
     columns.keySet().forEach(column -> cells.put(column, cell(row, column)));
     if (shop != null && !shop.rewrite(row, line, cells, chosen)) {

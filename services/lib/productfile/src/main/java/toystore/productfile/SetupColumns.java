@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +27,12 @@ final class SetupColumns {
   private static final Pattern YES = Pattern.compile("(?i)yes|y|true|1");
   private static final Pattern NO = Pattern.compile("(?i)no|n|false|0");
 
-  private final ZoneId zone = ZoneId.systemDefault();
+  private final Supplier<ZoneId> zone;
   final ProductWarnings warnings = new ProductWarnings(5);
+
+  SetupColumns(Supplier<ZoneId> zone) {
+    this.zone = zone;
+  }
 
   static boolean isYes(String text) {
     return YES.matcher(text).matches();
@@ -70,9 +75,9 @@ final class SetupColumns {
     TimeText time = TimeText.parse(text, zone);
     if (time.isLocal()) {
       warnings.add(
-          "a time without an offset is taken in the zone " + zone,
+          "a time without an offset is taken in the store's zone, " + zone.get(),
           cells.text("name"),
-          verb + TimeText.format(time.ms(), zone));
+          verb + TimeText.format(time.ms(), zone.get()));
     }
     return time.ms();
   }

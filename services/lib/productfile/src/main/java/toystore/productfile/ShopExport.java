@@ -126,12 +126,9 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
       return false;
     }
     warnOfDifferences(row, offer.name(), chosen.containsKey("price"));
-    if (isHidden(row)) {
-      warnings.add(
-          system()
-              + " hides these in its online store, but here everybody sees them;"
-              + " to end the sale of one, use 'toyctl product retire NAME'",
-          offer.name());
+    if (isHidden(row) && cells.getOrDefault("listed", "").isEmpty()) {
+      warnings.add(system() + " hides these, so they get listed no", offer.name());
+      cells.put("listed", "no");
     }
     String nameTitle = chosen.get("name");
     if (nameTitle == null || nameTitle.equalsIgnoreCase(titles().get("name"))) {

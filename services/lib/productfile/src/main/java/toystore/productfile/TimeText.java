@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import toystore.protocol.api.ApiException;
@@ -29,10 +30,10 @@ public record TimeText(long ms, boolean isLocal) {
   /**
    * Reads a time, or "none".
    *
-   * @param zone the zone of a time without an offset
+   * @param zone asked only for a time without an offset
    * @throws IllegalArgumentException if the text is not exactly one moment
    */
-  public static TimeText parse(String text, ZoneId zone) {
+  public static TimeText parse(String text, Supplier<ZoneId> zone) {
     if (text.equalsIgnoreCase(SaleTimes.NONE)) {
       return new TimeText(SetupChange.NO_TIME, false);
     }
@@ -49,7 +50,7 @@ public record TimeText(long ms, boolean isLocal) {
       String given = time.group(3);
       ZoneOffset offset =
           given == null
-              ? onlyOffset(local, zone)
+              ? onlyOffset(local, zone.get())
               : Character.isLetter(given.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(given);
       return new TimeText(
           SaleTimes.parse("a time", local.atOffset(offset).toString()), given == null);

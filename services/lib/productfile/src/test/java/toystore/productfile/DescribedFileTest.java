@@ -54,7 +54,7 @@ class DescribedFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"title,part_of", "title,is_pool", "floor,is_pool", "listed,is_pool"})
+  @ValueSource(strings = {"title,part_of", "title,is_pool", "floor,is_pool"})
   @DisplayName("A foreign column is passed over unless the file has both is_pool and part_of")
   void foreignColumns(String columns) throws IOException {
     assertThat(read("name,price,quantity," + columns + "\nFox,1,5,2019,no"))

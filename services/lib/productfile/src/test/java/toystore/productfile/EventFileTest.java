@@ -1,6 +1,7 @@
 package toystore.productfile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -135,7 +136,7 @@ class EventFileTest {
         "2030-01-31t04:00-0500"
       })
   void timeIsRead(String text) {
-    assertThat(TimeText.format(TimeText.parse(text, BERLIN).ms(), BERLIN))
+    assertThat(TimeText.format(TimeText.parse(text, () -> BERLIN).ms(), BERLIN))
         .isEqualTo("2030-01-31T10:00:00+01:00");
   }
 
@@ -156,20 +157,22 @@ class EventFileTest {
       2030-10-27 02:30    | write 2030-10-27T02:30+02:00 or 2030-10-27T02:30+01:00
       """)
   void doubtfulTimeIsRefused(String text, String why) {
-    assertThatThrownBy(() -> TimeText.parse(text, BERLIN))
+    assertThatThrownBy(() -> TimeText.parse(text, () -> BERLIN))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(why);
   }
 
   @Test
-  @DisplayName("Without the column is_pool, a shop's own columns with such names are only named")
+  @DisplayName("A shop's own columns with such names are only named, if the user passes over them")
   void ownColumnsStayUnread(@TempDir Path directory) throws IOException {
     Path file =
         Files.writeString(
             directory.resolve("shop.csv"),
             "name,price,quantity,Uses,Opens at\nKite,5,3,outdoor,09:00\n");
-    ProductCsv.Content read = ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY);
+    ProductCsv.Content read =
+        ProductCsv.read(
+            file, Map.of("uses", "", "opens_at", ""), ProductCsv.MAX_QUANTITY, () -> UTC);
     assertThat(read.items()).containsExactly(new ProductCsv.Item("Kite", new Price(500), 3));
-    assertThat(read.warnings()).singleElement().asString().contains("Uses, Opens at", "is_pool");
+    assertThat(read.warnings()).singleElement().asString().contains("Uses, Opens at");
   }
 }

@@ -3,6 +3,7 @@ package toystore.productfile;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +35,7 @@ class ProductCsvTest {
   void productsAreReadInOrder() throws IOException {
     Path file = file("name,price,quantity\nTux,15.99,100\n\"Fox, red\", 12.5 , 0\n");
 
-    assertThat(ProductCsv.read(file))
+    assertThat(ProductCsv.read(file, UTC))
         .containsExactly(
             new ProductCsv.Item("Tux", new Price(1599), 100),
             new ProductCsv.Item("Fox, red", new Price(1250), 0));
@@ -60,7 +61,7 @@ class ProductCsvTest {
         "name,price,quantity\n\"Tux\",\"15,99\",\"100\"\nBa\u0308r,\"1,5\",7\n",
       })
   void dialectsAreAccepted(String text) throws IOException {
-    assertThat(ProductCsv.read(file(text)))
+    assertThat(ProductCsv.read(file(text), UTC))
         .containsExactly(
             new ProductCsv.Item("Tux", new Price(1599), 100),
             new ProductCsv.Item("Bär", new Price(150), 7));
@@ -72,7 +73,7 @@ class ProductCsvTest {
     Path file = directory.resolve("mine.csv");
     var _ = Files.writeString(file, "\ufeffname\tprice\tquantity\r\nBär\t1,5\t7\r\n", UTF_16LE);
 
-    assertThat(ProductCsv.read(file))
+    assertThat(ProductCsv.read(file, UTC))
         .containsExactly(new ProductCsv.Item("Bär", new Price(150), 7));
   }
 
@@ -83,7 +84,7 @@ class ProductCsvTest {
     String text = "name,price,quantity\n" + "Käthe,1,2\n".replace("ä", "a") + "Bär,1,2\nFox,1,2\n";
     var _ = Files.writeString(file, text, ISO_8859_1);
 
-    assertThatThrownBy(() -> ProductCsv.read(file))
+    assertThatThrownBy(() -> ProductCsv.read(file, UTC))
         .isInstanceOf(ConfigException.class)
         .hasMessage(file + ":3: the text is not in UTF-8; save the file as UTF-8");
   }
@@ -96,10 +97,10 @@ class ProductCsvTest {
     for (int i = 0; i < ProductCsv.MAX_PRODUCTS; i++) {
       text.append("Toy ").append(i).append(",1.99,5\n");
     }
-    assertThat(ProductCsv.read(file(text.toString()))).hasSize(100_000);
+    assertThat(ProductCsv.read(file(text.toString()), UTC)).hasSize(100_000);
 
     Path file = file(text.append("one more,1,1\n").toString());
-    assertThatThrownBy(() -> ProductCsv.read(file))
+    assertThatThrownBy(() -> ProductCsv.read(file, UTC))
         .isInstanceOf(ConfigException.class)
         .hasMessage(file + ":100002: a store can have at most 100000 products");
   }
@@ -110,8 +111,9 @@ class ProductCsvTest {
   void fileWithoutProducts(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("none.csv"), ProductCsv.text(List.of()));
 
-    assertThat(ProductCsv.read(file)).isEmpty();
-    assertThatThrownBy(() -> ProductCsv.read(file, Map.of(), 1).firstProducts("none.csv"))
+    assertThat(ProductCsv.read(file, UTC)).isEmpty();
+    assertThatThrownBy(
+            () -> ProductCsv.read(file, Map.of(), 1, () -> UTC).firstProducts("none.csv"))
         .hasMessageContaining("there are no products; --empty starts a store without any");
   }
 
@@ -177,7 +179,7 @@ class ProductCsvTest {
   void errorNamesFileAndLine(String text, int line, String message) throws IOException {
     Path file = file(text.replace("\\n", "\n").replace("\\u0007", "\u0007"));
 
-    assertThatThrownBy(() -> ProductCsv.read(file))
+    assertThatThrownBy(() -> ProductCsv.read(file, UTC))
         .isInstanceOf(ConfigException.class)
         .hasMessageStartingWith(file + ":" + line + ": ")
         .hasMessageContaining(message);
@@ -188,7 +190,7 @@ class ProductCsvTest {
   void unclosedQuoteIsRejectedWithLine() throws IOException {
     Path file = file("name,price,quantity\nTux,1,2\n\"Fox,1,2\n");
 
-    assertThatThrownBy(() -> ProductCsv.read(file))
+    assertThatThrownBy(() -> ProductCsv.read(file, UTC))
         .isInstanceOf(ConfigException.class)
         .message()
         .matches(Pattern.quote(file.toString()) + ":[34]: a quotation mark is not closed");
@@ -199,7 +201,7 @@ class ProductCsvTest {
   void emptyFileIsRejected() throws IOException {
     Path file = file("");
 
-    assertThatThrownBy(() -> ProductCsv.read(file))
+    assertThatThrownBy(() -> ProductCsv.read(file, UTC))
         .isInstanceOf(ConfigException.class)
         .hasMessageStartingWith(file.toString());
   }
@@ -209,7 +211,7 @@ class ProductCsvTest {
   void missingFileIsNamed() {
     Path file = directory.resolve("none.csv");
 
-    assertThatThrownBy(() -> ProductCsv.read(file))
+    assertThatThrownBy(() -> ProductCsv.read(file, UTC))
         .isInstanceOf(ConfigException.class)
         .hasMessage(file + ": there is no such file");
   }

@@ -1,6 +1,7 @@
 package toystore.productfile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,7 +36,7 @@ class ShopExportTest {
 
   private List<String> warnings(String text, Map<String, String> titles) throws IOException {
     Path file = Files.writeString(directory.resolve("f"), text);
-    return ProductCsv.read(file, titles, ProductCsv.MAX_QUANTITY).warnings();
+    return ProductCsv.read(file, titles, ProductCsv.MAX_QUANTITY, () -> UTC).warnings();
   }
 
   private static List<String> read(String text) throws IOException {
@@ -286,12 +287,12 @@ class ShopExportTest {
   }
 
   @Test
-  @DisplayName("If --columns makes a plain file of an export, a warning says that drafts are read")
-  void exportAsPlainFile() throws IOException {
+  @DisplayName("Drafts are left out also if --columns names the price and the quantity")
+  void exportWithNamedColumns() throws IOException {
     String text = "Type,Name,Published,Stock,Regular price\nsimple,Draft,-1,4,2";
 
     assertThat(warnings(text, Map.of("price", "Regular price", "quantity", "Stock")))
-        .anyMatch(line -> line.contains("WooCommerce") && line.contains("drafts"));
+        .anyMatch(line -> line.endsWith("not published: 'Draft'"));
   }
 
   @Test

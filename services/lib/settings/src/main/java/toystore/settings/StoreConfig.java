@@ -63,15 +63,20 @@ public record StoreConfig(
         "currency: '"
             + currency
             + "' is not a currency; give its three capital letters of ISO 4217, such as EUR or USD, or '' for none");
+    zone = zone.isEmpty() ? "UTC" : zone;
     require(
-        zone.isEmpty()
-            || (ZoneId.getAvailableZoneIds().contains(zone) && !zone.startsWith("SystemV/")),
+        isZone(zone),
         "zone: '"
             + zone
-            + "' is not the name of an IANA time zone; give one such as Europe/Berlin or UTC, or '' for none");
+            + "' is not the name of an IANA time zone; give one such as Europe/Berlin or UTC");
     if (security.hasProxySockets()) {
       topology.nodes(Role.FRONTEND).forEach(frontEnd -> security.proxySocket(frontEnd.name()));
     }
+  }
+
+  /** Whether the setting {@code zone} takes this name. */
+  public static boolean isZone(String name) {
+    return ZoneId.getAvailableZoneIds().contains(name) && !name.startsWith("SystemV/");
   }
 
   private static boolean isCurrency(String code) {

@@ -35,7 +35,7 @@ public record Concert(Sales sales, Consumer<String> toyctl) {
   }
 
   public void joinHall() {
-    toyctl.accept("product set Ticket --uses=Hall");
+    toyctl.accept("product set Ticket --uses=Hall --allow-oversell");
   }
 
   public void open() {

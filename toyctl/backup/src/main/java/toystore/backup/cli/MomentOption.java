@@ -35,8 +35,7 @@ final class MomentOption {
       converter = TimeForm.class,
       description =
           "Take the store as it was at this time, such as 2030-01-31T10:00:05, with all of that"
-              + " second; with NAME, from that backup. A time without an offset is in the store's"
-              + " zone, as on its pages, or else local.")
+              + " second; with NAME, from that backup. A time without an offset is in the store's zone.")
   private @Nullable String at;
 
   private long untilMs = Long.MAX_VALUE;
@@ -80,7 +79,7 @@ final class MomentOption {
             : ZoneOffset.UTC;
     TimeText time;
     try {
-      time = TimeText.parse(text, zone);
+      time = TimeText.parse(text, () -> zone);
     } catch (IllegalArgumentException e) {
       throw refusal(TextTable.printable(ErrorText.reason(e)));
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,6 +41,15 @@ class HostCommandsTest {
     all[2] = directory.resolve("store.yaml").toString();
     System.arraycopy(arguments, 0, all, 3, arguments.length);
     return CliHarness.plain(all);
+  }
+
+  @Test
+  @DisplayName("config init writes the zone of this host")
+  void initWritesTheZone() {
+    init().succeeded();
+
+    assertThat(directory.resolve("store.yaml")).content().contains("\nzone: ");
+    assertThat(ZoneId.of(written().zone()).getRules()).isEqualTo(ZoneId.systemDefault().getRules());
   }
 
   private StoreConfig written() {

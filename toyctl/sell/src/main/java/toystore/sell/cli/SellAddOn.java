@@ -4,6 +4,7 @@ import static toystore.toyctl.cli.usage.ListedCommand.Task.RUN;
 import static toystore.toyctl.cli.usage.ListedCommand.Task.SELL;
 
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import toystore.productfile.ProductCsv;
@@ -58,6 +59,7 @@ public final class SellAddOn implements AddOn {
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {
     return Optional.of(
         ProductCsv.text(
-            new ProductFileReader(columns).firstProducts(file, isNewStore, context.output())));
+            new ProductFileReader(columns, () -> ZoneId.of(context.settings().load().zone()))
+                .firstProducts(file, isNewStore, context.output())));
   }
 }

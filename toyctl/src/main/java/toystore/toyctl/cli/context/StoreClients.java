@@ -1,6 +1,8 @@
 package toystore.toyctl.cli.context;
 
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,8 @@ public final class StoreClients {
   private final CommandOutput output;
   private final CommandSettings settings;
   private @Nullable ApiHttpClient http;
+  private @Nullable ThrowingStoreClient lastStore;
+  private @Nullable ZoneId zone;
 
   StoreClients(
       GlobalOptions options,
@@ -55,6 +59,7 @@ public final class StoreClients {
     if (http != null) {
       http.close();
       http = null;
+      lastStore = null;
     }
   }
 
@@ -92,9 +97,12 @@ public final class StoreClients {
           ExitCode.FAILED, "nothing was sent", problem.get(), "toyctl certs renew");
     }
     List<Node> all = frontEnds(config);
-    return new ThrowingStoreClient(
-        new StoreClient(http(), frontEndUrls(config), firstToAnswer(config, all)),
-        () -> nodes(config).whyNobodyCanBuy(VERDICT_TIMEOUT));
+    ThrowingStoreClient store =
+        new ThrowingStoreClient(
+            new StoreClient(http(), frontEndUrls(config), firstToAnswer(config, all)),
+            () -> nodes(config).whyNobodyCanBuy(VERDICT_TIMEOUT));
+    lastStore = store;
+    return store;
   }
 
   private int firstToAnswer(StoreConfig config, List<Node> frontEnds) throws InterruptedException {
@@ -121,6 +129,29 @@ public final class StoreClients {
   public boolean isFrontEndRunning(StoreConfig config) {
     RunFiles runs = new RunFiles(options.data);
     return frontEnds(config).stream().anyMatch(node -> runs.process(node.name()).isPresent());
+  }
+
+  /** The time zone of the running store. This host may have other settings, or none. */
+  public ZoneId zone() {
+    try {
+      if (zone == null) {
+        ThrowingStoreClient store = lastStore == null ? store() : lastStore;
+        zone = store.sales("time zone", null, options.timeout, ThrowingStoreClient::zone);
+      }
+      return zone;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ToyctlException(ExitCode.FAILED, "time zone", "interrupted", null, e);
+    }
+  }
+
+  /** Like {@link #zone}, but UTC if the store does not answer. For times with their offset. */
+  public ZoneId shownZone() {
+    try {
+      return zone();
+    } catch (ToyctlException _) {
+      return ZoneOffset.UTC;
+    }
   }
 
   /** The names of all products that the running store sells. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,26 +30,32 @@ final class LogSelection {
   @Option(
       names = "--since",
       paramLabel = "DURATION|TIME",
-      converter = BeginConverter.class,
+      converter = BeginForm.class,
       description =
           "Print only what happened within this time before now, such as 10m or 7d, or since a time"
-              + " that this command has printed.")
-  private Instant begin = Instant.MIN;
+              + " that this command has printed. A time without an offset is in the store's zone.")
+  private @Nullable String since;
 
-  static final class BeginConverter implements ITypeConverter<Instant> {
+  /** Refuses a wrong value before the settings are read. Only they know the zone. */
+  static final class BeginForm implements ITypeConverter<String> {
     @Override
-    public Instant convert(String text) {
-      OffsetDateTime time = LogLine.parseTime(text, ZoneId.systemDefault());
-      Duration ago = Durations.parse(text);
-      if (time != null) {
-        return time.toInstant();
-      }
-      if (ago != null) {
-        return Instant.now().minus(ago);
-      }
-      throw new TypeConversionException(
-          "'" + text + "' is not a duration such as 10m, or a time such as '2026-12-24 10:00'");
+    public String convert(String text) {
+      var _ = begin(text, ZoneOffset.UTC);
+      return text;
     }
+  }
+
+  private static Instant begin(String text, ZoneId zone) {
+    OffsetDateTime time = LogLine.parseTime(text, zone);
+    Duration ago = Durations.parse(text);
+    if (time != null) {
+      return time.toInstant();
+    }
+    if (ago != null) {
+      return Instant.now().minus(ago);
+    }
+    throw new TypeConversionException(
+        "'" + text + "' is not a duration such as 10m, or a time such as '2026-12-24 10:00'");
   }
 
   /** Selects what a command prints of a line, or null if it prints nothing. */
@@ -86,6 +93,8 @@ final class LogSelection {
       Selector<T> selector,
       Function<T, String> text)
       throws IOException, InterruptedException {
+    Instant begin =
+        since == null ? Instant.MIN : begin(since, ZoneId.of(context.settings().load().zone()));
     MergedLog log = new MergedLog(context.dataDirectory(), nodes, follow, begin);
     boolean first = true;
     boolean isRead = true;

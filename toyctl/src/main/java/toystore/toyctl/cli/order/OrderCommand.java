@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +69,8 @@ public final class OrderCommand {
             .output()
             .warn(
                 "the store was restored at "
-                    + LogTime.text(Instant.ofEpochMilli(restore.timeMs()))
+                    + LogTime.text(
+                        Instant.ofEpochMilli(restore.timeMs()), context.clients().shownZone())
                     + "; orders from "
                     + restore.firstOrder()
                     + " on that you read before then are lost");
@@ -95,7 +95,7 @@ public final class OrderCommand {
     public Integer call() throws InterruptedException {
       if (cancellations) {
         List<Refund> all = sales("order " + number, null, sales -> sales.tickets().refunds(number));
-        output.rows(Refund.class, all, () -> RefundText.table(all));
+        output.rows(Refund.class, all, () -> RefundText.table(all, context.clients().shownZone()));
         return ExitCode.OK;
       }
       if (output.isWide()) {
@@ -171,7 +171,7 @@ public final class OrderCommand {
           sold.sale() == null
               ? sold
               : requireNonNullElse(store.ifKnown(context.timeout(), sold::withRefunds), sold);
-      output.data(whole, () -> whole.text(ZoneId.systemDefault()));
+      output.data(whole, () -> whole.text(context.clients().shownZone()));
       return ExitCode.OK;
     }
   }

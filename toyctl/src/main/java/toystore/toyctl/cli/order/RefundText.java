@@ -1,6 +1,7 @@
 package toystore.toyctl.cli.order;
 
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ public final class RefundText {
             : ", which the shop does not pay";
   }
 
-  static String table(List<Refund> all) {
+  static String table(List<Refund> all, ZoneId zone) {
     TextTable table =
         new TextTable(
             "NUMBER",
@@ -67,7 +68,7 @@ public final class RefundText {
     for (Refund made : all) {
       table.row(
           made.number(),
-          TicketText.local(made.time()),
+          TicketText.local(made.time(), zone),
           made.quantity(),
           units(made),
           made.restock() ? "yes" : "no",

@@ -18,7 +18,7 @@ export function offsetName(ms, zone = ZONE) {
 }
 
 /**
- * A browser that cannot find out its zone names none, or Etc/Unknown.
+ * An old browser does not know the newest zones.
  *
  * @param {string | undefined} zone
  */
@@ -30,15 +30,13 @@ export function isZone(zone) {
   }
 }
 
-const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 /** The front end puts the zone of `GET /seller` into the document, so that no page waits for it or draws without it. */
 const sellerZone = globalThis.document?.querySelector('meta[name=zone]')?.getAttribute('content') ?? '';
 
-export const ZONE = [sellerZone, browserZone].find(isZone) ?? 'UTC';
+export const ZONE = isZone(sellerZone) ? sellerZone : 'UTC';
 
 /** The end of a sentence such as "Times are in …". */
-export const ZONE_PHRASE = ZONE === browserZone ? `your time zone, ${ZONE}`
-  : ZONE === sellerZone ? `the seller’s time zone, ${ZONE}` : 'UTC, because your browser does not know its time zone';
+export const ZONE_PHRASE = `the time zone ${ZONE}`;
 
 /** @type {(ms: number, zone: string) => number} */
 function offsetMs(ms, zone) {

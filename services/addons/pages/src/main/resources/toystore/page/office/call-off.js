@@ -8,7 +8,8 @@ import {restMs} from '../common/requests.js';
 import {readRefunds} from './account.js';
 import {liveOptions, whyNot} from './amounts.js';
 import {Failure, forEach, ignoring, post, read, readAll} from '../common/api.js';
-import {dayOf, dayZone} from './dates.js';
+import {ZONE} from '../common/zone.js';
+import {dayOf} from './dates.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {drafted} from './draft.js';
 import {beginList} from './guests.js';
@@ -67,7 +68,7 @@ async function saveRefunds(pool, form) {
     order.made = (await readRefunds(order.number)).filter((refund) => refund.called_off === pool);
     order.payouts = order.made.some(isOwed) ? (await read(`/orders/${order.number}/payouts`)).payouts : [];
   });
-  saveCsv(`refunds of the call-off ${pool} ${dayZone()}${gap ? ' without archived orders' : ''}`, [
+  saveCsv(`refunds of the call-off ${pool} ${ZONE}${gap ? ' without archived orders' : ''}`, [
     ['order', 'product', 'customer', 'reference', 'cancelled', 'refunded', 'paid_by', 'day', 'paid_out'],
     ...orders.flatMap(({number, name, customer, reference, made, payouts}) => made.map((/** @type {Refund} */ part) => {
       const paid = isOwed(part) ? payouts.find((/** @type {{time: string}} */ {time}) => Date.parse(time) >= Date.parse(part.time ?? '')) : undefined;

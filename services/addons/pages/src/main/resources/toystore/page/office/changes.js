@@ -28,7 +28,7 @@ function pick(settings, fields) {
 /**
  * @param {import('./item.js').Kind} kind
  * @param {Values} values
- * @param {boolean} retired whether the name was used before. Its old settings and stock would return unless they are replaced
+ * @param {boolean} retired whether the name was used before. Its old settings would return unless they are replaced
  * @return {Plan}
  * @throws {Mistake}
  */
@@ -42,13 +42,15 @@ export function addition(kind, values, retired) {
   const add = {
     // A price has at most ten digits, which a number in JSON keeps.
     ...kind === 'pool' ? {action: 'add-pool'} : {action: 'add', price: Number(settings.price), restock: settings.restock},
-    name, quantity: retired ? 0 : quantity, ...pick(settings, retired ? all : differing(blank, settings)),
+    name, quantity, ...pick(settings, retired ? all : differing(blank, settings)),
+    ...retired && kind === 'product' ? {allow_oversell: true} : {},
   };
   return {
-    settings, units: quantity, changes: retired ? [add, {action: 'count', name, quantity}] : [add],
+    settings, units: quantity, changes: [add],
     notes: retired ? [
       `A retired ${kind} has the name “${name}”. It returns with the settings and the free ${kind === 'pool' ? 'places' : 'units'} of this form.`,
       'Its earlier sales come on top. They count as sold, in the door list, and towards each customer’s limit. For a new show, choose a new name.',
+      ...kind === 'product' ? ['It leaves each old pool that this form lacks, and a new pool does not count its earlier sales. Such a pool can oversell.'] : [],
     ] : [],
   };
 }
@@ -70,6 +72,23 @@ function merged(first, typed, present) {
 }
 
 /**
+ * The store refuses these changes of pools without `allow_oversell`, so the user is asked first.
+ *
+ * @param {import('./settings.js').Item} item as it is now
+ * @param {Use[]} uses
+ * @return {string[]}
+ */
+export function overselling({name, uses: present = [], sold, reserved}, uses) {
+  const takes = (/** @type {Use[]} */ list, /** @type {Use} */ pool) => list.find((use) => use.name === pool.name)?.quantity ?? 0;
+  return [
+    ...present.filter((pool) => takes(uses, pool) < pool.quantity)
+      .map((pool) => `“${pool.name}” can oversell, because “${name}” then takes ${takes(uses, pool)} of its places in place of ${pool.quantity}.`),
+    ...uses.filter((pool) => sold + reserved > 0 && !takes(present, pool))
+      .map((pool) => `“${pool.name}” can oversell, because it does not count the earlier sales of “${name}”.`),
+  ];
+}
+
+/**
  * @param {Settings} first what the form had at first
  * @param {Values} values
  * @param {import('./settings.js').Item} item as it is now
@@ -81,7 +100,8 @@ export function differences(first, values, item) {
   const [typed, present] = [settingsIn(values, first), settingsOf(item)];
   const edited = differing(first, typed);
   const settings = {...present, ...Object.fromEntries(edited.map((field) => [field, typed[field]])), uses: merged(first.uses, typed.uses, present.uses)};
-  const rules = pick(settings, edited);
+  const risks = overselling(item, settings.uses);
+  const rules = {...pick(settings, edited), ...risks.length > 0 ? {allow_oversell: true} : {}};
   const units = Number(values.units) * (values.direction === 'remove' ? -1 : 1);
   const reason = values.reason.trim() || undefined;
   if (!units && (reason || values.direction === 'remove')) {
@@ -96,6 +116,6 @@ export function differences(first, values, item) {
       ...Object.keys(rules).length ? [{action: 'set', name, ...rules}] : [],
     ],
     notes: contested.map((field) => WORDS[field]).map(([label, say]) =>
-      `Since you opened this form, somebody has changed the ${label} to ${say(present)}. You now change that to ${say(settings)}.`),
+      `Since you opened this form, somebody has changed the ${label} to ${say(present)}. You now change that to ${say(settings)}.`).concat(risks),
   };
 }

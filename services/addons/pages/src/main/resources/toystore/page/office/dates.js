@@ -2,24 +2,11 @@
 
 import {dateAndTime} from '../common/format.js';
 import {storeNow} from '../common/requests.js';
-import {wallClock, ZONE, ZONE_PHRASE} from '../common/zone.js';
+import {wallClock} from '../common/zone.js';
 
 export const DAY_MS = 86_400_000;
 
 const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
-
-let zoneOfDays = ZONE;
-
-/** The zone in whose days the store adds up. */
-export const dayZone = () => zoneOfDays;
-
-/** For a zone that the store refuses, such as one that is newer than its Java. */
-export function countDaysInUtc() {
-  zoneOfDays = 'UTC';
-}
-
-/** The end of a sentence such as "Days are in …". */
-export const dayZonePhrase = () => (zoneOfDays === ZONE ? ZONE_PHRASE : `UTC, because the store does not know your time zone, ${ZONE}`);
 
 /** @return {number} milliseconds since 1970 by the store's clock, because that of the browser may be wrong */
 export const now = () => (Number.isFinite(storeNow()) ? storeNow() : Date.now());
@@ -31,7 +18,7 @@ export const now = () => (Number.isFinite(storeNow()) ? storeNow() : Date.now())
 export const localTime = (ms) => wallClock(ms).slice(0, 16);
 
 /** @type {(ms: number) => string} such as 2027-01-08 */
-export const dayOf = (ms) => wallClock(ms, zoneOfDays).slice(0, 10);
+export const dayOf = (ms) => wallClock(ms).slice(0, 10);
 
 export const today = () => dayOf(now());
 

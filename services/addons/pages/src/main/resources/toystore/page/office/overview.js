@@ -3,9 +3,9 @@
 import {h} from '../common/elements.js';
 import {quantity, timeOfDay} from '../common/format.js';
 import {labelOf, periodOf} from '../common/season.js';
-import {ZONE, ZONE_PHRASE} from '../common/zone.js';
+import {ZONE_PHRASE} from '../common/zone.js';
 import {SalesChart} from './chart.js';
-import {dayName, dayZone, dayZonePhrase, now, today} from './dates.js';
+import {dayName, now, today} from './dates.js';
 import {DescribeOffer} from './describe.js';
 import {NOT_ALLOWED} from './edit.js';
 import {eveningTable, readEvenings} from './evenings.js';
@@ -59,7 +59,7 @@ export function Overview({mayChange}) {
   const isEmpty = !search && coming.isEmpty && goods.data?.products.rows.length === 0;
   const hasPast = coming.isEmpty && live('any past', () => readEvenings(true, '', undefined)).data?.rows.length;
   return [
-    h(Title, {title: 'Overview', note: dayZone() === ZONE ? `Days and times are in ${ZONE_PHRASE}.` : `Days are in ${dayZonePhrase()}. Times are in your zone.`},
+    h(Title, {title: 'Overview', note: `Days and times are in ${ZONE_PHRASE}.`},
       !isEmpty && searchField('Find a show or product', searching()),
       mayChange && [actionLink(linkTo('show'), 'Add a show'), actionLink(linkTo('add-product'), 'Add a product')]),
     h(Unfinished),

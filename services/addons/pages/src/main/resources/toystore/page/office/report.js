@@ -6,7 +6,8 @@ import {h} from '../common/elements.js';
 import {dateAndTime, quantity} from '../common/format.js';
 import {labelOf, wordsOf} from '../common/season.js';
 import {csvButtons, saveCsv} from './csv.js';
-import {dayName, dayZone, dayZonePhrase, today} from './dates.js';
+import {ZONE, ZONE_PHRASE} from '../common/zone.js';
+import {dayName, today} from './dates.js';
 import {live, ONCE} from './live.js';
 import {money} from './money.js';
 import {empty, Field, loaded, nameLink, paged, Submit, table, tiles, Title, userText} from './parts.js';
@@ -66,7 +67,7 @@ export function Report({query: {by = 'show', from, to, show: only}}) {
   const firstDay = firstDayIn(report.failure);
 
   /** @param {import('./csv.js').Form} form */
-  const save = (form) => report.data && saveCsv(`sales ${only ? `of ${only} ` : ''}by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()} ${dayZone()}${CURRENCY ? ` ${CURRENCY}` : ''}`, [
+  const save = (form) => report.data && saveCsv(`sales ${only ? `of ${only} ` : ''}by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()} ${ZONE}${CURRENCY ? ` ${CURRENCY}` : ''}`, [
     [...byDay ? ['day'] : [], 'name', 'sold', 'cancelled', 'revenue', 'refunded', 'net'],
     ...report.data.rows.map((row) => [...byDay ? [row.day] : [], row.name, row.sold, row.cancelled, row.revenue, row.refunded, row.net]),
   ], form);
@@ -78,7 +79,7 @@ export function Report({query: {by = 'show', from, to, show: only}}) {
   };
 
   return [
-    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in ${dayZonePhrase()}. Free tickets and the credit of an exchange count as revenue and as refunded.`}),
+    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in ${ZONE_PHRASE}. Free tickets and the credit of an exchange count as revenue and as refunded.`}),
     h('form', {class: 'inline'},
       h(Field, {label: 'Rows', name: 'by', options: [['show', 'By show'], ['product', 'By product'], ['day', 'By day']], defaultValue: by}),
       h(Field, {label: 'First day', name: 'from', ...DAY, defaultValue: from}),

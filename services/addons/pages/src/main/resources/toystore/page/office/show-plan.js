@@ -3,6 +3,7 @@
 
 import {counted, dayAndTime, listed, saleTime} from '../common/format.js';
 import {startOf} from '../common/season.js';
+import {overselling} from './changes.js';
 import {DAY_MS, localTime} from './dates.js';
 import {changed, lastingEffects} from './effects.js';
 import {cents, decimal, money} from './money.js';
@@ -191,7 +192,11 @@ export class ShowPlan {
     for (const product of products.filter((one) => !takes(one, pool))) {
       const uses = product.uses ?? [];
       const quantity = product === this.show.pass ? 1 : Math.max(...this.show.evenings.map(({hall}) => takes(product, hall)));
-      this.set(product, {uses: [...uses, {name: pool.name, quantity}]});
+      const wanted = [...uses, {name: pool.name, quantity}];
+      // The pool of a queue limits no places. Any other one needs the user's consent after sales.
+      const isQueue = pool.title === QUEUE.title && !pool.part_of;
+      const [risk] = isQueue ? [] : overselling(product, wanted);
+      this.set(product, {uses: wanted, ...isQueue || risk ? {allow_oversell: true} : {}}, risk);
     }
   }
 

@@ -1,7 +1,8 @@
 // The sums of the sales report, for the figures that stay on the screen.
 
 import {Failure, queryOf, read} from '../common/api.js';
-import {countDaysInUtc, daysAfter, dayZone} from './dates.js';
+import {ZONE} from '../common/zone.js';
+import {daysAfter} from './dates.js';
 import {live} from './live.js';
 import {cents, money} from './money.js';
 
@@ -43,18 +44,7 @@ export const firstDayIn = (error) => (error instanceof Failure && error.status =
  * @param {import('../common/api.js').Query} query
  * @return {Promise<import('../common/api.js').Row[]>}
  */
-export async function readInZone(path, query) {
-  const zone = dayZone();
-  try {
-    return await read(path, {...query, zone});
-  } catch (error) {
-    if (zone !== 'UTC' && error instanceof Failure && error.status === 400 && error.details.requested === zone) {
-      countDaysInUtc();
-      return readInZone(path, query);
-    }
-    throw error;
-  }
-}
+export const readInZone = (path, query) => read(path, {...query, zone: ZONE});
 
 /**
  * Reads a report. The store answers one with very many rows in parts.

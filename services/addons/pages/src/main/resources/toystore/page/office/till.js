@@ -2,7 +2,8 @@
 
 import {Button} from '../common/controls.js';
 import {h} from '../common/elements.js';
-import {dayName, dayZonePhrase, today} from './dates.js';
+import {ZONE_PHRASE} from '../common/zone.js';
+import {dayName, today} from './dates.js';
 import {live} from './live.js';
 import {cents, money, sum} from './money.js';
 import {actionLink, Field, loaded, Submit, table, tiles, Title, userText} from './parts.js';
@@ -37,7 +38,7 @@ function figures(rows) {
 export function Takings({query: {day = today()}}) {
   const takings = live(`takings of ${day}`, () => readInZone('/reports/takings', {day}));
   return [
-    h(Title, {title: takings.data && day ? `Takings of ${dayName(day)}` : 'Takings', note: `All counters together, from midnight to midnight in ${dayZonePhrase()}.`},
+    h(Title, {title: takings.data && day ? `Takings of ${dayName(day)}` : 'Takings', note: `All counters together, from midnight to midnight in ${ZONE_PHRASE}.`},
       actionLink(linkTo('owed'), 'Still owed'), h(Button, {class: 'quiet', onPress: () => print()}, 'Print')),
     h('form', {class: 'inline day'},
       h(Field, {label: 'Day', name: 'day', type: 'date', max: '9999-12-31', required: true, defaultValue: day}),

@@ -32,6 +32,7 @@ const REASONS = {
   not_open: 'the sale has not opened yet', closed: 'the sale has closed', others_waiting: 'people wait in the queue for this, and they come first',
   price_changed: 'a price or the value of a ticket has changed. Please look at the new sum',
   version_changed: 'a colleague or a sale has changed the places at the same moment. Please save again: no places are added twice',
+  would_oversell: 'a sale or a colleague came between, and a pool could now oversell. Please save again',
   wrong_order: 'the store was restored from a backup, and this order number no longer belongs to that sale. Please search for the buyer again',
 };
 

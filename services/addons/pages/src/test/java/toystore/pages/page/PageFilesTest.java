@@ -92,8 +92,8 @@ class PageFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PageFiles.STORE, PageFiles.OFFICE, PageFiles.DOOR})
-  @DisplayName("Each page that shows evenings knows the seller's time zone")
+  @ValueSource(strings = {PageFiles.STORE, PageFiles.OFFICE, PageFiles.DOOR, PageFiles.CONSOLE})
+  @DisplayName("Each page knows the store's time zone")
   void pagesKnowTheZone(String document) {
     assertThat(text(document)).contains("<meta name=\"zone\" content=\"Europe/Berlin\">");
   }

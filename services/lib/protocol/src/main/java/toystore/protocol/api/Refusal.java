@@ -102,7 +102,9 @@ public record Refusal(
     ALREADY_REFUNDED,
 
     /** The proof of the request is not that of the order which has this number now. */
-    WRONG_ORDER;
+    WRONG_ORDER,
+    /** A change of the pools of a product needs the field allow_oversell. */
+    WOULD_OVERSELL;
 
     @Override
     @SuppressWarnings("EnumOrdinal") // new constants are appended

@@ -23,8 +23,11 @@ import toystore.protocol.pool.SetupChange;
  * repeated request with the same id has no further effect.
  *
  * @param user who requested the changes
+ * @param mayOversell the products whose new pools the user accepts although a pool could then
+ *     oversell; null for none
  */
-public record ProductChanges(UUID id, String user, List<Change> changes) {
+public record ProductChanges(
+    UUID id, String user, List<Change> changes, @Added @Nullable List<String> mayOversell) {
   /** The most units that one change adds. */
   public static final long MAX_QUANTITY = 1_000_000_000L;
 
@@ -37,6 +40,9 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
 
   /** The {@link FeatureLevel} that these changes need. */
   public int level() {
+    if (mayOversell != null || changes.stream().anyMatch(ProductChanges::setsUses)) {
+      return FeatureLevel.SAFE_DEFAULTS;
+    }
     if (changes.stream().anyMatch(ProductChanges::needsSeasons)) {
       return FeatureLevel.SEASONS;
     }
@@ -64,6 +70,11 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
         || (actions.contains(Action.RETIRE) && actions.stream().anyMatch(Action::adds));
   }
 
+  private static boolean setsUses(Change change) {
+    SetupChange terms = change.terms();
+    return change.action() == Action.SET && terms != null && terms.uses() != null;
+  }
+
   private static boolean needsSeasons(Change change) {
     SetupChange terms = requireNonNullElse(change.terms(), SetupChange.NONE);
     return terms.description() != null
@@ -72,7 +83,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
 
   /** What happens to the product. */
   public enum Action implements Coded {
-    /** Adds a product, or sells a retired product again. */
+    /** Adds a product, or sells a retired product again with only the new quantity on hand. */
     ADD(0),
     /** Changes the price. Purchases in progress keep the old price. */
     PRICE(1),

@@ -136,7 +136,8 @@ class MessageCodecTest {
             "ada",
             Stream.of(ProductChanges.Action.values())
                 .map(action -> new ProductChanges.Change(action, text(), number(), number()))
-                .toList());
+                .toList(),
+            null);
     assertThat(MessageCodec.fromCbor(MessageCodec.toCbor(changes), ProductChanges.class))
         .isEqualTo(changes);
     ProductChanges.Changed changed =

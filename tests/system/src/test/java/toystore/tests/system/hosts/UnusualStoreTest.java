@@ -56,6 +56,7 @@ class UnusualStoreTest {
       """
       cluster: unusual
       currency: EUR
+      zone: Europe/Berlin
       cache: {size: 9}
       security: {certificates: 'DIRECTORY'}
       nodes:

@@ -661,13 +661,12 @@ public abstract class OfficeSuite {
   @Test
   @LongSuite.Browsers
   @DisplayName(
-      "In a zone that the store refuses, days are in UTC; and figures that lag are not called live")
+      "Days are those of the store, whatever the browser's zone; and figures that lag are not called live")
   void pageNamesItsZoneAndItsLag() throws IOException {
     buy("customer-26", 1, "Reduced");
-    // Browsers know offsets as zones, and the store refuses them.
     Page page = browser.signIn(store + "/office", clerk, "GMT+05:17");
     assertThat(tile(page, "Net revenue")).hasText(reported("net"));
-    assertThat(page.locator(".title")).containsText("Days are in UTC, because the store");
+    assertThat(page.locator(".title")).containsText("Days and times are in the time zone " + ZONE);
 
     page.evaluate(
         """

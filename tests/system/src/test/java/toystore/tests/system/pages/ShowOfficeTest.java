@@ -10,6 +10,9 @@ import static toystore.tests.system.pages.OfficeSuite.row;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -41,9 +44,11 @@ class ShowOfficeTest {
   @AutoClose private TestBrowser browser;
 
   @BeforeAll
-  void start() {
+  void start() throws IOException {
     browser = TestBrowser.launch();
-    store.toyctl().succeeds("up", "--empty", "--skip-cache");
+    Path settings =
+        Files.writeString(store.directory().resolve("store.yaml"), "zone: Europe/Berlin\n");
+    store.toyctl().succeeds("up", "--empty", "--skip-cache", "--config", settings.toString());
   }
 
   @AfterEach

@@ -100,8 +100,8 @@ class OfficeQueriesTest {
       long early = post(store, "/checkouts", both).at("/lines/1/order_number").asLong();
       change(
           store,
-          "'action':'set','name':'Timely','uses':[]",
-          "'action':'set','name':'Late','uses':[{'name':'Yurt','quantity':2}]");
+          "'action':'set','name':'Timely','uses':[],'allow_oversell':true",
+          "'action':'set','name':'Late','allow_oversell':true,'uses':[{'name':'Yurt','quantity':2}]");
       store.buy("Timely", 4);
       store.buy("Late", 2);
       post(store, "/orders/" + early + "/cancellations", "{'quantity':1,'restock':false}");

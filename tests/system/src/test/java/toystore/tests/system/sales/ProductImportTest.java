@@ -35,10 +35,11 @@ class ProductImportTest {
       run(store, "buy =1+1 2");
       run(store, "product retire Kite");
       run(store, "product retire Total");
-      assertThat(run(store, "product import --dry-run " + file).out())
+      assertThat(run(store, "product import --dry-run --reopen " + file).out())
           .containsPattern("Kite +sell again +1205 at 12.50 +1200 at 12.50");
+      assertThat(run(store, "product import " + file).err()).contains("stay retired");
       assertThat(store.quantities()).isEqualTo(Map.of("=1+1", 5L));
-      assertThat(run(store, "product import " + file).err())
+      assertThat(run(store, "product import --reopen " + file).err())
           .contains("'=1+1' has 5, not the file's 7", "--set-quantities");
       assertThat(store.quantities()).isEqualTo(Map.of("Kite", 1200L, "=1+1", 5L, "Total", 1207L));
       run(store, "product import --set-quantities " + file);
@@ -55,8 +56,8 @@ class ProductImportTest {
       run(store, "checkout release " + checkout);
       assertThat(store.quantities()).containsEntry("Stalls", 10L);
       run(store, "product retire Stalls");
-      assertThat(run(store, "product add Stalls --price 20 --quantity 5").err())
-          .contains("5 units were added to its old stock of 10");
+      run(store, "product add Stalls --price 20 --quantity 5");
+      assertThat(store.quantities()).containsEntry("Stalls", 5L);
       assertThat(store.toyctl().run("product", "price", "Kite", "1e999999999").err())
           .contains("price must be from 0 to 10000000");
 
@@ -73,6 +74,14 @@ class ProductImportTest {
       assertThat(store.quantities()).containsEntry("Seat", 0L);
       assertThat(run(store, "product set Seat --uses Barn=13").err())
           .contains("'Seat' needs 13 places of 'Barn'");
+      assertThat(store.toyctl().run("product", "set", "Seat", "--uses", "none").exitedWith(1).err())
+          .contains("'Barn'", "--allow-oversell");
+      run(store, "product set Seat --uses Barn --allow-oversell");
+      run(
+          store,
+          "product import --allow-oversell "
+              + Files.writeString(file, "name,price,quantity,uses\nSeat,20,500,none\n"));
+      assertThat(store.quantities()).containsEntry("Seat", 488L);
       store.assertExact();
     }
   }

@@ -152,7 +152,7 @@ final class RandomCheckouts {
     return new TreeMap<>(pools)
         .entrySet().stream()
             .map(use -> "{'name':'" + use.getKey() + "','quantity':" + use.getValue() + "}")
-            .collect(Collectors.joining(",", "'uses':[", "]"));
+            .collect(Collectors.joining(",", "'allow_oversell':true,'uses':[", "]"));
   }
 
   private <T> T any(List<T> choices) {

@@ -168,7 +168,8 @@ final class SequentialShop {
       return Expected.refusal("below_zero");
     }
     boolean wasUpcoming = state(item).equals("upcoming");
-    item.onHand = action.equals("count") ? quantity : item.onHand + quantity;
+    item.onHand =
+        action.equals("count") || action.startsWith("add") ? quantity : item.onHand + quantity;
     item.retired = action.equals("retire");
     item.price = change.path("price").asLong(item.price);
     item.limit = change.path("limit").asLong(item.limit);

@@ -242,8 +242,8 @@ class TicketApiTest {
     String picked = tickets.ofOrder(store.buy(poster, 1)).getFirst().code();
     change(
         """
-        {'action':'set','name':'%3$s','uses':[]},
-        {'action':'set','name':'%4$s','uses':[{'name':'%1$s','quantity':1}]},
+        {'action':'set','name':'%3$s','allow_oversell':true,'uses':[]},
+        {'action':'set','name':'%4$s','allow_oversell':true,'uses':[{'name':'%1$s','quantity':1}]},
         {'action':'set','name':'%1$s','closes_at':'2001-01-01T00:00:00Z'}
         """);
     String typed =

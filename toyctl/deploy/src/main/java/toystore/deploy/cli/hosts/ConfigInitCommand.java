@@ -6,6 +6,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -164,11 +165,13 @@ public final class ConfigInitCommand extends ToyctlCommand {
   }
 
   private String text(Path path, Engine chosen) {
+    String zone = ZoneId.systemDefault().getId();
     int catalogs = hosts == null || hosts.size() < MAX_CATALOG_REPLICAS ? 1 : MAX_CATALOG_REPLICAS;
     return """
     # The settings of a store. Each setting that this file does not contain has the default value in
     # config/toystore.yaml, which explains all settings.
-
+    # The time zone of sale times and of the days of reports.
+    zone: %s
     catalog:
       replicas: %d
       toys: false
@@ -185,6 +188,7 @@ public final class ConfigInitCommand extends ToyctlCommand {
       size: 10000
     %s"""
         .formatted(
+            StoreConfig.isZone(zone) ? zone : "UTC",
             catalogs,
             restock == Restock.NEVER ? "" : "# ",
             EngineChange.name(chosen),

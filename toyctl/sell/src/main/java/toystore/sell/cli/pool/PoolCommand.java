@@ -2,6 +2,7 @@ package toystore.sell.cli.pool;
 
 import static toystore.sell.cli.setup.SetupWords.with;
 
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ import toystore.toyctl.cluster.ToyctlException;
     })
 public final class PoolCommand {
 
-  private static String table(List<Pool> pools) {
+  private static String table(List<Pool> pools, ZoneId zone) {
     String[] header = {
       "NAME",
       "STATE",
@@ -80,10 +81,10 @@ public final class PoolCommand {
         p.queue() ? "yes" : "no",
         p.waiting(),
         p.pace() == 0 ? null : p.pace(),
-        SetupWords.local(p.opensAt()),
-        SetupWords.local(p.closesAt()),
+        SetupWords.local(p.opensAt(), zone),
+        SetupWords.local(p.closesAt(), zone),
         p.version(),
-        SetupWords.cell(SetupWords.description(p))
+        SetupWords.cell(SetupWords.description(p), zone)
       };
       table.row(Arrays.copyOf(cells, columns));
     }
@@ -102,7 +103,7 @@ public final class PoolCommand {
 
     private int list() throws InterruptedException {
       List<Pool> pools = sales("pool", null, Sales::pools);
-      output.rows(Pool.class, pools, () -> table(pools));
+      output.rows(Pool.class, pools, () -> table(pools, context.clients().shownZone()));
       return ExitCode.OK;
     }
   }
@@ -116,7 +117,7 @@ public final class PoolCommand {
     @Override
     public Integer call() throws InterruptedException {
       Pool pool = PoolReader.read(context, name);
-      output.data(pool, () -> table(List.of(pool)));
+      output.data(pool, () -> table(List.of(pool), context.clients().shownZone()));
       return ExitCode.OK;
     }
   }
@@ -162,7 +163,9 @@ public final class PoolCommand {
             "cannot be combined with --no-queue",
             "toyctl pool set --help");
       }
-      return times.setup(null, (queue || noQueue) ? queue : null, pace).with(described.change());
+      return times
+          .setup(null, (queue || noQueue) ? queue : null, pace, context.clients()::zone)
+          .with(described.change(context.clients()::zone));
     }
   }
 
@@ -175,7 +178,7 @@ public final class PoolCommand {
         names = "--quantity",
         required = true,
         paramLabel = "N",
-        description = "Units of the pool, besides those of a retired one.")
+        description = "Free units of the pool.")
     private long quantity;
 
     AddCommand() {
@@ -189,7 +192,7 @@ public final class PoolCommand {
 
     @Override
     protected List<String> warnings(ProductChanges.State pool) {
-      return warningsOfAdd(pool, quantity);
+      return warningsOfAdd(pool);
     }
   }
 

@@ -93,7 +93,7 @@ public final class ProductChangeCommands {
       ProductChanges.State product = send(store, fields);
       output.outcome(product, () -> text(product));
       if (!setup.equals(SetupChange.NONE)) {
-        output.progress(String.join(", ", SetupWords.words(setup)));
+        output.progress(String.join(", ", SetupWords.words(setup, context.clients().shownZone())));
       }
       warnings(product).forEach(output::warn);
       unbuyable(store, product, fields).forEach(output::warn);
@@ -146,7 +146,11 @@ public final class ProductChangeCommands {
                   context.timeout(),
                   sales ->
                       Unbuyable.afterChange(
-                          sales, ProductName.canonical(name), isPool, action.startsWith(ADD)))
+                          sales,
+                          ProductName.canonical(name),
+                          isPool,
+                          action.startsWith(ADD),
+                          context.clients().shownZone()))
               : null;
       return requireNonNullElse(warnings, List.of());
     }
@@ -169,21 +173,8 @@ public final class ProductChangeCommands {
       }
     }
 
-    /** What may surprise a user who has added a product or pool with this quantity. */
-    public static List<String> warningsOfAdd(ProductChanges.State added, long quantity) {
-      // Only a new one has the first version.
-      if (requireNonNullElse(added.ownVersion(), added.version()) > 1) {
-        return List.of(
-            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; '%s' says how to correct the stock"
-                .formatted(
-                    added.name(),
-                    quantity,
-                    Math.max(
-                        0, requireNonNullElse(added.ownQuantity(), added.quantity()) - quantity),
-                    added.pool() == null
-                        ? "toyctl product adjust --help"
-                        : "toyctl pool adjust --help"));
-      }
+    /** What may surprise a user who has added a product or pool. */
+    public static List<String> warningsOfAdd(ProductChanges.State added) {
       return NameAppearance.hasStrayCharacter(added.name())
           ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(added.name()) + "'")
           : List.of();
@@ -216,17 +207,12 @@ public final class ProductChangeCommands {
   }
 
   /** {@code toyctl product add} */
-  @Command(
-      name = ADD,
-      description = "Adds a product, or sells a retired product again, with its old stock too.")
+  @Command(name = ADD, description = "Adds a product, or sells a retired product again.")
   public static final class AddCommand extends ChangeCommand {
     @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price.")
     private BigDecimal price = BigDecimal.ZERO;
 
-    @Option(
-        names = "--quantity",
-        paramLabel = "N",
-        description = "Units to put in stock, besides those of a retired product (default: 0).")
+    @Option(names = "--quantity", paramLabel = "N", description = "Units to offer (default: 0).")
     private long quantity;
 
     @Mixin private final StockCommands.Rules rules = new StockCommands.Rules();
@@ -243,12 +229,12 @@ public final class ProductChangeCommands {
 
     @Override
     protected List<String> warnings(ProductChanges.State product) {
-      return warningsOfAdd(product, quantity);
+      return warningsOfAdd(product);
     }
 
     @Override
     protected SetupChange setup() {
-      return rules.setup();
+      return rules.setup(context.clients()::zone);
     }
   }
 

@@ -3,6 +3,7 @@ package toystore.sell.cli.product;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ public final class ProductCommand {
     return SetupWords.uses(product).isEmpty() ? null : UsesText.format(SetupWords.uses(product));
   }
 
-  private static String wide(List<FullProduct> products) {
+  private static String wide(List<FullProduct> products, ZoneId zone) {
     boolean hasSetup =
         products.stream()
             .anyMatch(
@@ -121,9 +122,9 @@ public final class ProductCommand {
         p.ownVersion(),
         p.state(),
         uses(p),
-        SetupWords.local(p.opensAt()),
-        SetupWords.local(p.closesAt()),
-        SetupWords.cell(SetupWords.description(p))
+        SetupWords.local(p.opensAt(), zone),
+        SetupWords.local(p.closesAt(), zone),
+        SetupWords.cell(SetupWords.description(p), zone)
       };
       table.row(Arrays.copyOf(cells, columns));
     }
@@ -149,7 +150,7 @@ public final class ProductCommand {
     private int list() throws InterruptedException {
       if (full || output.isWide()) {
         List<FullProduct> all = sales("product", null, Sales::products);
-        output.rows(FullProduct.class, all, () -> wide(all));
+        output.rows(FullProduct.class, all, () -> wide(all, context.clients().shownZone()));
         return ExitCode.OK;
       }
       List<Product> products = context.clients().store().products(context.timeout());
@@ -175,7 +176,7 @@ public final class ProductCommand {
     public Integer call() throws InterruptedException {
       if (full || output.isWide()) {
         FullProduct all = sales("product", null, sales -> sales.product(name));
-        output.data(all, () -> wide(List.of(all)));
+        output.data(all, () -> wide(List.of(all), context.clients().shownZone()));
         return ExitCode.OK;
       }
       StoreClient.ProductWithVersion found =

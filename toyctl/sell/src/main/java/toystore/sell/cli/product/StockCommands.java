@@ -2,9 +2,11 @@ package toystore.sell.cli.product;
 
 import static toystore.sell.cli.setup.SetupWords.with;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,15 +49,21 @@ public final class StockCommands {
             "The pools from which each unit takes units, such as Hall, Hall=4 or Saturday+Sunday. It replaces all earlier ones.")
     private List<String> uses = new ArrayList<>();
 
+    @Option(
+        names = "--allow-oversell",
+        description =
+            "Let the product leave a pool, take less of one, or join one that does not count its earlier sales.")
+    private @Nullable Boolean allowOversell;
+
     @Mixin private final TimeOptions times = new TimeOptions();
 
     @Mixin
     private final DescriptionOptions.OfProduct described = new DescriptionOptions.OfProduct();
 
-    SetupChange setup() {
+    SetupChange setup(Supplier<ZoneId> zone) {
       try {
         return times
-            .setup(uses.isEmpty() ? null : UsesText.parse(String.join("+", uses)), null, null)
+            .setup(uses.isEmpty() ? null : UsesText.parse(String.join("+", uses)), null, null, zone)
             .with(described.change());
       } catch (IllegalArgumentException e) {
         throw new ToyctlException(
@@ -68,7 +76,8 @@ public final class StockCommands {
     }
 
     Map<String, Object> addTo(Map<String, Object> fields) {
-      return with(with(fields, "restock", restock), "limit", limit);
+      return with(
+          with(with(fields, "restock", restock), "limit", limit), "allow_oversell", allowOversell);
     }
 
     /** Says what the rules of a product are now. */
@@ -110,7 +119,7 @@ public final class StockCommands {
 
     @Override
     protected SetupChange setup() {
-      return rules.setup();
+      return rules.setup(context.clients()::zone);
     }
 
     @Override

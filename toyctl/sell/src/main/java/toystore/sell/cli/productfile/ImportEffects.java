@@ -10,6 +10,7 @@ import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.pool.UsesChange;
 import toystore.sell.cli.productfile.ImportPlan.Quantities;
 import toystore.toyctl.cli.context.Plural;
 
@@ -66,7 +67,7 @@ final class ImportEffects {
         say(row, "gets " + inAll(will));
       }
       if (row.pool() || !SaleWindow.own(will).equals(SaleWindow.ALWAYS)) {
-        say(row, SaleWindow.withPools(will, after).inWords(nowMs));
+        say(row, SaleWindow.withPools(will, after).inWords(nowMs, mode.zone()));
       }
       return;
     }
@@ -131,15 +132,11 @@ final class ImportEffects {
     boolean moves = !poolNames(was).equals(poolNames(will));
     boolean hasNewTimes = !SaleWindow.own(was).equals(SaleWindow.own(will));
     if (was.retired()) {
-      say(row, "is sold again: it " + to.inWords(nowMs));
-      object(
-          line,
-          Risk.REOPENS,
-          "'"
-              + row.name()
-              + "' is retired, and the file would sell it again; delete the row, or add --reopen");
+      say(row, "is sold again: it " + to.inWords(nowMs, mode.zone()));
     } else if (hasNewTimes || (moves && !from.equals(to))) {
-      say(row, change(from, to, hasQueue(was)) + " (so far: " + from.inWords(nowMs) + ")");
+      say(
+          row,
+          change(from, to, hasQueue(was)) + " (so far: " + from.inWords(nowMs, mode.zone()) + ")");
       boolean byTimes = SaleWindow.own(will).reopens(SaleWindow.own(was), nowMs);
       if (byTimes || (moves && to.reopens(from, nowMs))) {
         object(
@@ -148,7 +145,7 @@ final class ImportEffects {
             "'%s' %s, but with this file it %s; to keep it as it is, empty its %s, or else add --reopen"
                 .formatted(
                     row.name(),
-                    from.inWords(nowMs),
+                    from.inWords(nowMs, mode.zone()),
                     change(from, to, false),
                     byTimes ? "opens_at and closes_at" : "uses"));
       }
@@ -157,10 +154,10 @@ final class ImportEffects {
 
   private String change(SaleWindow from, SaleWindow to, boolean hasQueue) {
     if (from.state(nowMs) == to.state(nowMs) || to.state(nowMs) == SaleState.UPCOMING) {
-      return to.inWords(nowMs);
+      return to.inWords(nowMs, mode.zone());
     }
     return to.state(nowMs) == SaleState.OPEN
-        ? "opens at once and " + to.closeInWords()
+        ? "opens at once and " + to.closeInWords(mode.zone())
         : "closes at once" + (hasQueue ? EXPIRE : "");
   }
 
@@ -168,32 +165,23 @@ final class ImportEffects {
     if (Set.copyOf(was.uses()).equals(Set.copyOf(will.uses()))) {
       return;
     }
-    List<PoolUse> left = only(was, will);
-    List<PoolUse> joined = only(will, was);
+    List<PoolUse> from =
+        was.uses().stream().filter(use -> !before.getOrDefault(use.name(), was).retired()).toList();
     boolean leavesQueue =
-        left.stream().anyMatch(use -> hasQueue(before.getOrDefault(use.name(), was)));
+        from.stream()
+            .filter(use -> !poolNames(will).contains(use.name()))
+            .anyMatch(use -> hasQueue(before.getOrDefault(use.name(), was)));
     say(
         row,
         "takes %s from now on (so far %s)%s"
             .formatted(uses(will), uses(was), leavesQueue ? EXPIRE : ""));
-    if (was.taken() > 0) {
-      for (PoolUse use : joined) {
-        object(
-            line,
-            Risk.PASSES_POOL,
-            "'%s' would not count the %s that '%s' has sold or reserved; if they belong to it, lower its quantity by as many; then add --allow-oversell"
-                .formatted(
-                    use.name(),
-                    Plural.of(was.taken() * use.quantity(), "place", "places"),
-                    row.name()));
-      }
-    }
-    if (!left.isEmpty() && joined.isEmpty()) {
+    // The catalog decides. Its rule is applied here too, so that no import stops in the middle.
+    String risk = new UsesChange(from, will.uses(), was.taken()).risk();
+    if (risk != null) {
       object(
           line,
           Risk.PASSES_POOL,
-          "'%s' would be sold beyond the places of '%s'; to keep its pools, empty its uses, or else add --allow-oversell"
-              .formatted(row.name(), left.getFirst().name()));
+          "'%s' %s; empty its uses, or else add --allow-oversell".formatted(row.name(), risk));
     }
   }
 
@@ -218,11 +206,6 @@ final class ImportEffects {
               .formatted(
                   to == 0 ? "no pace" : "a pace of " + to + " turns in a minute", orNone(from)));
     }
-  }
-
-  /** The uses of the pools that only the first product has. */
-  private static List<PoolUse> only(StoredProduct first, StoredProduct second) {
-    return first.uses().stream().filter(use -> !poolNames(second).contains(use.name())).toList();
   }
 
   private static Set<String> poolNames(StoredProduct item) {

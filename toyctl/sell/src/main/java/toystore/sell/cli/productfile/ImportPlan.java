@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static toystore.sell.cli.setup.SetupWords.with;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import toystore.productfile.ItemSetup;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductWarnings;
+import toystore.productfile.TimeText;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
@@ -42,8 +44,15 @@ final class ImportPlan {
    * What decides the changes, apart from the file and the products.
    *
    * @param storeRefills whether the store restocks sold-out products at all
+   * @param reopens whether the rows of retired products and pools count
+   * @param mayOversell whether the user accepts new pools although one could then oversell
    */
-  record Mode(Quantities quantities, boolean storeRefills) {}
+  record Mode(
+      Quantities quantities,
+      boolean storeRefills,
+      boolean reopens,
+      boolean mayOversell,
+      ZoneId zone) {}
 
   /** What the quantities of the file mean for the products that are on sale. */
   enum Quantities {
@@ -120,13 +129,12 @@ final class ImportPlan {
     this.mode = mode;
     this.before = store;
     this.after = new LinkedHashMap<>(store);
-    this.quantities = new ImportedQuantities(mode, content.columns().contains("is_pool"), warnings);
-    if (content.unreadSetup()
-        && store.values().stream().anyMatch(known -> known.product().pool())) {
-      throw new ConfigException(
-          file
-              + " has a column for pools or sale times, but none called is_pool, so its products would be sold outside the store's pools; add that column, which may be empty, or pass over the other one, as with --columns uses=");
-    }
+    this.quantities =
+        new ImportedQuantities(
+            mode,
+            Stream.of("is_pool", "uses", "opens_at", "closes_at")
+                .anyMatch(content.columns()::contains),
+            warnings);
     Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
     ProductCsv.Content resolved = ImportedNames.resolve(file, content, store.keySet(), warnings);
     Map<String, Item> stored = new LinkedHashMap<>();
@@ -135,10 +143,14 @@ final class ImportPlan {
         store.keySet().stream()
             .filter(name -> requireNonNull(store.get(name)).retired())
             .collect(Collectors.toSet());
-    List<Item> rows =
-        resolved.items().stream()
-            .map(row -> quantities.withoutInvented(row, resolved, store.get(row.name())))
-            .toList();
+    List<Item> rows = new ArrayList<>();
+    for (Item row : resolved.items()) {
+      if (retired.contains(row.name()) && !mode.reopens()) {
+        warnings.add("these stay retired, unless you add --reopen", row.name());
+      } else {
+        rows.add(quantities.withoutInvented(row, resolved, store.get(row.name())));
+      }
+    }
     ItemSetup.check(file, rows, resolved.lines(), stored, retired);
     findLateQueues(rows, stored, retired);
     for (Item item :
@@ -190,7 +202,7 @@ final class ImportPlan {
     Set<String> listed = rows.stream().map(Item::name).collect(Collectors.toSet());
     unbuyable =
         Unbuyable.warnings(
-            after, listed, name -> !store.containsKey(name) || retired.contains(name));
+            after, listed, name -> !store.containsKey(name) || retired.contains(name), mode.zone());
   }
 
   /**
@@ -249,22 +261,21 @@ final class ImportPlan {
       return setup;
     }
     if (opened == SetupChange.NO_TIME) {
-      warnings.add("the file stops a sale", item.name(), "until " + SetupWords.local(opens));
+      warnings.add(
+          "the file stops a sale", item.name(), "until " + TimeText.format(opens, mode.zone()));
       return setup;
     }
     warnings.add(
         "an import does not undo an opening that has passed; pool set and product set do, with --opens-at",
         item.name(),
-        "does not wait until " + SetupWords.local(opens));
+        "does not wait until " + TimeText.format(opens, mode.zone()));
     return new SetupChange(
         setup.uses(), null, setup.closesAtMs(), setup.queue(), setup.pace(), setup.description());
   }
 
-  /** A retired product has kept its stock, and the action add adds to that. */
   private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
     long wanted = quantities.wantedOnHand(item, retired);
-    long missing = retired == null ? wanted : ImportedQuantities.missing(retired, wanted);
-    long first = Math.clamp(missing, 0, ProductCsv.MAX_QUANTITY);
+    long first = Math.min(wanted, ProductCsv.MAX_QUANTITY);
     SetupChange setup = newSetup(item, retired == null ? null : retired.product());
     after.put(
         item.name(),
@@ -276,14 +287,11 @@ final class ImportPlan {
             retired == null ? item.pool() ? Kind.ADD_POOL : Kind.ADD : Kind.SELL_AGAIN,
             retired == null ? null : offer(retired.product().quantity(), retired.product()),
             offer(wanted, item) + (rules.isEmpty() ? "" : ", " + rules)));
-    if (retired != null) {
-      warnings.add("the file puts retired products on sale again", item.name());
-    }
     List<Map<String, Object>> needed = new ArrayList<>();
     Map<String, Object> fields = change(item.pool() ? "add-pool" : "add", item, QUANTITY, first);
     needed.add(
         withRules(item, setup, with(fields, PRICE, item.pool() ? null : item.price().amount())));
-    changeStock(item, missing - first, needed);
+    changeStock(item, wanted - first, needed);
     return needed;
   }
 
@@ -330,7 +338,7 @@ final class ImportPlan {
 
   private void warnOfSetup(Item item, Item now, Set<String> columns) {
     SetupChange kept = ItemSetup.changed(ItemSetup.after(item), ItemSetup.after(now, item));
-    for (String words : SetupWords.words(kept)) {
+    for (String words : SetupWords.words(kept, mode.zone())) {
       if (columns.contains(words.split(" ", 2)[0])) {
         warnings.add(
             "an empty cell changes nothing, but none, no or 0 would",
@@ -359,6 +367,9 @@ final class ImportPlan {
   private Map<String, Object> withRules(Item item, SetupChange setup, Map<String, Object> fields) {
     Map<String, Object> all = with(with(fields, "restock", item.restock()), "limit", item.limit());
     all.putAll(SetupWords.fields(setup));
+    if (mode.mayOversell() && setup.uses() != null) {
+      all.put("allow_oversell", true);
+    }
     if (lateQueues.contains(item.name())) {
       all.put("queue", false);
     }
@@ -373,10 +384,10 @@ final class ImportPlan {
     return onHand + (item.pool() ? " units" : " at " + item.price());
   }
 
-  private static String rules(Item item, SetupChange setup) {
+  private String rules(Item item, SetupChange setup) {
     return ((item.restock() == null ? "" : ", restock " + item.restock())
             + (item.limit() == null ? "" : ", limit " + item.limit())
-            + SetupWords.words(setup).stream()
+            + SetupWords.words(setup, mode.zone()).stream()
                 .map(words -> ", " + words)
                 .collect(Collectors.joining()))
         .replaceFirst(", ", "");

@@ -106,12 +106,7 @@ public final class ImportedNames {
                         ? name
                         : spellings.getOrDefault(NameAppearance.of(name), name)));
     return new ProductCsv.Content(
-        items,
-        lineOfName,
-        content.columns(),
-        content.warnings(),
-        content.unreadSetup(),
-        content.shopRows());
+        items, lineOfName, content.columns(), content.warnings(), content.shopRows());
   }
 
   private static Item withPools(Item item, UnaryOperator<String> spelling) {

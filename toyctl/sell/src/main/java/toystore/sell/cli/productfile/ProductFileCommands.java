@@ -54,10 +54,9 @@ public final class ProductFileCommands {
       description = {
         "Adds the products of a file, and changes the prices and rules of products that exist.",
         "The file has the columns name, price and quantity in any order, like config/catalog.csv,"
-            + " and may have restock (auto or never) and limit, and for an event is_pool with uses,"
-            + " opens_at, closes_at, queue and pace. With part_of too, it may have title, group, listed, starts_at and door. A retired product is sold again,"
-            + " with the quantity of the file. Exports of Shopify and WooCommerce are read as they"
-            + " are.",
+            + " and may have restock (auto or never), limit, listed, uses, opens_at and closes_at."
+            + " Pools have is_pool, queue, pace, starts_at and part_of. With is_pool and part_of, it may have title, group and door."
+            + " Exports of Shopify and WooCommerce are read as they are.",
         "The import says what changes for an event, and needs a further option before it"
             + " reopens or oversells one."
       })
@@ -87,14 +86,14 @@ public final class ProductFileCommands {
     @Option(
         names = "--reopen",
         description =
-            "Let the file open an event's sale that is closed, paused, not yet open or retired.")
+            "Let the file sell retired products again, and open a sale that is closed, paused or not yet open.")
     private boolean reopen;
 
     @Option(
         names = "--allow-oversell",
         description =
             "Let an event's quantities come on top of its sold units, and let products leave a"
-                + " pool, or join one that does not count their earlier sales.")
+                + " pool, take less of one, or join one that does not count their earlier sales.")
     private boolean allowOversell;
 
     /**
@@ -131,7 +130,8 @@ public final class ProductFileCommands {
       if (setQuantities && setTotals) {
         throw usage("--set-totals", "cannot be combined with --set-quantities");
       }
-      ProductCsv.Content content = new ProductFileReader(options).imported(file, output);
+      ProductCsv.Content content =
+          new ProductFileReader(options, context.clients()::zone).imported(file, output);
       context.interruption().interruptThisThread();
       StoreConfig config = context.settings().load(OWN_PORTS);
       ImportPlan plan = plan(content, config);
@@ -177,7 +177,13 @@ public final class ProductFileCommands {
         throws InterruptedException {
       Map<String, StoredProduct> store =
           StoredProduct.read(context, config, content.items(), quantities());
-      var mode = new ImportPlan.Mode(quantities(), config.catalog().restockTo() > 0);
+      var mode =
+          new ImportPlan.Mode(
+              quantities(),
+              config.catalog().restockTo() > 0,
+              reopen,
+              allowOversell,
+              context.clients().shownZone());
       try {
         return new ImportPlan(file.toString(), content, store, mode);
       } catch (ConfigException e) {

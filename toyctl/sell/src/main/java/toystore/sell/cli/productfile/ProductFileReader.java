@@ -1,11 +1,13 @@
 package toystore.sell.cli.productfile;
 
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductWarnings;
 import toystore.protocol.api.ProductName;
@@ -23,8 +25,10 @@ public final class ProductFileReader {
   private static final long MAX_IMPORTED = 100 * ProductCsv.MAX_QUANTITY;
 
   private final ColumnsOption columns;
+  private final Supplier<ZoneId> zone;
 
-  public ProductFileReader(ColumnsOption columns) {
+  public ProductFileReader(ColumnsOption columns, Supplier<ZoneId> zone) {
+    this.zone = zone;
     this.columns = columns;
   }
 
@@ -44,7 +48,7 @@ public final class ProductFileReader {
       content = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
       warnings.lines().forEach(output::warn);
       List<ProductCsv.Item> items = requireRoom(file, content.firstProducts(file.toString()));
-      Unbuyable.inNewStore(items).forEach(output::warn);
+      Unbuyable.inNewStore(items, zone.get()).forEach(output::warn);
       return items;
     } catch (ConfigException e) {
       throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
@@ -71,7 +75,7 @@ public final class ProductFileReader {
   }
 
   private ProductCsv.Content read(Path file, long maxQuantity, CommandOutput output) {
-    ProductCsv.Content content = ProductCsv.read(file, titles(), maxQuantity);
+    ProductCsv.Content content = ProductCsv.read(file, titles(), maxQuantity, zone);
     content.warnings().forEach(warning -> output.warn(TextTable.printable(warning)));
     return content;
   }

@@ -2,11 +2,12 @@ package toystore.sell.cli.productfile;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.ZoneId;
 import java.util.Map;
+import toystore.productfile.TimeText;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.pool.SetupChange;
-import toystore.sell.cli.setup.SetupWords;
 
 /** The time in which something can be bought: from the opening, up to but without the close. */
 record SaleWindow(long opensMs, long closesMs) {
@@ -45,18 +46,20 @@ record SaleWindow(long opensMs, long closesMs) {
   }
 
   /** Continues a sentence that begins with a name. */
-  String inWords(long nowMs) {
+  String inWords(long nowMs, ZoneId zone) {
     return switch (state(nowMs)) {
       case CLOSED ->
           closesMs == StoredProduct.CLOSED_BY_RESTORE
               ? "is closed"
-              : "closed at " + SetupWords.local(closesMs);
-      case UPCOMING -> "opens at " + SetupWords.local(opensMs) + " and " + closeInWords();
-      case OPEN -> "is open and " + closeInWords();
+              : "closed at " + TimeText.format(closesMs, zone);
+      case UPCOMING -> "opens at " + TimeText.format(opensMs, zone) + " and " + closeInWords(zone);
+      case OPEN -> "is open and " + closeInWords(zone);
     };
   }
 
-  String closeInWords() {
-    return closesMs == Long.MAX_VALUE ? "never closes" : "closes at " + SetupWords.local(closesMs);
+  String closeInWords(ZoneId zone) {
+    return closesMs == Long.MAX_VALUE
+        ? "never closes"
+        : "closes at " + TimeText.format(closesMs, zone);
   }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.Sales;
+import toystore.client.StoreException;
 import toystore.productfile.ItemSetup;
 import toystore.productfile.NameAppearance;
 import toystore.productfile.ProductCsv.Item;
@@ -202,14 +203,30 @@ record StoredProduct(
           "nothing was changed",
           "no catalog answers this host, and --set-totals needs its exact number of sold units",
           "toyctl status");
-    } else if (hasOthers) {
-      context
-          .output()
-          .warn(
-              "no catalog answers this host; if the file has retired products, their old stock"
-                  + " is added to the quantity of the file");
+    } else {
+      for (Item item : items) {
+        if (!all.containsKey(item.name())
+            && store.sales(
+                "product import", null, context.timeout(), sales -> isRetired(sales, item))) {
+          Item bare = new Item(item.name(), item.price(), 0, null, null, item.pool(), null);
+          all.put(item.name(), new StoredProduct(bare, true, 0, 0, 0, 0));
+        }
+      }
     }
     return all;
+  }
+
+  /** Without a catalog, only the status of a single read tells a retired name from a new one. */
+  private static boolean isRetired(Sales sales, Item item) throws InterruptedException {
+    try {
+      var _ = item.pool() ? sales.pool(item.name()) : sales.product(item.name());
+      return false;
+    } catch (StoreException e) {
+      if (e.status() != 404 && e.status() != 410) {
+        throw e;
+      }
+      return e.status() == 410;
+    }
   }
 
   /** The products whose stock the import sets, and whose held or reserved units may be sold. */

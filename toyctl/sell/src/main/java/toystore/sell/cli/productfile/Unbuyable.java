@@ -1,6 +1,7 @@
 package toystore.sell.cli.productfile;
 
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductWarnings;
+import toystore.productfile.TimeText;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.PoolUse;
-import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.context.Plural;
 
 /**
@@ -26,24 +27,26 @@ public final class Unbuyable {
   private Unbuyable() {}
 
   /** The warnings for the file of a new store. */
-  static List<String> inNewStore(List<Item> items) {
+  static List<String> inNewStore(List<Item> items, ZoneId zone) {
     Map<String, StoredProduct> store = new LinkedHashMap<>();
     items.forEach(item -> store.put(item.name(), StoredProduct.unsold(item)));
-    return warnings(store, store.keySet(), _ -> true);
+    return warnings(store, store.keySet(), _ -> true, zone);
   }
 
   /** The warnings for a product that a command has changed, or for all products of such a pool. */
-  public static List<String> afterChange(Sales sales, String name, boolean isPool, boolean isNew)
+  public static List<String> afterChange(
+      Sales sales, String name, boolean isPool, boolean isNew, ZoneId zone)
       throws InterruptedException {
-    if (read(sales, name, isPool, isNew).isEmpty()) {
+    if (read(sales, name, isPool, isNew, zone).isEmpty()) {
       return List.of();
     }
     // In a rush, units have left the free ones before they show up as reserved or sold.
     Thread.sleep(LAG);
-    return read(sales, name, isPool, isNew);
+    return read(sales, name, isPool, isNew, zone);
   }
 
-  private static List<String> read(Sales sales, String name, boolean isPool, boolean isNew)
+  private static List<String> read(
+      Sales sales, String name, boolean isPool, boolean isNew, ZoneId zone)
       throws InterruptedException {
     Map<String, StoredProduct> store = new LinkedHashMap<>();
     for (FullProduct product : isPool ? sales.products() : List.of(sales.product(name))) {
@@ -59,7 +62,7 @@ public final class Unbuyable {
           .products()
           .forEach(other -> store.putIfAbsent(other.name(), StoredProduct.shown(other)));
     }
-    return warnings(store, Set.of(name), other -> isNew && other.equals(name));
+    return warnings(store, Set.of(name), other -> isNew && other.equals(name), zone);
   }
 
   /**
@@ -68,7 +71,7 @@ public final class Unbuyable {
    * @param isNew a close that has passed is a mistake only for these
    */
   static List<String> warnings(
-      Map<String, StoredProduct> store, Set<String> names, Predicate<String> isNew) {
+      Map<String, StoredProduct> store, Set<String> names, Predicate<String> isNew, ZoneId zone) {
     ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
     store.forEach(
         (name, item) -> {
@@ -76,7 +79,7 @@ public final class Unbuyable {
               names.contains(name)
                   || item.uses().stream().map(PoolUse::name).anyMatch(names::contains);
           String why =
-              isConcerned && !item.retired() ? obstacle(item, store, isNew.test(name)) : null;
+              isConcerned && !item.retired() ? obstacle(item, store, isNew.test(name), zone) : null;
           if (why != null) {
             warnings.add("nobody can buy with these settings", name, why);
           }
@@ -86,7 +89,7 @@ public final class Unbuyable {
   }
 
   private static @Nullable String obstacle(
-      StoredProduct item, Map<String, StoredProduct> store, boolean isNew) {
+      StoredProduct item, Map<String, StoredProduct> store, boolean isNew, ZoneId zone) {
     for (PoolUse use : item.uses()) {
       StoredProduct pool = store.get(use.name());
       String needs =
@@ -101,10 +104,11 @@ public final class Unbuyable {
     SaleWindow window = SaleWindow.withPools(item, store);
     if (window.closesMs() <= window.opensMs()) {
       return "cannot open before %s and closes at %s, by its own times and those of its pools"
-          .formatted(SetupWords.local(window.opensMs()), SetupWords.local(window.closesMs()));
+          .formatted(
+              TimeText.format(window.opensMs(), zone), TimeText.format(window.closesMs(), zone));
     }
     if (isNew && window.closesMs() <= System.currentTimeMillis()) {
-      return "is new, but closed at " + SetupWords.local(window.closesMs());
+      return "is new, but closed at " + TimeText.format(window.closesMs(), zone);
     }
     return !item.uses().isEmpty() && item.total() == 0
         ? "has no units of its own, which are a second cap besides its pools, so restock it"

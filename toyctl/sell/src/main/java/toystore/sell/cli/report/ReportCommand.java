@@ -1,7 +1,6 @@
 package toystore.sell.cli.report;
 
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +47,7 @@ public final class ReportCommand extends ToyctlCommand {
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      description = "The IANA time zone of the days, as in Europe/Berlin (default: UTC).")
+      description = "The IANA time zone of the days, as in Europe/Berlin (default: the store's).")
   private @Nullable String zone;
 
   @Option(
@@ -64,10 +63,6 @@ public final class ReportCommand extends ToyctlCommand {
     List<SalesRow> rows = sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
     if (bookings) {
-      // Without --output, a line of progress would become a part of the file.
-      if (zone == null) {
-        output.warn("the days are those of UTC; --zone selects another time zone");
-      }
       return sales("report", null, new BookingExport(query, rows, output)::run);
     }
     if (output.isForPeople()) {
@@ -86,15 +81,8 @@ public final class ReportCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  private String zoneInWords(SalesQuery query) {
-    ZoneId local = ZoneId.systemDefault();
-    boolean offersLocal =
-        zone == null
-            && !local.getRules().equals(query.zone().getRules())
-            && ZoneId.getAvailableZoneIds().contains(local.getId());
-    return "Days are those of the time zone "
-        + query.parameters().get("zone")
-        + (offersLocal ? "; for local days, add --zone " + local : ".");
+  private static String zoneInWords(SalesQuery query) {
+    return "Days are those of the time zone " + query.parameters().get("zone") + ".";
   }
 
   private List<SalesRow> read(Sales sales, SalesQuery query) throws InterruptedException {
@@ -120,7 +108,7 @@ public final class ReportCommand extends ToyctlCommand {
               case "by" -> by;
               case "from" -> from;
               case "to" -> to;
-              default -> zone;
+              default -> zone != null ? zone : context.clients().zone().getId();
             });
   }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import toystore.client.Sales;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.Takings;
 import toystore.toyctl.cli.context.ToyctlCommand;
@@ -20,7 +19,7 @@ import toystore.toyctl.cluster.TextTable;
     name = "takings",
     description = {
       "Shows the money of one day by how it was paid: cash, card, other labels, and the shop.",
-      "The rows add up to that day of 'toyctl report' in the same zone."
+      "The rows add up to that day of 'toyctl report'."
     })
 public final class TakingsCommand extends ToyctlCommand {
   @Option(names = "--day", paramLabel = "DATE", description = "As in 2027-01-08 (default: today).")
@@ -29,12 +28,12 @@ public final class TakingsCommand extends ToyctlCommand {
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      description = "The IANA time zone of the day (default: the setting zone, or else UTC).")
+      description = "The IANA time zone of the day (default: the store's).")
   private @Nullable String zone;
 
   @Override
   public Integer call() throws InterruptedException {
-    String named = zone != null ? zone : sales("takings", null, Sales::seller).zone();
+    String named = zone != null ? zone : context.clients().zone().getId();
     SalesQuery query =
         ReportCommand.parsed(
             context,

@@ -1,5 +1,7 @@
 package toystore.sell.cli.setup;
 
+import java.time.ZoneId;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import toystore.protocol.pool.Description;
@@ -36,9 +38,8 @@ public abstract sealed class DescriptionOptions {
     @Option(
         names = "--starts-at",
         paramLabel = "TIME|now|none",
-        converter = TimeOptions.Converter.class,
         description = "Makes the pool an evening that begins then. It opens and closes no sale.")
-    private @Nullable Long startsAtMs;
+    private @Nullable String startsAt;
 
     @Option(
         names = "--part-of",
@@ -52,8 +53,9 @@ public abstract sealed class DescriptionOptions {
         description = "Whether people are admitted here. By default, only a share has no door.")
     private @Nullable Boolean door;
 
-    public Description change() {
-      return new Description(title, group, null, startsAtMs, partOf, door);
+    public Description change(Supplier<ZoneId> zone) {
+      return new Description(
+          title, group, null, TimeOptions.ms("--starts-at", startsAt, zone), partOf, door);
     }
   }
 }

@@ -32,16 +32,16 @@ public final class SetupWords {
   }
 
   /** What the setup sets, such as {@code opens_at 2030-01-31T10:00:00+01:00} and {@code pace 5}. */
-  public static List<String> words(SetupChange setup) {
+  public static List<String> words(SetupChange setup, ZoneId zone) {
     List<String> words = new ArrayList<>();
     if (setup.uses() != null) {
       words.add("uses " + UsesText.format(setup.uses()));
     }
     if (setup.opensAtMs() != null) {
-      words.add("opens_at " + local(setup.opensAtMs()));
+      words.add("opens_at " + TimeText.format(setup.opensAtMs(), zone));
     }
     if (setup.closesAtMs() != null) {
-      words.add("closes_at " + local(setup.closesAtMs()));
+      words.add("closes_at " + TimeText.format(setup.closesAtMs(), zone));
     }
     if (setup.queue() != null) {
       words.add("queue " + (setup.queue() ? "yes" : "no"));
@@ -49,14 +49,18 @@ public final class SetupWords {
     if (setup.pace() != null) {
       words.add("pace " + setup.pace());
     }
-    setup.described().fields().forEach((name, value) -> words.add(name + " " + word(name, value)));
+    setup
+        .described()
+        .fields()
+        .forEach((name, value) -> words.add(name + " " + word(name, value, zone)));
     return words;
   }
 
-  private static String word(String field, Object value) {
+  private static String word(String field, Object value, ZoneId zone) {
     return switch (value) {
       case Boolean flag -> flag ? "yes" : "no";
-      case String time when field.equals("starts_at") -> local(SaleTimes.parse(field, time));
+      case String time when field.equals("starts_at") ->
+          TimeText.format(SaleTimes.parse(field, time), zone);
       default -> value.equals("") ? SaleTimes.NONE : "'" + value + "'";
     };
   }
@@ -83,19 +87,15 @@ public final class SetupWords {
   }
 
   /** A description in one cell of a table, or null if it is empty. */
-  public static @Nullable String cell(Description row) {
+  public static @Nullable String cell(Description row, ZoneId zone) {
     return row.equals(Description.NONE)
         ? null
-        : String.join(", ", words(SetupChange.NONE.with(row)));
+        : String.join(", ", words(SetupChange.NONE.with(row), zone));
   }
 
-  public static String local(long timeMs) {
-    return TimeText.format(timeMs, ZoneId.systemDefault());
-  }
-
-  /** A time of the API in the local zone, or null for null. */
-  public static @Nullable String local(@Nullable String time) {
-    return time == null ? null : local(ms(time));
+  /** A time of the API in a zone, or null for null. */
+  public static @Nullable String local(@Nullable String time, ZoneId zone) {
+    return time == null ? null : TimeText.format(ms(time), zone);
   }
 
   /** A time of the API, or {@link SetupChange#NO_TIME} for null. */

@@ -2,13 +2,15 @@ package toystore.sell.cli.setup;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import toystore.productfile.TimeText;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.pool.SetupChange;
+import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** The options for the times at which the sale of a product or pool opens and closes. */
 public final class TimeOptions {
@@ -17,38 +19,41 @@ public final class TimeOptions {
   @Option(
       names = "--opens-at",
       paramLabel = LABEL,
-      converter = Converter.class,
       description =
-          "When the sale opens, such as 2030-01-31T10:00. A time without an offset is local.")
-  private @Nullable Long opensAtMs;
+          "When the sale opens, such as 2030-01-31T10:00. A time without an offset is in the store's zone.")
+  private @Nullable String opensAt;
 
   @Option(
       names = "--closes-at",
       paramLabel = LABEL,
-      converter = Converter.class,
       description = "When the sale closes. With none, a closed sale opens again.")
-  private @Nullable Long closesAtMs;
+  private @Nullable String closesAt;
 
-  /** Reads a time of the command line. */
-  public static final class Converter implements CommandLine.ITypeConverter<Long> {
-    @Override
-    public Long convert(String text) {
-      try {
-        return text.equalsIgnoreCase("now")
-            ? System.currentTimeMillis()
-            : TimeText.parse(text.strip(), ZoneId.systemDefault()).ms();
-      } catch (IllegalArgumentException e) {
-        var refusal =
-            new CommandLine.TypeConversionException(
-                TextTable.printable(String.valueOf(e.getMessage())));
-        refusal.initCause(e);
-        throw refusal;
-      }
+  /** Reads the time of an option, which is null if the user has not given it. */
+  static @Nullable Long ms(String option, @Nullable String text, Supplier<ZoneId> zone) {
+    if (text == null) {
+      return null;
+    }
+    try {
+      return text.equalsIgnoreCase("now")
+          ? System.currentTimeMillis()
+          : TimeText.parse(text.strip(), zone).ms();
+    } catch (IllegalArgumentException e) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          option,
+          TextTable.printable(String.valueOf(e.getMessage())),
+          "toyctl pool set --help",
+          e);
     }
   }
 
   public SetupChange setup(
-      @Nullable List<PoolUse> uses, @Nullable Boolean queue, @Nullable Integer pace) {
-    return new SetupChange(uses, opensAtMs, closesAtMs, queue, pace);
+      @Nullable List<PoolUse> uses,
+      @Nullable Boolean queue,
+      @Nullable Integer pace,
+      Supplier<ZoneId> zone) {
+    return new SetupChange(
+        uses, ms("--opens-at", opensAt, zone), ms("--closes-at", closesAt, zone), queue, pace);
   }
 }

@@ -1,5 +1,6 @@
 package toystore.sell.cli.ticket;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ public final class TicketCommand {
 
   static final String CODE = "Code of the ticket. Letter case and hyphens do not matter.";
 
-  private static String table(List<Ticket> tickets) {
+  private static String table(List<Ticket> tickets, ZoneId zone) {
     TextTable table =
         new TextTable("ORDER", "UNIT", "NAME", "CODE", "STATE", "VALUE", "ADMITTED AT");
     for (Ticket t : tickets) {
@@ -49,7 +50,7 @@ public final class TicketCommand {
           TicketText.code(t),
           t.state(),
           t.value() == null ? null : t.value().amount(),
-          TicketText.admissions(t));
+          TicketText.admissions(t, zone));
     }
     return table.render();
   }
@@ -81,7 +82,7 @@ public final class TicketCommand {
     private int print(Tickets tickets) throws InterruptedException {
       Sales.Page<Ticket> page = read(tickets, null);
       if (page.items().isEmpty() && !(output.isQuiet() && output.isForPeople())) {
-        output.rows(Ticket.class, List.of(), () -> table(List.of()));
+        output.rows(Ticket.class, List.of(), () -> table(List.of(), context.clients().shownZone()));
       }
       for (boolean first = true; !page.items().isEmpty() && output.isRead(); first = false) {
         List<Ticket> rows = page.items();
@@ -101,7 +102,7 @@ public final class TicketCommand {
     private String text(List<Ticket> rows) {
       return output.isQuiet()
           ? rows.stream().map(Ticket::code).collect(Collectors.joining("\n"))
-          : table(rows);
+          : table(rows, context.clients().shownZone());
     }
   }
 
@@ -114,7 +115,7 @@ public final class TicketCommand {
     @Override
     public Integer call() throws InterruptedException {
       Ticket ticket = sales(WHAT, null, sales -> sales.tickets().ticket(code));
-      output.data(ticket, () -> table(List.of(ticket)));
+      output.data(ticket, () -> table(List.of(ticket), context.clients().shownZone()));
       return ExitCode.OK;
     }
   }
@@ -148,7 +149,12 @@ public final class TicketCommand {
               WHAT,
               meant.howToRepeat(),
               sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
-      output.data(ticket, () -> output.isQuiet() ? ticket.code() : table(List.of(ticket)));
+      output.data(
+          ticket,
+          () ->
+              output.isQuiet()
+                  ? ticket.code()
+                  : table(List.of(ticket), context.clients().shownZone()));
       return ExitCode.OK;
     }
   }

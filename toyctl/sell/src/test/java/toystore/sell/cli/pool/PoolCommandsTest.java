@@ -36,9 +36,9 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.api.Seller;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ProductChanges;
-import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -99,6 +99,9 @@ class PoolCommandsTest {
   private volatile int statusOfFirstOrder = 404;
 
   private Reply answer(FakeServer.Request request) throws IOException {
+    if (request.path().equals("/seller")) {
+      return Reply.data(new Seller(null, "Asia/Tokyo"));
+    }
     if (request.method().equals("POST")) {
       sent.add(Json.tree(request.body()));
     }
@@ -139,9 +142,10 @@ class PoolCommandsTest {
   }
 
   @Test
-  @DisplayName("A time without an offset is local, is sent in UTC, and is printed with its offset")
+  @DisplayName(
+      "A time without an offset is in the store's zone, is sent in UTC, and is printed with its offset")
   void localTimeIsPrintedBack() throws IOException {
-    String local = SetupWords.local(SetupWords.ms(NINE));
+    String local = "2030-01-31T18:00:00+09:00";
     assertThat(
             run("pool add Hall --quantity 3 --no-queue --opens-at " + local.substring(0, 16)).out())
         .contains("pool Hall: 3 free", "opens_at " + local);

@@ -1,5 +1,6 @@
 package toystore.sell.cli.productfile;
 
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -217,8 +218,8 @@ class EditedEventTest {
       Barn,yes,,12                      | --set-quantities | 'Barn' would have 20 places in all
       Barn,yes,,1                       | --set-quantities | 'Barn' would have 9 places in all
       Seat,no,20,500                    | --set-quantities | 'Seat' would have 508 units in all
-      Loft,yes,,12/Seat,no,20,500,Loft  | ""               | 'Loft' would not count the 8 places
-      Seat,no,20,500,none               | ""               | 'Seat' would be sold beyond the places of 'Barn'
+      Loft,yes,,12/Seat,no,20,500,Loft  | ""               | 'Loft', which does not count the 8
+      Seat,no,20,500,none               | ""               | it would leave the pool 'Barn'
       """)
   void oversellingNeedsAnOption(String rows, String option, String why) throws IOException {
     assertRefused(imports(rows, option), "f.csv:", why, "--allow-oversell");
@@ -310,10 +311,11 @@ class EditedEventTest {
   @DisplayName("A retired ticket returns only with an option, and without its sold units")
   void retiredTicket() throws IOException {
     seatIsRetired = true;
-    assertRefused(imports("Seat,no,22,500", ""), "'Seat' is retired", "508 units in all");
+    assertThat(imports("Seat,no,22,500", "").succeeded().err()).contains("stay retired", "'Seat'");
+    assertRefused(imports("Seat,no,22,500", "--reopen"), "508 units in all");
 
     assertThat(imports("Seat,no,22,500", "--reopen --set-totals").exitCode()).isZero();
-    assertThat(sent).containsExactly("add Seat 0");
+    assertThat(sent).containsExactly("add Seat 492");
   }
 
   @Test
@@ -386,7 +388,7 @@ class EditedEventTest {
   void newStoreIsChecked() throws IOException {
     Files.writeString(
         file, HEADER + "Loft,yes,,3,,,,,\nBox,no,9,5,Loft=4,,,,\nStool,no,9,5,Loft=3,,,,\n");
-    assertThat(Unbuyable.inNewStore(ProductCsv.read(file)))
+    assertThat(Unbuyable.inNewStore(ProductCsv.read(file, UTC), UTC))
         .singleElement()
         .asString()
         .endsWith("'Box' needs 4 places of 'Loft', which has 3 in all");

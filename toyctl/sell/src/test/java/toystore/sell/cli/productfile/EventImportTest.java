@@ -1,5 +1,6 @@
 package toystore.sell.cli.productfile;
 
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +31,8 @@ class EventImportTest {
   private final Map<String, StoredProduct> store = new LinkedHashMap<>();
 
   private ProductCsv.Content content(String text) throws IOException {
-    return ProductCsv.read(Files.writeString(directory.resolve("f"), text), Map.of(), 1000);
+    return ProductCsv.read(
+        Files.writeString(directory.resolve("f"), text), Map.of(), 1000, () -> UTC);
   }
 
   private void has(String text) throws IOException {
@@ -41,7 +43,10 @@ class EventImportTest {
 
   private ImportPlan plan(String text) throws IOException {
     return new ImportPlan(
-        "f", content(text), store, new ImportPlan.Mode(ImportPlan.Quantities.UNSOLD, true));
+        "f",
+        content(text),
+        store,
+        new ImportPlan.Mode(ImportPlan.Quantities.UNSOLD, true, true, false, UTC));
   }
 
   private List<String> sent(String text) throws IOException {
@@ -114,10 +119,10 @@ class EventImportTest {
       "A column that would be passed over is refused if the sale would go wrong without it")
   void passedOverColumnsAreRefused() throws IOException {
     String vip = "name,price,quantity,uses\nVIP,80,20,Hall\n";
-    assertThat(sent(vip)).as("a store without pools").hasSize(1);
+    assertThatThrownBy(() -> plan(vip)).hasMessageContaining("'Hall', which is unknown");
     has(EVENT);
-    assertThatThrownBy(() -> plan(vip)).hasMessageContaining("none called is_pool");
+    assertThat(sent(vip)).singleElement().asString().contains("Hall");
     assertThatThrownBy(() -> content(EVENT.replace("opens_at", "open_at")))
-        .hasMessageContaining("open_at looks like a mistyped opens_at");
+        .hasMessageContaining("open_at is not read, but looks like opens_at");
   }
 }

@@ -1,5 +1,6 @@
 package toystore.sell.cli.productfile;
 
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ class GuestPlacesTest {
   }
 
   private String warnings(String changed) {
-    return String.join("\n", Unbuyable.warnings(store, Set.of(changed), _ -> false));
+    return String.join("\n", Unbuyable.warnings(store, Set.of(changed), _ -> false, UTC));
   }
 
   @Test

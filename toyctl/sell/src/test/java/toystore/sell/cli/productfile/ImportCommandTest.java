@@ -1,5 +1,6 @@
 package toystore.sell.cli.productfile;
 
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -94,7 +95,9 @@ class ImportCommandTest {
     }
     Stream<Stock> onSale = stock.stream().filter(s -> !s.retired());
     if (!request.path().equals(ApiPaths.PRODUCTS)) {
-      return Reply.problem(404, "product not found");
+      return stock.stream().anyMatch(s -> s.retired() && request.path().endsWith("/" + s.name()))
+          ? Reply.problem(410, "retired")
+          : Reply.problem(404, "product not found");
     }
     return request.query().contains("view=full")
         ? Reply.data(onSale.map(this::full).toList())
@@ -144,13 +147,15 @@ class ImportCommandTest {
     has("Box", 6, 4, false);
     has("Lawn", 6, 4, false);
 
-    String err = imports(HEADER + "Stalls,20,10\nGallery,20,10\nBox,20,12\nLawn,20,3\n", SET).err();
+    String err =
+        imports(HEADER + "Stalls,20,10\nGallery,20,10\nBox,20,12\nLawn,20,3\n", SET, "--reopen")
+            .err();
 
-    assertThat(sent).containsExactly("add Gallery 0", "restock Box 2", "adjust Lawn -6");
+    assertThat(sent).containsExactly("add Gallery 6", "restock Box 2", "adjust Lawn -6");
     assertThat(err)
         .contains("'Stalls' has 4 reserved, so 6 can be bought")
         .contains("'Lawn' has 4 reserved, but the file has 3")
-        .contains("on sale again: 'Gallery'");
+        .contains("'Gallery' has 4 reserved");
   }
 
   @Test
@@ -294,9 +299,9 @@ class ImportCommandTest {
       full.put(item.name(), StoredProduct.unsold(item));
     }
     full.put("Kite", StoredProduct.unsold(new ProductCsv.Item("Kite", new Price(100), 5)));
-    var mode = new ImportPlan.Mode(ImportPlan.Quantities.KEPT, false);
-    var added = ProductCsv.read(Path.of(file(HEADER + "Tux,1,5\n")), Map.of(), 9);
-    var repriced = ProductCsv.read(Path.of(file(HEADER + "Kite,2,5\n")), Map.of(), 9);
+    var mode = new ImportPlan.Mode(ImportPlan.Quantities.KEPT, false, false, false, UTC);
+    var added = ProductCsv.read(Path.of(file(HEADER + "Tux,1,5\n")), Map.of(), 9, () -> UTC);
+    var repriced = ProductCsv.read(Path.of(file(HEADER + "Kite,2,5\n")), Map.of(), 9, () -> UTC);
 
     assertThatThrownBy(() -> new ImportPlan("f.csv", added, full, mode))
         .hasMessageContaining("at most 50000000");
@@ -383,14 +388,18 @@ class ImportCommandTest {
   }
 
   @Test
-  @DisplayName("product add says that it adds to the old stock of a retired product")
-  void addNamesTheOldStock() {
-    answer = List.of(new ProductChanges.State("Owl", PRICE, 27, 5, false));
-    assertThat(cli.run("product", "add", "Owl", "--price=20", "--quantity=20", "-q").err())
-        .contains("retired", "20 units were added to its old stock of 7");
+  @DisplayName(
+      "A price list leaves a retired product retired, also if no catalog answers this host")
+  void retiredStaysRetired() throws IOException {
+    has("Owl", 7, 0, true);
+    String list = HEADER + "Owl,20,20\nKite,20,3\n";
 
-    answer = List.of(new ProductChanges.State("Owl", PRICE, 20, 1, false));
-    assertThat(cli.run("product", "add", "Owl", "--price=20", "--quantity=20").err()).isEmpty();
+    assertThat(imports(list).succeeded().err()).contains("stay retired", "'Owl'");
+    assertThat(sent).containsExactly("add Kite 3");
+
+    servers.get(1).close();
+    assertThat(imports(list, "--timeout=2s").succeeded().err()).contains("stay retired", "'Owl'");
+    assertThat(sent).containsExactly("add Kite 3");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package toystore.sell.cli.productfile;
 
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +31,7 @@ class RepeatedShopImportTest {
 
   private ProductCsv.Content content(String text) throws IOException {
     Path file = Files.writeString(directory.resolve("f"), text);
-    return ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY);
+    return ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY, () -> UTC);
   }
 
   private void has(String text) throws IOException {
@@ -38,7 +39,8 @@ class RepeatedShopImportTest {
   }
 
   private ImportPlan plan(String text, Quantities quantities) throws IOException {
-    return new ImportPlan("f", content(text), store, new ImportPlan.Mode(quantities, true));
+    return new ImportPlan(
+        "f", content(text), store, new ImportPlan.Mode(quantities, true, true, false, UTC));
   }
 
   static List<String> sent(ImportPlan plan) {
@@ -63,7 +65,7 @@ class RepeatedShopImportTest {
     assertThat(sent(plan))
         .containsExactly(
             "{action=price, name=Mug, price=2.00}",
-            "{action=add, name=Old, price=1.00, quantity=0, restock=never}",
+            "{action=add, name=Old, price=1.00, quantity=2, restock=never}",
             "{action=add, name=New, price=1.00, quantity=1000000, restock=never}");
     assertThat(plan.offered()).isEmpty();
     assertThat(String.join("\n", plan.warnings()))

@@ -90,8 +90,8 @@ class ReportCommandTest {
             "\ufeffday;name;sold;cancelled;revenue;refunded;net",
             "\"2027-01-08\";\"'=Tux\";3;1;99999999999999999,90;0,00;99999999999999999,90",
             "\"2027-01-09\";Fox;3;1;1,00;2,50;-1,50");
-    assertThat(run("-o csv").err()).contains("time zone UTC");
-    assertThat(run("--by product -q").out()).contains("time zone UTC");
+    assertThat(run("-o csv").err()).contains("time zone Asia/Kolkata");
+    assertThat(run("--by product -q").out()).contains("time zone Asia/Kolkata");
     assertThat(run("-o json").out().replace('"', '\''))
         .contains("'revenue':99999999999999999.90,")
         .endsWith(
@@ -129,7 +129,7 @@ class ReportCommandTest {
 
     assertThat(result.out()).isEmpty();
     assertThat(result.err())
-        .contains("report: because", " report --by day " + possible + " --zone UTC");
+        .contains("report: because", " report --by day " + possible + " --zone Asia/Kolkata");
   }
 
   @Test

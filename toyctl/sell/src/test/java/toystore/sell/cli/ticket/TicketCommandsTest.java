@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
@@ -16,6 +17,7 @@ import toystore.protocol.api.Pool;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.api.Seller;
 import toystore.protocol.api.Ticket;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.CliHarness;
@@ -54,6 +56,9 @@ class TicketCommandsTest {
               if (request.path().equals(ApiPaths.STATUS)) {
                 return Reply.problem(404, "not found");
               }
+              if (request.path().equals("/seller")) {
+                return Reply.data(new Seller(null, "Asia/Tokyo"));
+              }
               sent.add(request);
               return store.handle(request);
             })) {
@@ -72,7 +77,9 @@ class TicketCommandsTest {
   void listsAllPages() throws IOException {
     assertThat(run("ticket list 41", TicketCommandsTest::twoPages).out())
         .containsPattern("41 +1 +Family +ABCD-EFGH-JKMN-P111 +valid +- +-\n")
-        .contains("QRST-VWXY-Z012-3121-9", "Friday (" + TicketText.local(TIME) + " by door-north)");
+        .contains(
+            "QRST-VWXY-Z012-3121-9",
+            "Friday (" + TicketText.local(TIME, ZoneId.of("Asia/Tokyo")) + " by door-north)");
     assertThat(sent).extracting(FakeServer.Request::path).containsOnly("/orders/41/tickets");
     assertThat(run("ticket list 41 -o json", TicketCommandsTest::twoPages).json())
         .isEqualTo(Json.tree(Json.toJson(List.of(UNUSED, ADMITTED))));

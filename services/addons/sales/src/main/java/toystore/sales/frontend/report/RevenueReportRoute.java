@@ -21,8 +21,12 @@ import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
 
-/** Answers {@code GET /reports/sales} and {@code GET /reports/days}. */
-public record RevenueReportRoute(RevenueReports reports) {
+/**
+ * Answers {@code GET /reports/sales} and {@code GET /reports/days}.
+ *
+ * @param zone the store's
+ */
+public record RevenueReportRoute(RevenueReports reports, String zone) {
   private static final String PRODUCT = "product";
   private static final int MAX_PRODUCTS = 100;
 
@@ -49,7 +53,7 @@ public record RevenueReportRoute(RevenueReports reports) {
 
   public void sales(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "by", "from", "to", "zone", PRODUCT);
-    SalesQuery query = SalesQuery.parse(name -> RequestParameters.text(request, name));
+    SalesQuery query = SalesQuery.parse(parameters(request, zone));
     Set<String> products = products(request);
     send(
         request,
@@ -62,9 +66,17 @@ public record RevenueReportRoute(RevenueReports reports) {
   /** Shares its pass over the orders with the report by product of the same days. */
   public void days(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "from", "to", "zone");
-    SalesQuery days = SalesQuery.parse(name -> RequestParameters.text(request, name));
+    SalesQuery days = SalesQuery.parse(parameters(request, zone));
     SalesQuery query = new SalesQuery(SalesQuery.By.PRODUCT, days.from(), days.to(), days.zone());
     send(request, response, query, RevenueTotals::days, DayRow::of);
+  }
+
+  /** The parameters of a request, with the store's zone unless it names another. */
+  static Function<String, @Nullable String> parameters(ServerRequest request, String zone) {
+    return name -> {
+      String given = RequestParameters.text(request, name);
+      return given == null && name.equals("zone") ? zone : given;
+    };
   }
 
   private static Set<String> products(ServerRequest request) {

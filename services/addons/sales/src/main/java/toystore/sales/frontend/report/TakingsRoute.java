@@ -14,12 +14,12 @@ import toystore.protocol.api.SalesRow;
 import toystore.protocol.api.Takings;
 
 /** Answers {@code GET /reports/takings}: the labels in their order, and then the shop. */
-public record TakingsRoute(RevenueReports byLabel) implements Handler {
+public record TakingsRoute(RevenueReports byLabel, String zone) implements Handler {
 
   @Override
   public void handle(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "day", "zone");
-    SalesQuery day = SalesQuery.parseDay(name -> RequestParameters.text(request, name));
+    SalesQuery day = SalesQuery.parseDay(RevenueReportRoute.parameters(request, zone));
     List<Takings> rows = new ArrayList<>();
     Takings shop = row(new RevenueSum(0, ""));
     for (RevenueSum sum : byLabel.read(day, totals -> totals.sortedRows(Set.of()))) {

@@ -64,10 +64,12 @@ class RevenueReportRouteTest {
           new NodeRoutes()
               .get(
                   "/report",
-                  (request, response) -> new RevenueReportRoute(reports).sales(request, response))
+                  (request, response) ->
+                      new RevenueReportRoute(reports, "UTC").sales(request, response))
               .get(
                   "/days",
-                  (request, response) -> new RevenueReportRoute(reports).days(request, response)));
+                  (request, response) ->
+                      new RevenueReportRoute(reports, "Asia/Tokyo").days(request, response)));
 
   private RevenueReports reports(Duration limit) {
     NodeCaller caller =
@@ -106,6 +108,15 @@ class RevenueReportRouteTest {
   private List<String> values(String field) throws Exception {
     return Json.tree(server.get("/report").body().getBytes(StandardCharsets.UTF_8))
         .findValuesAsText(field);
+  }
+
+  @Test
+  @DisplayName("The days are those of the store, unless the request names a zone")
+  void storesZone() throws Exception {
+    var _ = server.get("/days");
+    assertThat(asked).last().asString().contains("Tokyo");
+    var _ = server.get("/days?zone=UTC");
+    assertThat(asked).last().asString().contains("zone=UTC");
   }
 
   @Test

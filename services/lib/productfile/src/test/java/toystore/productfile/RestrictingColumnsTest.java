@@ -1,0 +1,94 @@
+package toystore.productfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.pool.SetupChange;
+
+/** Columns that keep a product from being sold or offered, in files without pools. */
+class RestrictingColumnsTest {
+  @TempDir private Path directory = Path.of("");
+
+  private List<ProductCsv.Item> read(String text, Map<String, String> titles) throws IOException {
+    Path file = Files.writeString(directory.resolve("f.csv"), text);
+    return ProductCsv.read(file, titles, 1_000, () -> ZoneId.of("Europe/Berlin")).items();
+  }
+
+  @Test
+  @DisplayName("Sale times, pools and listed are obeyed, and times are in the store's zone")
+  void obeyed() throws IOException {
+    String text =
+        "name,price,quantity,Opens at,closes_at,uses,listed\nShirt,45,3,2099-01-08T10:00,2099-07-08T10:00,Hall,no";
+
+    SetupChange setup = ItemSetup.after(read(text, Map.of()).getFirst());
+
+    assertThat(setup.opensAtMs()).isEqualTo(Instant.parse("2099-01-08T09:00:00Z").toEpochMilli());
+    assertThat(setup.closesAtMs()).isEqualTo(Instant.parse("2099-07-08T08:00:00Z").toEpochMilli());
+    assertThat(setup.uses()).containsExactly(new PoolUse("Hall", 1));
+    assertThat(setup.described().offered()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "opnes_at, 2099-01-08T10:00, opens_at",
+    "opensAt, 2099-01-08T10:00, opens_at",
+    "Sale start, 2099-01-08, opens_at",
+    "Available until, 2001-01-08, closes_at",
+    "Pool, Hall, uses",
+    "limits, 2, limit",
+    "Max per order, 2, limit",
+    "lsited, no, listed",
+    "Status, draft, listed",
+    "Published, FALSE, listed",
+    "is_hidden, yes, listed",
+    "queue, yes, queue",
+    "starts_at, 2099-01-08T10:00, starts_at"
+  })
+  @DisplayName("A column that cannot be obeyed is refused, unless the user passes over it")
+  void refused(String title, String cell, String meant) throws IOException {
+    String text = "name,price,quantity," + title + "\nShirt,45,3," + cell;
+
+    assertThatThrownBy(() -> read(text, Map.of())).hasMessageContainingAll(title, meant);
+    assertThat(read(text, Map.of(meant, ""))).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("Similar columns that restrict nothing are no obstacle")
+  void harmless() throws IOException {
+    assertThat(
+            read("name,price,quantity,Status,Hidden,Opens,Pack\nShirt,45,3,Active,no,,6", Map.of()))
+        .hasSize(1);
+  }
+
+  @Test
+  @DisplayName(
+      "An export's hidden products are not listed, and its drafts are left out, whichever columns are named")
+  void shopExport() throws IOException {
+    String text =
+        """
+        Handle,Title,Variant Price,Variant Inventory Qty,Published,Status
+        a,Shown,1,1,true,active
+        b,Hidden,1,1,false,active
+        c,Draft,1,1,true,draft
+        """;
+    Map<String, String> titles =
+        Map.of("name", "Title", "price", "Variant Price", "quantity", "Variant Inventory Qty");
+
+    assertThat(read(text, titles))
+        .extracting(item -> item.name() + " " + ItemSetup.after(item).described().offered())
+        .containsExactly("Shown true", "Hidden false");
+  }
+}
