@@ -59,6 +59,7 @@ record FrontendStatus(
                 null,
                 purchases.successful(),
                 busy.describe(),
+                null,
                 null));
   }
 }

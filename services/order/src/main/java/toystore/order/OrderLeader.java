@@ -1,8 +1,11 @@
 package toystore.order;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import toystore.node.Node;
@@ -15,6 +18,7 @@ import toystore.order.log.leader.LeaderTasks;
 import toystore.order.log.leader.LevelUpgrade;
 import toystore.order.log.leader.OrderProposer;
 import toystore.order.log.leader.TombstonePruning;
+import toystore.order.loss.FirstComparison;
 import toystore.order.purchase.HoldClient;
 import toystore.order.purchase.PurchaseService;
 import toystore.order.token.ClientKeys;
@@ -40,7 +44,8 @@ public record OrderLeader(
     OrderProposer proposer,
     LeaderTasks tasks,
     LevelUpgrade upgrade,
-    ClientKeys keys) {
+    ClientKeys keys,
+    FirstComparison comparison) {
 
   static OrderLeader start(Node node, Replica<OrderLog> replica, SocketNodeCaller caller) {
     StoreConfig config = node.config();
@@ -63,7 +68,10 @@ public record OrderLeader(
     PeerReader peers = new PeerReader(caller, node::config);
     LevelUpgrade upgrade = new LevelUpgrade(log.journal(), proposer, peers, node::config);
     ClientKeys keys = new ClientKeys(log, config.security().encrypted());
-    return new OrderLeader(replica, catalog, holds, proposer, tasks, upgrade, keys);
+    Path data = requireNonNull(node.directory().toAbsolutePath().getParent());
+    FirstComparison comparison = new FirstComparison(data, node.name(), log);
+    replica.onLeadership(comparison);
+    return new OrderLeader(replica, catalog, holds, proposer, tasks, upgrade, keys, comparison);
   }
 
   private static void reportFollowers(

@@ -12,6 +12,7 @@ import toystore.order.compare.HashComparison;
 import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
+import toystore.order.loss.LossRoutes;
 import toystore.order.purchase.PurchaseRoutes;
 import toystore.order.purchase.PurchaseService;
 import toystore.order.read.OrderRoutes;
@@ -58,9 +59,11 @@ public final class OrderMain {
     new OrderRoutes(
             replica, proposer, own.histories(), sales::cancelled, timeout, node.requestLog())
         .addTo(routes);
-    new PurchaseRoutes(replica, leader.keys(), purchases, proposer).addTo(routes);
+    new PurchaseRoutes(replica, leader.keys(), leader.comparison(), purchases, proposer)
+        .addTo(routes);
     sales.addTo(routes, journal);
     new RestoreRoutes(replica, timeout).addTo(routes);
+    new LossRoutes(replica, proposer, leader.upgrade(), timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, leader.catalog(), leader.upgrade(), timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
     journal.addTo(routes);

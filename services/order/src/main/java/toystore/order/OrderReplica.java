@@ -21,6 +21,7 @@ import toystore.order.log.table.OrderLogScrub;
 import toystore.order.log.table.OrderTables;
 import toystore.order.read.OrderHistoryReader;
 import toystore.order.token.TokenFeature;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.NodeStatus;
 import toystore.replica.MissedStateFetcher;
 import toystore.replica.PeerReader;
@@ -94,7 +95,11 @@ record OrderReplica(
     // Read first, so that "ready" never comes with orders or a report from before that.
     boolean caughtUp = replica.caughtUp();
     LogPrefix head = replica.state().head();
-    return replica.status(
-        caughtUp, "leader", "follower", head.orders(), head.hash(), catchUpReport.get());
+    NodeStatus status =
+        replica.status(
+            caughtUp, "leader", "follower", head.orders(), head.hash(), catchUpReport.get());
+    return replica.state().journal().stopsSales()
+        ? status.withDetails(status.details().withSalesStopped(WentBack.WHY))
+        : status;
   }
 }

@@ -200,6 +200,15 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     write(LossNote.file(data), loss, true);
   }
 
+  /** Makes the first sales of a replica that starts wait for {@link #compared}. */
+  public void expectComparison() {
+    var _ = write(LossNote.pendingFile(data), new byte[0], "rw-r--r--", false);
+  }
+
+  public void compared() {
+    var _ = LossNote.pendingFile(data).toFile().delete();
+  }
+
   /** Saves a list with the names of buyers for this user alone. Returns whether it is there. */
   public boolean savePrivately(Path file, String text) {
     return write(file, text.getBytes(UTF_8), "rw-------", true);

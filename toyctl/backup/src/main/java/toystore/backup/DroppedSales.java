@@ -21,6 +21,7 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolCalledOff;
 import toystore.protocol.journal.TicketEntry;
 import toystore.protocol.journal.TokensChanged;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
 import toystore.toyctl.cluster.ErrorText;
@@ -61,6 +62,34 @@ public record DroppedSales(
     return Instant.ofEpochMilli(Math.min(lastRowMs, momentMs));
   }
 
+  /** The lowest number of a lost order, or {@link Long#MAX_VALUE}. */
+  public long firstOrder() {
+    return firstOrder(rows);
+  }
+
+  private static long firstOrder(List<MoneyRows.Row> rows) {
+    return rows.stream()
+        .filter(row -> row.kind().equals(MoneyRows.SALE) || row.kind().equals(MoneyRows.EXCHANGE))
+        .mapToLong(MoneyRows.Row::order)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * The lowest number of an order whose loss a moment proves, or {@link Long#MAX_VALUE}. The moment
+   * must be intact, and have the store's history without a later restore, as a trial has.
+   *
+   * @param history see {@link WentBack.State}
+   */
+  static long firstProven(
+      BackupDirectory directory, Moment end, KeptRows kept, Set<String> known, String history)
+      throws IOException {
+    Reader reader = read(directory, List.of(end), kept, known);
+    return reader.doubts.isEmpty() && reader.histories.contains(history)
+        ? firstOrder(reader.money.rows())
+        : Long.MAX_VALUE;
+  }
+
   /** What the restore of these files drops from the moments. */
   public static DroppedSales byRestoring(
       BackupFiles files, BackupDirectory directory, List<Moment> ends) throws IOException {
@@ -75,6 +104,14 @@ public record DroppedSales(
   static DroppedSales of(
       BackupDirectory directory, List<Moment> ends, KeptRows kept, Set<String> known)
       throws IOException {
+    Reader reader = read(directory, ends, kept, known);
+    return new DroppedSales(
+        reader.money.rows(), reader.others, reader.callOffs, reader.doubts, reader.lost);
+  }
+
+  private static Reader read(
+      BackupDirectory directory, List<Moment> ends, KeptRows kept, Set<String> known)
+      throws IOException {
     Reader reader = new Reader(directory, kept);
     reader.lost.addAll(known);
     try (kept) {
@@ -85,8 +122,7 @@ public record DroppedSales(
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    return new DroppedSales(
-        reader.money.rows(), reader.others, reader.callOffs, reader.doubts, reader.lost);
+    return reader;
   }
 
   private static final class Reader implements PieceFile.Sink {
@@ -98,6 +134,9 @@ public record DroppedSales(
 
     /** The running hashes of the lost rows that were read. */
     private final Set<String> lost = new HashSet<>();
+
+    /** The hashes of the last beginning that was read, and of the losses after it. */
+    private final Set<String> histories = new HashSet<>();
 
     private long others;
 
@@ -141,7 +180,7 @@ public record DroppedSales(
         for (JournalRecord row = records.next(); row != null; row = records.next()) {
           journal.add(row);
           if (known) {
-            money.learn(row);
+            learn(row);
           } else {
             record(row);
           }
@@ -158,9 +197,22 @@ public record DroppedSales(
       }
     }
 
+    private void learn(JournalRecord record) {
+      money.learn(record);
+      JournalEntry entry = record.entry();
+      boolean begins =
+          entry instanceof JournalEntry.Begun || entry instanceof JournalEntry.Restored;
+      if (begins) {
+        histories.clear();
+      }
+      if (begins || entry instanceof WentBack) {
+        histories.add(record.hash());
+      }
+    }
+
     @Override
     public void record(JournalRecord record) {
-      money.learn(record);
+      learn(record);
       if (!kept.hasRecord(record.number(), record.hash()) && lost.add(record.hash())) {
         JournalEntry entry = record.entry();
         if (entry instanceof PoolCalledOff step) {

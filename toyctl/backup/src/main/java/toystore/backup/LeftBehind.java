@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.OrderHead;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
@@ -76,11 +77,32 @@ public record LeftBehind(BackupDirectory directory) {
   public DroppedSales sales(
       List<Moment> ends, Set<String> known, StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
+    return DroppedSales.of(directory, ends, keptRows(config, client, timeout), known);
+  }
+
+  /** Stops the sales of a running store if one of these moments proves that it lacks an order. */
+  public void stopIfProven(
+      List<Moment> ends, Set<String> known, StoreConfig config, NodeClient client, Duration timeout)
+      throws IOException, InterruptedException {
+    SalesStop stop = new SalesStop(config, client, timeout);
+    WentBack.State state = stop.state();
+    for (Moment end : state.stopped() ? List.<Moment>of() : ends) {
+      long first =
+          DroppedSales.firstProven(
+              directory, end, keptRows(config, client, timeout), known, state.history());
+      if (first < Long.MAX_VALUE) {
+        stop.report(new WentBack.Report(state.history(), new WentBack(first, false)));
+        return;
+      }
+    }
+  }
+
+  private static KeptRows keptRows(StoreConfig config, NodeClient client, Duration timeout)
+      throws IOException, InterruptedException {
     MomentReader store = new MomentReader(config, client, timeout);
     OrderHead head = store.head();
     Node leader = store.orderReplicas().getFirst();
     RowSources rows = new RowSources(_ -> {}).replicas(client, List.of(leader), timeout);
-    return DroppedSales.of(
-        directory, ends, new KeptRows(head, client.archived(leader, timeout).count(), rows), known);
+    return new KeptRows(head, client.archived(leader, timeout).count(), rows);
   }
 }

@@ -22,7 +22,7 @@ public final class ExitCode {
   /** Only {@code toyctl status} ends with this code. */
   public static final int DEGRADED = 10;
 
-  /** Nobody can buy. Only {@code toyctl status} ends with this code. */
+  /** Nobody can buy. Only {@code status} and {@code up} end with this code. */
   public static final int NO_QUORUM = 11;
 
   private ExitCode() {}

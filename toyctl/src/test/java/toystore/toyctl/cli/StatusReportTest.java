@@ -405,6 +405,7 @@ class StatusReportTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             : NodeDetails.NONE);
   }
@@ -504,6 +505,7 @@ class StatusReportTest {
                     null,
                     null,
                     new NodeDetails.Busy(312),
+                    null,
                     null));
     StatusReport report = report(s -> is(s, "frontend") ? answered(s.node(), busy) : s);
 

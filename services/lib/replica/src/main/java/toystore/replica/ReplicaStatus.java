@@ -77,7 +77,8 @@ final class ReplicaStatus {
         null,
         null,
         null,
-        lostFiles);
+        lostFiles,
+        null);
   }
 
   private static List<NodeStatus.PeerLag> peers(Map<String, Long> lag, GroupContact contact) {

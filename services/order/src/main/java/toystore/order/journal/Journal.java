@@ -73,6 +73,7 @@ public final class Journal {
   private final View forClients = new View(false);
   private volatile @Nullable JournalRecord last;
   private volatile int level;
+  private volatile boolean stopsSales;
   private List<JournalRows> inTransaction = List.of();
 
   public Journal(Database database) {
@@ -84,6 +85,7 @@ public final class Journal {
     this.filtered = names.size() < MAX_FILTERED;
     names.forEach(this::noteValue);
     this.level = forLog.storedLevel();
+    this.stopsSales = forLog.storedStop();
   }
 
   /** Adds the tables of a feature, before the first call of {@link #add}. */
@@ -139,6 +141,9 @@ public final class Journal {
     }
     if (record.number() == 0 || rows.values().containsKey(JournalRows.LEVEL)) {
       level = forLog.storedLevel();
+    }
+    if (rows.lists().contains(JournalRows.RESTORED)) {
+      stopsSales = forLog.storedStop();
     }
 
     return rows;
@@ -212,6 +217,15 @@ public final class Journal {
     @Override
     public int level() {
       return level;
+    }
+
+    private boolean storedStop() {
+      return JournalBook.super.stopsSales();
+    }
+
+    @Override
+    public boolean stopsSales() {
+      return stopsSales;
     }
 
     @Override

@@ -14,6 +14,7 @@ import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolCalledOff;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.FeatureLevel;
 
 /** Reads the journal, and its named values and lists. */
@@ -73,8 +74,7 @@ public interface JournalBook {
   default <T> List<T> restores(BiFunction<JournalRecord, Long, T> view) {
     List<T> restores = new ArrayList<>();
     JournalRecord restored = null;
-    for (long number : list(JournalRows.RESTORED, -1, Integer.MAX_VALUE)) {
-      JournalRecord record = requireNonNull(record(number));
+    for (JournalRecord record : turningPoints()) {
       if (record.entry() instanceof JournalEntry.Restored) {
         restored = restored == null ? record : restored;
       } else if (restored != null) {
@@ -83,6 +83,42 @@ public interface JournalBook {
       }
     }
     return restores;
+  }
+
+  /** Whether the store has gone back, and has been neither restored nor accepted since. */
+  default boolean stopsSales() {
+    return value(JournalRows.STOPPED) > lastRestore();
+  }
+
+  /** See {@link WentBack.State}. */
+  default WentBack.State goingBack() {
+    String history = "";
+    for (JournalRecord record : turningPoints()) {
+      if (!(record.entry() instanceof WentBack loss) || loss.accepted()) {
+        history = record.hash();
+      }
+    }
+    return new WentBack.State(history, stopsSales());
+  }
+
+  /** The lowest number that a lost order may have had, or {@link Long#MAX_VALUE}. */
+  default long firstReusedOrder() {
+    return turningPoints().stream()
+        .mapToLong(
+            record ->
+                switch (record.entry()) {
+                  case JournalEntry.Restored _ -> record.orders();
+                  case WentBack loss -> loss.firstOrder();
+                  default -> Long.MAX_VALUE;
+                })
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private List<JournalRecord> turningPoints() {
+    return list(JournalRows.RESTORED, -1, Integer.MAX_VALUE).stream()
+        .map(number -> requireNonNull(record(number)))
+        .toList();
   }
 
   /** The record that the request with this id has made, or null. */

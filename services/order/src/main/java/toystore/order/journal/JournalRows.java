@@ -9,14 +9,18 @@ import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.WentBack;
 
 /** A record, the named values that it sets, and the named lists that it joins. */
 public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
   /**
-   * Names the number of the record of the last restore, and the list of all restores and of the
-   * records with which the store began.
+   * Names the number of the record of the last restore, and the list of all restores, of the
+   * records with which the store began, and of those that say that it went back.
    */
   static final UUID RESTORED = CheckoutIds.of("restored");
+
+  /** Names the number of the record that has stopped sales, which is 0 once it is accepted. */
+  static final UUID STOPPED = CheckoutIds.of("stopped");
 
   /** Names the feature level, once it is above that of checkouts. */
   static final UUID LEVEL = CheckoutIds.of("level");
@@ -41,6 +45,10 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
       case JournalEntry.Begun _ -> lists.add(RESTORED);
       case JournalEntry.Restored _ -> {
         values.put(RESTORED, record.number());
+        lists.add(RESTORED);
+      }
+      case WentBack loss -> {
+        values.put(STOPPED, loss.accepted() ? 0 : record.number());
         lists.add(RESTORED);
       }
       case JournalEntry.LevelRaised(int level) -> values.put(LEVEL, (long) level);

@@ -4,6 +4,7 @@ import java.util.UUID;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.WentBack;
 
 /** Adds records to the journal for one entry of the order log. Uses neither storage nor network. */
 public final class JournalWriter {
@@ -59,6 +60,14 @@ public final class JournalWriter {
   public void raise(int level) {
     if (level > book.level()) {
       append(new JournalEntry.LevelRaised(level));
+    }
+  }
+
+  /** Stops sales, or lets them go on. A stop that was found before an acceptance is ignored. */
+  public void note(WentBack.Report report) {
+    if (report.loss().accepted()
+        || book.goingBack().equals(new WentBack.State(report.history(), false))) {
+      append(report.loss());
     }
   }
 

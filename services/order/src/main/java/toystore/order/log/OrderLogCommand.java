@@ -19,6 +19,7 @@ import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.PoolCalledOff;
 import toystore.protocol.journal.TicketSecret;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
@@ -221,6 +222,10 @@ public sealed interface OrderLogCommand extends CborRecord {
   /** Records a payout. The result is a list with one Boolean, which says whether it is new. */
   @CborTag(21)
   record PayOut(long timeMs, long wallMs, PayoutMessage request) implements ToJournal {}
+
+  /** Notes that the store has gone back, or that an operator accepts this. */
+  @CborTag(22)
+  record NoteLoss(long timeMs, long wallMs, WentBack.Report report) implements ToJournal {}
 
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}

@@ -204,6 +204,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     writer.begin();
     if (command instanceof OrderLogCommand.RaiseLevel raise) {
       writer.raise(raise.level());
+    } else if (command instanceof OrderLogCommand.NoteLoss loss) {
+      writer.note(loss.report());
     }
 
     List<Object> answers = new ArrayList<>();

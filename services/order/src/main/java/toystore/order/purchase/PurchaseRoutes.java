@@ -9,6 +9,7 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.RecentRefusals;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
+import toystore.order.loss.FirstComparison;
 import toystore.order.token.ClientKeys;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.KeyIds;
@@ -20,7 +21,11 @@ import toystore.replica.Replica;
 
 /** The endpoints of the order leader for purchases and their doubtful holds. */
 public record PurchaseRoutes(
-    Replica<OrderLog> replica, ClientKeys keys, PurchaseService service, OrderProposer proposer) {
+    Replica<OrderLog> replica,
+    ClientKeys keys,
+    FirstComparison comparison,
+    PurchaseService service,
+    OrderProposer proposer) {
   public NodeRoutes addTo(NodeRoutes routes) {
     RecentRefusals<PurchaseRequest, PurchaseRequest.Answer> refusals =
         new RecentRefusals<>(
@@ -48,6 +53,7 @@ public record PurchaseRoutes(
       PurchaseRequest.Batch batch, RecentRefusals<PurchaseRequest, PurchaseRequest.Answer> refusals)
       throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
+    comparison.await(deadline);
     return new PurchaseRequest.Answers(
         refusals.decide(batch.purchases(), open -> keys.buy(open, service, deadline)).stream()
             .map(this::unlessBoughtByCustomer)

@@ -22,6 +22,7 @@ import toystore.order.log.table.OrderLookup;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
@@ -45,6 +46,9 @@ public final class PurchaseService
   /** The front end repeats such a purchase, so that it does not delay its batch. */
   private static final PurchaseRequest.Answer CONTENDED =
       new PurchaseRequest.Undecided("purchases in progress hold the last units");
+
+  private static final PurchaseRequest.Answer STOPPED =
+      new PurchaseRequest.OutOfStock(0, new CheckoutAnswer.Failed(WentBack.REFUSAL).toPurchase());
 
   private final OrderLookup orders;
   private final OrderProposer proposer;
@@ -148,6 +152,10 @@ public final class PurchaseService
    *     hold
    */
   private List<PendingPurchase> attempt(List<PendingPurchase> open, Deadline deadline) {
+    if (proposer.stopsSales()) {
+      open.forEach(pending -> pending.answer().complete(STOPPED));
+      return List.of();
+    }
     try {
       catalog.learnCatalogTime(deadline);
     } catch (IOException | RuntimeException e) {

@@ -28,6 +28,8 @@ import toystore.order.log.OrderFile;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.settings.BatchSettings;
@@ -325,5 +327,22 @@ class PurchaseServiceTest {
 
     assertThat(repeated.join()).isEqualTo(placed(2, 7, true));
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(2, 7, true));
+  }
+
+  @Test
+  @DisplayName("A store that has gone back repeats a purchase, and refuses a new one with 503")
+  void stopsAfterGoingBack() throws Exception {
+    var _ = buy(TUX, Duration.ofSeconds(30));
+    OrderProposer proposer = new OrderProposer(file.log, replicated, new SimpleMeterRegistry());
+    proposer.beginJournal(Duration.ofSeconds(30));
+    String history = file.log.journal().goingBack().history();
+    proposer.noteLoss(new WentBack.Report(history, new WentBack(1, false)));
+
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, true));
+    assertThat(buy(new PurchaseRequest(Uuids.fresh(), "Tux", 1), Duration.ofSeconds(30)))
+        .isEqualTo(
+            new PurchaseRequest.OutOfStock(
+                0, new CheckoutAnswer.Failed(WentBack.REFUSAL).toPurchase()));
+    assertThat(file.log.head().orders()).isOne();
   }
 }

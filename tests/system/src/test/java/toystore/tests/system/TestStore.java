@@ -468,4 +468,12 @@ public final class TestStore implements AutoCloseable {
     }
     KeptAfterFailure.delete(directory);
   }
+
+  /**
+   * The option with which toyctl changes the order that has this number now, also after a restore.
+   */
+  public String proofOption(long order) {
+    JsonNode account = toyctl().succeeds("order", "payout", "" + order, "-o", "json").json();
+    return "--proof=" + account.get("proof").asText();
+  }
 }

@@ -8,6 +8,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
 import toystore.backup.MoneyRows;
+import toystore.backup.SalesStop;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.journal.WentBack;
 import toystore.runtime.notes.BackupState;
 import toystore.runtime.notes.LossNote;
 import toystore.toyctl.cli.context.ToyctlCommand;
@@ -20,7 +23,7 @@ import toystore.toyctl.cluster.ToyctlException;
     description = {
       "Lists the sales that the backups have and the running store lacks.",
       "This happens if an older copy replaces the data directory. What a restore has listed does not"
-          + " count. The exit code is 7 if something is missing. Each new backup and the follower compare too."
+          + " count. The exit code is 7 if something is missing. If a backup of this store's own history has such a sale, the store stops selling. Each new backup and the follower compare too."
     })
 public final class CompareCommand extends ToyctlCommand {
   @Mixin private final BackupPlace directory = new BackupPlace();
@@ -28,7 +31,7 @@ public final class CompareCommand extends ToyctlCommand {
   @Option(
       names = "--accept",
       description =
-          "Keep the store as it is, and end the warnings about this loss. The backups keep the sales. This also works if they are deleted.")
+          "Keep the store as it is, let it sell again, and end the warnings about this loss. The backups keep the sales. This also works if they are deleted.")
   private boolean accept;
 
   @Override
@@ -40,7 +43,9 @@ public final class CompareCommand extends ToyctlCommand {
     directory.defaultTo(
         noted == null || noted.place().isEmpty() ? state.create().place() : noted.place());
     try {
-      return directory.use(context, this::compare);
+      int code = directory.use(context, this::compare);
+      var _ = accept && resumeSales();
+      return code;
     } catch (IOException | ToyctlException e) {
       // A bucket that was deleted, or whose key was revoked, looks like one that is out of reach.
       if (accept && noted != null) {
@@ -48,8 +53,27 @@ public final class CompareCommand extends ToyctlCommand {
             "the warning stays; if you have given up the place of its backups, delete "
                 + LossNote.file(context.dataDirectory()));
       }
+      try {
+        if (accept && resumeSales()) {
+          output.warn("the backups were not read: " + FailureText.reasonWithPath(e));
+          return ExitCode.OK;
+        }
+      } catch (IOException unanswered) {
+        e.addSuppressed(unanswered);
+      }
       throw e;
     }
+  }
+
+  /** Any host can end a stop, also without the backups that have caused it. */
+  private boolean resumeSales() throws IOException, InterruptedException {
+    SalesStop stop = LossWatch.salesStop(context);
+    boolean stopped = stop.state().stopped();
+    if (stopped) {
+      stop.accept(Long.MAX_VALUE);
+      output.warn("the store sells again, and gives the numbers of lost orders to other buyers");
+    }
+    return stopped;
   }
 
   private int compare(BackupDirectory place) throws IOException, InterruptedException {
@@ -74,7 +98,7 @@ public final class CompareCommand extends ToyctlCommand {
           "toyctl backup compare --dir DIRECTORY");
     }
     LossWatch.Found found = watch.list(watch.ends());
-    LossNote loss = watch.note(found);
+    LossNote loss = watch.note(found, !accept && watch.stopIfProven(found));
     String gone = "the backups with the missing sales are no longer in " + place.path();
     output.rows(
         MoneyRows.Row.class,
@@ -83,6 +107,9 @@ public final class CompareCommand extends ToyctlCommand {
             loss == null
                 ? "the store lacks no sale of its backups"
                 : found.ends().isEmpty() ? "" : found.list().table(Integer.MAX_VALUE));
+    if (!accept && LossWatch.salesStop(context).state().stopped()) {
+      output.warn(WentBack.WHY);
+    }
     if (loss == null) {
       return ExitCode.OK;
     }

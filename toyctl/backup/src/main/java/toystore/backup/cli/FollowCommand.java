@@ -70,13 +70,17 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     }
     // What is wrong from the start is a mistake, and no outage to sit out.
     var _ = connect();
-    String place = directory.use(context, this::usable);
-    output.endProgress();
-    context.interruption().interruptThisThread();
+    // After a boot, the store starts at the same time as this command.
+    notes().expectComparison();
     try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
         BackupUpdater updater =
             new BackupUpdater(this, context.timeout(), BackupUpdater.Limits.USUAL)) {
+      String place = directory.use(context, this::usable);
+      output.endProgress();
+      context.interruption().interruptThisThread();
       follow(updater, notes().copy(place));
+    } finally {
+      notes().compared();
     }
     return ExitCode.OK;
   }

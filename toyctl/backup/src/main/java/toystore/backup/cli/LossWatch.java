@@ -1,7 +1,5 @@
 package toystore.backup.cli;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.backup.BackupDirectory;
@@ -17,6 +16,7 @@ import toystore.backup.BackupNotes;
 import toystore.backup.DroppedSales;
 import toystore.backup.LeftBehind;
 import toystore.backup.Moment;
+import toystore.backup.SalesStop;
 import toystore.backup.place.BackupTarget;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.OrderHead;
@@ -29,43 +29,71 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Looks whether the store has gone back in time, and tells {@code status} and the alerts.
+ * Looks whether the store has gone back in time, stops its sales if so, and tells {@code status}
+ * and the alerts.
  *
  * @param marks whether to mark in the backups what the store's restore has listed. Only who makes
  *     backups does, because the trial of a restore must leave them unchanged
  */
 public record LossWatch(CommandContext context, BackupDirectory place, boolean marks) {
   /** The disk of the backups may hang. */
-  private static final Duration AFTER_START = Duration.ofSeconds(10);
+  private static final Duration FOR_DISK = Duration.ofSeconds(10);
+
+  /** A disk that answers gets time for large backups. */
+  private static final Duration FOR_ROWS = Duration.ofMinutes(5);
 
   /** Moments that the store does not continue, and what it lacks of them. */
   public record Found(List<Moment> ends, LossList list) {}
 
-  /** Compares a store that has just started with its last backups. A bucket would need its key. */
-  public static void afterStart(CommandContext context) throws InterruptedException {
+  /** The directory of the last backups, or null. A bucket would need its key. */
+  private static @Nullable String lastFolder(CommandContext context) {
     String last = BackupState.read(context.dataDirectory()).create().place();
-    String folder =
-        requireNonNullElse(last, context.dataDirectory().toAbsolutePath().normalize() + "-backups");
+    String usual = context.dataDirectory().toAbsolutePath().normalize() + "-backups";
+    if (last == null) {
+      return Files.exists(Path.of(usual)) ? usual : null;
+    }
+    return BackupTarget.isBucket(last) ? null : last;
+  }
+
+  /** Makes the first sales wait for {@link #afterStart}. */
+  static void beforeStart(CommandContext context) {
+    if (lastFolder(context) != null) {
+      BackupCommand.notes(context).expectComparison();
+    }
+  }
+
+  /**
+   * Compares a store that has just started with its last backups.
+   *
+   * @return whether the comparison has found a loss, or has failed
+   */
+  static boolean afterStart(CommandContext context) throws InterruptedException {
+    String folder = lastFolder(context);
+    AtomicBoolean answered = new AtomicBoolean();
+    AtomicBoolean warned = new AtomicBoolean();
     Thread comparison =
         Thread.ofPlatform()
             .daemon()
             .start(
                 () -> {
-                  if (!BackupTarget.isBucket(folder) && Files.isReadable(Path.of(folder))) {
+                  if (folder != null && Files.isReadable(Path.of(folder))) {
                     try (var place = new BackupDirectory(Path.of(folder), _ -> {})) {
-                      var _ = new LossWatch(context, place, false).warn(context.output()::warn);
+                      answered.set(!place.all().isEmpty());
+                      warned.set(
+                          !new LossWatch(context, place, false).warn(context.output()::warn));
                     } catch (IOException | InterruptedException _) {
                       // Nothing is left to close, or the command has said that it gave up.
                     }
                   }
                 });
-    if (!comparison.join(AFTER_START)) {
+    if (!comparison.join(FOR_DISK) && !(answered.get() && comparison.join(FOR_ROWS))) {
       comparison.interrupt();
       context
           .output()
           .warn(
               "the backups are slow to read; 'toyctl backup compare' shows whether they have more than the store");
     }
+    return warned.get();
   }
 
   /** Warns of a loss, or of a failure. Returns whether all is well. */
@@ -74,7 +102,10 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
       LossNote noted = noted();
       if (!place.all().isEmpty()) {
         List<Moment> ends = ends();
-        noted = noted != null && noted.moments().equals(names(ends)) ? noted : note(list(ends));
+        if (noted == null || noted.weighed() == null || !noted.moments().equals(names(ends))) {
+          Found found = list(ends);
+          noted = note(found, stopIfProven(found));
+        }
       }
       if (noted != null) {
         warnings.accept(noted.sentence());
@@ -88,7 +119,36 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
           place.shown(
               "the store was not compared with its backups: " + FailureText.reasonWithPath(e)));
       return false;
+    } finally {
+      notes().compared();
     }
+  }
+
+  /** Stops sales if the backups prove the loss. Returns false if that must be tried again. */
+  boolean stopIfProven(Found found) throws InterruptedException {
+    StoreConfig config = context.settings().load();
+    try {
+      if (found.list().sales().firstOrder() < Long.MAX_VALUE) {
+        new LeftBehind(place)
+            .stopIfProven(
+                found.ends(),
+                notes().knownRows(),
+                config,
+                context.clients().nodes(config),
+                context.timeout());
+      }
+      return true;
+    } catch (IOException e) {
+      context
+          .output()
+          .warn("sales were not stopped: " + place.shown(FailureText.reasonWithPath(e)));
+      return false;
+    }
+  }
+
+  static SalesStop salesStop(CommandContext context) {
+    StoreConfig config = context.settings().load();
+    return new SalesStop(config, context.clients().nodes(config), context.timeout());
   }
 
   /** The moments that the store does not continue, apart from those that its restore has listed. */
@@ -145,8 +205,12 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
         : null;
   }
 
-  /** Ends the warning, here and for the same sales in other places. */
+  /** Ends the stop on all hosts, and the warning here and for the same sales in other places. */
   public void accept(Found found) throws IOException, InterruptedException {
+    long firstOrder = found.list().sales().firstOrder();
+    if (firstOrder < Long.MAX_VALUE) {
+      salesStop(context).accept(firstOrder);
+    }
     new LeftBehind(place).accept(found.ends());
     notes().noteKnown(found.list().sales());
     forget();
@@ -159,7 +223,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   }
 
   /** Saves the list and the note. Returns null if nothing is lost. */
-  public @Nullable LossNote note(Found found) throws IOException {
+  public @Nullable LossNote note(Found found, boolean weighed) throws IOException {
     if (found.ends().isEmpty()) {
       LossNote noted = noted();
       // Backups that are out of sight end no warning, because their disk may only be unmounted.
@@ -177,7 +241,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
             .resolve("missing-sales-" + BackupDirectory.name(last.backup()) + ".csv");
     List<String> lines = new ArrayList<>();
     lines.add(
-        "the store has gone back in time, or was replaced, so close your shop. It lacks what its backup has: "
+        "the store has gone back in time, or was replaced. It lacks what its backup has: "
             + found.list().summary()
             + found.list().save(file));
     found.list().warnings().forEach(text -> lines.add(place.shown(text)));
@@ -190,7 +254,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
             + placeOptions()
             + "'");
     LossNote note =
-        new LossNote(place.target().address(), names(found.ends()), String.join("\n  ", lines));
+        new LossNote(
+            place.target().address(),
+            names(found.ends()),
+            String.join("\n  ", lines),
+            weighed ? true : null);
     notes().note(note);
     return note;
   }

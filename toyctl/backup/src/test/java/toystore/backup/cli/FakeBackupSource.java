@@ -180,7 +180,7 @@ public abstract class FakeBackupSource {
   private NodeStatus status(String node) {
     return plainStatus(node)
         .withDetails(
-            new NodeDetails(null, null, null, null, storage, null, null, null, null, null));
+            new NodeDetails(null, null, null, null, storage, null, null, null, null, null, null));
   }
 
   private NodeStatus plainStatus(String node) {

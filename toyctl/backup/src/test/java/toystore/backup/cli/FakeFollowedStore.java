@@ -29,9 +29,11 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.codec.Json;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.CatalogEdits;
 import toystore.protocol.message.OrderHead;
 import toystore.protocol.message.Stock;
@@ -108,6 +110,12 @@ abstract class FakeFollowedStore extends FakeBackupSource {
         }
         yield Reply.ok(head);
       }
+      case WentBack.PATH -> {
+        if (request.method().equals("POST")) {
+          append(report(request).loss());
+        }
+        yield Reply.ok(goingBack());
+      }
       case CatalogEdits.PATH -> {
         boolean whole = !request.query().contains(process.toString());
         List<Stock> rows = List.of(TestStock.plain(product, priceCents, STOCKED, STOCKED, 0, 0, 9));
@@ -130,6 +138,28 @@ abstract class FakeFollowedStore extends FakeBackupSource {
                   .toList());
       default -> super.answer(node, request);
     };
+  }
+
+  private static WentBack.Report report(Request request) {
+    try {
+      return Json.fromJson(request.body(), WentBack.Report.class);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  synchronized WentBack.State goingBack() {
+    WentBack.State state = new WentBack.State("", false);
+    for (JournalRecord record : journal) {
+      state =
+          switch (record.entry()) {
+            case WentBack loss when !loss.accepted() -> new WentBack.State(state.history(), true);
+            case WentBack _, JournalEntry.Begun _, JournalEntry.Restored _ ->
+                new WentBack.State(record.hash(), false);
+            default -> state;
+          };
+    }
+    return state;
   }
 
   @Override

@@ -28,7 +28,10 @@ import toystore.backup.BackupUpdater;
 import toystore.backup.Moment;
 import toystore.backup.MomentChoice;
 import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.PaidOut;
+import toystore.protocol.journal.WentBack;
 import toystore.runtime.notes.BackupState;
 import toystore.runtime.notes.LossNote;
 import toystore.settings.NodeChanges;
@@ -107,7 +110,9 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(compared.json().findValuesAsText("order")).containsExactly("2", "3", "4");
     assertThat(compared.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
 
+    assertThat(journal.getLast().entry()).isEqualTo(new WentBack(2, false));
     assertThat(backup("compare", "--accept").exitCode()).isZero();
+    assertThat(journal.getLast().entry()).isEqualTo(new WentBack(2, true));
     assertThat(backup("create").err()).doesNotContain("gone back");
     assertThat(cli.run("status", "-o", "json").json().at("/backup/failures")).isEmpty();
   }
@@ -120,6 +125,70 @@ class LostSalesTest extends FakeFollowedStore {
     sell(updater, 3);
     goBack(2, 1);
     assertThat(backup("compare").exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
+    assertThat(goingBack().stopped()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"trial", "new store", "damage", "no sale"})
+  @DisplayName("Backups that prove no lost sale of this store warn, and do not stop it")
+  void noProof(String why) throws Exception {
+    BackupUpdater updater = updater();
+    sell(updater, 2);
+    restore();
+    switch (why) {
+      case "trial" -> {
+        append(new JournalEntry.Restored());
+        append(new JournalEntry.Begun());
+        place(3, "trial");
+        var _ = create();
+      }
+      case "damage" -> {
+        Moment damagedEnd = sell(updater, 1);
+        sell(updater, 2);
+        store(file(damagedEnd), new byte[9]);
+      }
+      case "no sale" -> {
+        UUID key = new UUID(1, 1);
+        append(new PaidOut(new RequestKey(key, key), 0, 100, "cash", null));
+        var _ = updater.copy();
+      }
+      default -> sell(updater, 3);
+    }
+    if (why.equals("new store")) {
+      goBack(0, 0);
+      append(new JournalEntry.Begun());
+    } else {
+      goBack(2, 1);
+    }
+
+    assertThat(backup("compare").exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
+    assertThat(goingBack().stopped()).isFalse();
+  }
+
+  @Test
+  @DisplayName(
+      "One acceptance on a host without the backups ends the stop, and they cause no other")
+  void acceptedElsewhere() throws Exception {
+    warnOfLoss();
+    Files.delete(LossNote.file(cli.data));
+
+    cli.succeeds("backup", "compare", "--accept", "--dir=" + directory.resolve("none"));
+
+    assertThat(backup("compare").err()).contains("3 sales");
+    assertThat(goingBack().stopped()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A store that returns to the same old copy after an accepted loss stops again")
+  void secondLoss() throws Exception {
+    warnOfLoss();
+    assertThat(backup("compare", "--accept").exitCode()).isZero();
+    place(1, "since");
+    assertThat(backup("create").exitCode()).isZero();
+    goBack(2, 1);
+
+    assertThat(backup("create").err()).contains("1 sale");
+    assertThat(goingBack().stopped()).isTrue();
   }
 
   private boolean warns() {
@@ -165,7 +234,8 @@ class LostSalesTest extends FakeFollowedStore {
 
     CliHarness.Result refused = backup("compare", "--accept");
 
-    assertThat(refused.exitCode()).isNotZero();
+    assertThat(goingBack().stopped()).isFalse();
+    assertThat(backup("compare", "--accept").exitCode()).isNotZero();
     assertThat(refused.err()).contains("not mounted", "delete " + LossNote.file(cli.data));
     assertThat(warns()).isTrue();
   }
@@ -191,7 +261,7 @@ class LostSalesTest extends FakeFollowedStore {
       assertThat(backup("compare", "--accept").err()).contains("3 sales");
     }
 
-    assertThat(createElsewhere().err()).doesNotContain("close your shop");
+    assertThat(createElsewhere().err()).doesNotContain("gone back");
     assertThat(warns()).isFalse();
   }
 
@@ -207,7 +277,8 @@ class LostSalesTest extends FakeFollowedStore {
     goBack(2, 1);
     append(new JournalEntry.Restored());
 
-    assertThat(createElsewhere().err()).contains("close your shop");
+    assertThat(createElsewhere().err()).contains("gone back");
+    assertThat(goingBack().stopped()).as("the restore was deliberate").isFalse();
   }
 
   /** Runs {@code backup follow} during some steps. */

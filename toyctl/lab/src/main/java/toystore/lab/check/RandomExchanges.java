@@ -1,5 +1,7 @@
 package toystore.lab.check;
 
+import static java.util.Objects.requireNonNull;
+
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import toystore.client.Deadline;
 import toystore.client.Sales;
 import toystore.client.StoreException;
@@ -50,6 +53,7 @@ public final class RandomExchanges implements AutoCloseable {
   private final ExchangeLedger ledger;
   private final CheckoutChecker clients;
   private final LocalDate firstDay = LocalDate.now(ZoneOffset.UTC);
+  private final Map<Long, String> proofs = new ConcurrentHashMap<>();
   private volatile boolean running = true;
 
   /** Adds the hall, and starts the buyers. */
@@ -126,7 +130,14 @@ public final class RandomExchanges implements AutoCloseable {
       switch (random.nextInt(8)) {
         case 0 -> sales.tickets().admit(ticket.code(), at, key());
         case 1 -> giveBack(sales, ticket);
-        case 2, 3 -> sales.tickets().refund(ticket.orderNumber(), cents.withPaidBy("cash"), key());
+        case 2, 3 ->
+            sales
+                .tickets()
+                .refund(
+                    ticket.orderNumber(),
+                    proofs.get(ticket.orderNumber()),
+                    cents.withPaidBy("cash"),
+                    key());
         case 4, 5 -> sales.release(sales.create(passerBy.expiringIn(10), key()).id());
         default -> exchange(sales, ticket, random);
       }
@@ -147,7 +158,8 @@ public final class RandomExchanges implements AutoCloseable {
     for (Sales sender : random.nextInt(4) == 0 ? List.of(hasty, sales) : List.of(sales)) {
       Deadline firstRequest = Deadline.in(Shopper.FIRST_REQUEST);
       try {
-        ledger.told(sender.tickets().exchange(wish.order(), request, key));
+        ledger.told(
+            sender.tickets().exchange(wish.order(), proofs.get(wish.order()), request, key));
       } catch (StoreException e) {
         boolean unknown =
             e instanceof UndecidedPurchaseException
@@ -170,26 +182,34 @@ public final class RandomExchanges implements AutoCloseable {
         new ExchangeLedger.Look(ticket.orderNumber(), ticket.unit(), before, checkouts, after));
   }
 
-  private static void giveBack(Sales sales, Ticket ticket) throws InterruptedException {
+  private void giveBack(Sales sales, Ticket ticket) throws InterruptedException {
     var request = RefundRequest.ofUnits(List.of(ticket.unit()), true).withAmount(BigDecimal.ONE);
     try {
-      sales.tickets().refund(ticket.orderNumber(), request.withPaidBy("cash"), key());
+      sales
+          .tickets()
+          .refund(
+              ticket.orderNumber(),
+              proofs.get(ticket.orderNumber()),
+              request.withPaidBy("cash"),
+              key());
     } catch (StoreException e) {
       var _ = Shopper.refusal(e);
     }
   }
 
-  private static List<String> checkouts(Sales sales, String buyer) throws InterruptedException {
-    return sales
-        .checkouts(buyer, null, Checkout.State.CONFIRMED, null, FeedEvent.MAX_PAGE)
-        .items()
-        .stream()
-        .map(Checkout::id)
-        .toList();
+  private List<String> checkouts(Sales sales, String buyer) throws InterruptedException {
+    List<Checkout> all =
+        sales.checkouts(buyer, null, Checkout.State.CONFIRMED, null, FeedEvent.MAX_PAGE).items();
+    all.stream()
+        .flatMap(checkout -> checkout.lines().stream())
+        .filter(line -> line.proof() != null)
+        .forEach(
+            line -> proofs.put(requireNonNull(line.orderNumber()), requireNonNull(line.proof())));
+    return all.stream().map(Checkout::id).toList();
   }
 
   /** Reads again if an exchange that was given up has taken effect meanwhile. */
-  private static List<Ticket> validTickets(Sales sales, String buyer) throws InterruptedException {
+  private List<Ticket> validTickets(Sales sales, String buyer) throws InterruptedException {
     List<String> ids = checkouts(sales, buyer);
     List<Ticket> valid = new ArrayList<>();
     for (String id : ids) {

@@ -90,6 +90,7 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
           ledger.toldCancelled(
               sales.cancel(
                   requireNonNull(line.orderNumber()),
+                  line.proof(),
                   Math.ceilDiv(line.quantity(), 2),
                   true,
                   id,

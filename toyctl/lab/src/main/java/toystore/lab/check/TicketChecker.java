@@ -53,6 +53,8 @@ final class TicketChecker implements AutoCloseable {
   /** All codes of each ticket, oldest first. */
   private final Map<Unit, CopyOnWriteArrayList<String>> codes = new ConcurrentHashMap<>();
 
+  private final Map<Long, String> proofs = new ConcurrentHashMap<>();
+
   TicketChecker(List<String> frontEnds, TicketLedger ledger, Violations violations)
       throws InterruptedException {
     this.venue = ledger.venue();
@@ -68,6 +70,10 @@ final class TicketChecker implements AutoCloseable {
 
   /** Learns or checks the codes of an order, none of which is being replaced. */
   List<Ticket> read(Sales sales, long order) throws InterruptedException {
+    String proof = proofs.containsKey(order) ? null : sales.order(order).proof();
+    if (proof != null) {
+      proofs.put(order, proof);
+    }
     long began = System.nanoTime();
     List<Ticket> tickets = sales.tickets().ofOrder(order);
     for (Ticket ticket : tickets) {
@@ -157,13 +163,13 @@ final class TicketChecker implements AutoCloseable {
           yield new ExpectedOrder.Changed(type, ticket.unit(), at, ticket.places());
         }
         case ExpectedOrder.Replace(int unit) -> {
-          Ticket ticket = store.replace(order, unit, key);
+          Ticket ticket = store.replace(order, proofs.get(order), unit, key);
           shown(ticket, began);
           codes(order, unit).addIfAbsent(ticket.code());
           yield new ExpectedOrder.Changed(FeedEvent.TICKET_REPLACED, ticket.unit(), null, null);
         }
         case ExpectedOrder.Cancel(RefundRequest terms) ->
-            new ExpectedOrder.Refunded(store.refund(order, terms, key));
+            new ExpectedOrder.Refunded(store.refund(order, proofs.get(order), terms, key));
         case ExpectedOrder.Read(int unit) -> view(store.ofOrder(order).get(unit - 1));
       };
     } catch (StoreException e) {

@@ -40,8 +40,16 @@ public interface AddOn {
     return Optional.empty();
   }
 
-  /** Runs after {@code up} has reported that the store is ready. */
-  default void afterUp(CommandContext context) throws InterruptedException {}
+  /** Runs before {@code up} starts nodes. */
+  default void beforeUp(CommandContext context) {}
+
+  /** Runs once the store is ready, and returns whether it has stopped its sales. */
+  default boolean afterUp(CommandContext context) throws InterruptedException {
+    return false;
+  }
+
+  /** Runs at the end of {@code up}, also after a failure. */
+  default void endUp(CommandContext context) {}
 
   /**
    * Starts the programs that observe the store, during {@code up}.

@@ -15,7 +15,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.client.Deadline;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.ConfigException;
 import toystore.settings.EngineChange;
 import toystore.settings.ReplicationSettings.Engine;
@@ -97,6 +99,7 @@ public final class UpCommand extends ToyctlCommand {
     Deadline deadline = wait.deadline();
     long begin = System.nanoTime();
     context.interruption().interruptThisThread();
+    addOns.forEach(addOn -> addOn.beforeUp(context));
     try {
       List<NodeProcess> started = cluster.launch(local, products, deadline);
       Map<Node, NodeStatus> ready = cluster.awaitReady(awaited(config, local), started, deadline);
@@ -108,15 +111,32 @@ public final class UpCommand extends ToyctlCommand {
       for (AddOn addOn : addOns) {
         observers.addAll(addOn.startMonitoring(context, config, monitoring));
       }
+      EarlierBuild.warnings(context.distribution(), context.dataDirectory()).forEach(output::warn);
+      boolean stopped = knowsOfStop(config, local);
+      for (AddOn addOn : addOns) {
+        stopped |= addOn.afterUp(context);
+      }
+      if (stopped) {
+        throw new ToyctlException(
+            ExitCode.NO_QUORUM, "nobody can buy", WentBack.WHY, "toyctl status");
+      }
       report(config, local, started, ready, took, supervisor, observers);
     } catch (InterruptedException e) {
       throw InterruptedStart.error(cluster, local, e);
-    }
-    EarlierBuild.warnings(context.distribution(), context.dataDirectory()).forEach(output::warn);
-    for (AddOn addOn : addOns) {
-      addOn.afterUp(context);
+    } finally {
+      addOns.forEach(addOn -> addOn.endUp(context));
     }
     return ExitCode.OK;
+  }
+
+  /** Whether the store has stopped its sales before this start, perhaps through another host. */
+  private boolean knowsOfStop(StoreConfig config, List<Node> local) throws InterruptedException {
+    List<Node> replicas = local.stream().filter(node -> node.role() == Role.ORDER).toList();
+    return context.clients().nodes(config).probeAll(replicas, context.timeout()).values().stream()
+        .anyMatch(
+            probe ->
+                probe instanceof ProbeResult.Answered answer
+                    && answer.status().details().salesStopped() != null);
   }
 
   /** With the built-in engine, only a new store on several hosts waits for the long training. */

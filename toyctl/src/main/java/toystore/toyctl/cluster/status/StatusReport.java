@@ -56,6 +56,8 @@ public record StatusReport(
     NO_QUORUM(ExitCode.NO_QUORUM),
     /** Each group has a leader, but no front end is ready. */
     NO_FRONT_END(ExitCode.NO_QUORUM),
+    /** The nodes work, but the store has gone back in time, and refuses new sales. */
+    GONE_BACK(ExitCode.NO_QUORUM),
     /** Certificates keep toyctl from asking enough nodes. Their open connections may still work. */
     INVALID_CERTIFICATES(ExitCode.STATE_UNKNOWN),
     /** No node is running. */

@@ -76,14 +76,15 @@ final class StatusReportBuilder {
     if (observations.stream().noneMatch(NodeObservation::running)) {
       return Health.DOWN;
     }
-    if (cluster.verdict().canBuy() == null) {
+    Boolean sells = cluster.verdict().canBuy();
+    if (sells == null) {
       return Health.INVALID_CERTIFICATES;
     }
     return switch (cluster.health()) {
       case NO_QUORUM -> Health.NO_QUORUM;
       case NO_FRONT_END -> Health.NO_FRONT_END;
-      case DEGRADED -> Health.DEGRADED;
-      case HEALTHY -> Health.HEALTHY;
+      case DEGRADED -> sells ? Health.DEGRADED : Health.GONE_BACK;
+      case HEALTHY -> sells ? Health.HEALTHY : Health.GONE_BACK;
     };
   }
 

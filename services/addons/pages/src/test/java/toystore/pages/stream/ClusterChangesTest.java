@@ -50,7 +50,7 @@ class ClusterChangesTest {
             1,
             10_000 + AHEAD_MS,
             new NodeDetails(
-                null, 8_000 + AHEAD_MS, null, null, null, null, null, null, null, null)));
+                null, 8_000 + AHEAD_MS, null, null, null, null, null, null, null, null, null)));
   }
 
   /** Returns the texts of the changes after order-2 and order-3 have answered like this. */

@@ -81,7 +81,7 @@ final class OrderSales implements OrderAddOn.Sales {
   public void addTo(NodeRoutes routes, JournalReads reads) {
     OrderLog log = replica.state();
     LevelUpgrade upgrade = leader.upgrade();
-    ProofCheck proofs = new ProofCheck(log.lookup(), leader.proposer(), timeout);
+    ProofCheck proofs = new ProofCheck(log.lookup(), log.journal(), leader.proposer(), timeout);
     Payouts payouts = new Payouts(log, leader.proposer(), timeout);
     new LeaderCheckoutRoutes(replica, this::sell, room, upgrade, proofs, reads, timeout)
         .addTo(routes);
@@ -97,6 +97,7 @@ final class OrderSales implements OrderAddOn.Sales {
 
   private List<CheckoutAnswer> sell(List<CheckoutRequest> batch, Deadline deadline)
       throws Exception {
+    leader.comparison().await(deadline);
     return leader.keys().sell(batch, checkouts::decide, deadline);
   }
 

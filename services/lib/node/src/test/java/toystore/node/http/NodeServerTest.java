@@ -644,7 +644,17 @@ public class NodeServerTest {
         status("ready")
             .withDetails(
                 new NodeDetails(
-                    null, null, null, null, null, null, null, null, new NodeDetails.Busy(7), null));
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    new NodeDetails.Busy(7),
+                    null,
+                    null));
     try (NodeServer _ =
         NodeServer.start(
             config,

@@ -42,7 +42,8 @@ public sealed interface JournalEntry
         PaidOut,
         TokensChanged,
         TicketSecret,
-        TicketEntry {
+        TicketEntry,
+        WentBack {
   /** The request that made this entry, if a repetition of it must be recognised. */
   default @Nullable RequestKey key() {
     return null;

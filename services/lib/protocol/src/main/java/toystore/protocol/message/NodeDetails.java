@@ -19,6 +19,8 @@ import toystore.protocol.codec.Added;
  *     field, because older nodes refuse a status with an unknown field
  * @param lostFiles null unless this replica refuses changes because it or another one has lost its
  *     files; then it says which. Only the full view has this field
+ * @param salesStopped null unless this order replica knows that the store has gone back; then it
+ *     says so. Only the full view has this field
  */
 public record NodeDetails(
     @Nullable String engine,
@@ -30,11 +32,12 @@ public record NodeDetails(
     @Nullable Restock restock,
     @Nullable Purchases purchases,
     @Added @Nullable Busy busy,
-    @Added @Nullable String lostFiles) {
+    @Added @Nullable String lostFiles,
+    @Added @Nullable String salesStopped) {
 
   /** A node about which nothing is known. */
   public static final NodeDetails NONE =
-      new NodeDetails(null, null, null, null, null, null, null, null, null, null);
+      new NodeDetails(null, null, null, null, null, null, null, null, null, null, null);
 
   /**
    * A front end is busy if it is ready and has many sales at once. This is no failure.
@@ -96,7 +99,24 @@ public record NodeDetails(
         last,
         purchases,
         busy,
-        lostFiles);
+        lostFiles,
+        salesStopped);
+  }
+
+  /** Returns the same details of an order replica, with the reason why it sells nothing. */
+  public NodeDetails withSalesStopped(String why) {
+    return new NodeDetails(
+        engine,
+        leaderSinceMs,
+        heartbeatAgeMs,
+        transferObstacle,
+        storage,
+        cache,
+        restock,
+        purchases,
+        busy,
+        lostFiles,
+        why);
   }
 
   /** Returns the same details without the fields that only the full view has. */
@@ -110,6 +130,7 @@ public record NodeDetails(
         cache,
         restock,
         purchases,
+        null,
         null,
         null);
   }

@@ -20,6 +20,9 @@ public record OrderProof(long order, String text) implements CborRecord {
   /** Comes before the path of a payout with a proof, which must stay out of the logged message. */
   public static final String PREFIX = "/proven";
 
+  /** The status of a write that lacks its proof, although a lost order may have had its number. */
+  public static final int MISSING = 428;
+
   /**
    * The proof that a client has sent for an order.
    *

@@ -47,6 +47,7 @@ class JsonBindingTest {
               new NodeDetails.Restock(7, 8, 100, List.of("Tux", "Fox")),
               new NodeDetails.Purchases(9, 10.5),
               null,
+              null,
               null));
 
   private static NodeStatus read(String json) throws IOException {

@@ -1,5 +1,6 @@
 package toystore.runtime.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import java.util.EnumMap;
@@ -92,7 +93,8 @@ final class ClusterStateBuilder {
 
   private Verdict verdict(List<Role> lacking, boolean atFrontEnd) {
     if (lacking.isEmpty()) {
-      return Verdict.YES;
+      String stopped = requireNonNull(leaders.get(Role.ORDER)).details().salesStopped();
+      return stopped == null ? Verdict.YES : new Verdict(false, stopped);
     }
     Optional<String> loss =
         answers.stream()

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to "can people buy?". They can if the order replicas and the catalog each have a
- * leader that is ready, and a front end reaches both. Every view shows this one answer.
+ * leader that is ready, a front end reaches both, and the store has not gone back. Every view shows
+ * this one answer.
  *
  * @param canBuy null if certificates keep the observer from asking the nodes. A front end always
  *     knows the answer, because it cannot sell without these nodes

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.Json;
 
 /**
@@ -13,10 +14,17 @@ import toystore.protocol.codec.Json;
  * @param place the directory or the bucket
  * @param moments the names of the moments that the store does not continue
  * @param sentence what is lost, where it is listed, and both ways out
+ * @param weighed true once it is decided whether this loss stops sales
  */
-public record LossNote(String place, List<String> moments, String sentence) {
+public record LossNote(
+    String place, List<String> moments, String sentence, @Added @Nullable Boolean weighed) {
   public static Path file(Path data) {
     return data.resolve("missing-sales.json");
+  }
+
+  /** While this file exists, a comparison is about to run, and the first sales wait for it. */
+  public static Path pendingFile(Path data) {
+    return data.resolve("missing-sales.pending");
   }
 
   /** Null if no loss is known. */
@@ -25,7 +33,8 @@ public record LossNote(String place, List<String> moments, String sentence) {
       return Json.fromJson(Files.readAllBytes(file(data)), LossNote.class);
     } catch (IOException _) {
       return Files.exists(file(data))
-          ? new LossNote("", List.of(), file(data) + " cannot be read; run 'toyctl backup compare'")
+          ? new LossNote(
+              "", List.of(), file(data) + " cannot be read; run 'toyctl backup compare'", null)
           : null;
     }
   }

@@ -77,6 +77,7 @@ class ClusterStateTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             : NodeDetails.NONE);
   }

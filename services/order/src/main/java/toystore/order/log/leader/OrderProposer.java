@@ -22,6 +22,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.journal.TicketSecret;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.ticket.TicketStep;
@@ -154,6 +155,17 @@ public final class OrderProposer {
           submit(
               new OrderLogCommand.RaiseLevel(timeMs(), System.currentTimeMillis(), level), timeout);
     }
+  }
+
+  /** Proposes an {@link OrderLogCommand.NoteLoss}. */
+  public void noteLoss(WentBack.Report report) throws Exception {
+    var _ =
+        submit(new OrderLogCommand.NoteLoss(timeMs(), System.currentTimeMillis(), report), TIMEOUT);
+  }
+
+  /** Whether the store has gone back, so that the leader must propose no sale. */
+  public boolean stopsSales() {
+    return log.journal().stopsSales();
   }
 
   /** Changes the access tokens with one entry. The journal must have begun. */

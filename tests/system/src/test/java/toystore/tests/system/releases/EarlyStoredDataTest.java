@@ -212,7 +212,10 @@ class EarlyStoredDataTest {
         .isNotEmpty()
         .isEqualTo(store.get(store.frontEnd() + "/orders?limit=1000").json().findValues("number"));
     assertThat(store.buy("Tux", 1)).isEqualTo(orders);
-    store.toyctl().succeeds("order", "cancel", "" + (orders - 1), "1", "--restock");
+    store
+        .toyctl()
+        .succeeds(
+            "order", "cancel", "" + (orders - 1), "1", "--restock", store.proofOption(orders - 1));
     store.assertExact();
     assertThat(RecordedStore.setAside(store)).isEmpty();
   }

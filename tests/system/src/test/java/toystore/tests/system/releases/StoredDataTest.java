@@ -415,7 +415,10 @@ class StoredDataTest {
     Request old = withKey(requests, WRITTEN + "-at-once");
     JsonNode bought = transcript.data(new Request(old.secret(), old.path(), "new", old.body()));
     assertThat(bought.findValuesAsText("order_number")).containsExactly("" + next);
-    store.toyctl().succeeds("order", "cancel", "" + (next - 1), "1", "--restock");
+    store
+        .toyctl()
+        .succeeds(
+            "order", "cancel", "" + (next - 1), "1", "--restock", store.proofOption(next - 1));
     store.assertExact();
     assertThat(RecordedStore.setAside(store)).isEmpty();
   }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
 import toystore.protocol.codec.Json;
+import toystore.protocol.message.OrderProof;
 import toystore.tests.system.TestStore;
 
 /**
@@ -61,13 +62,30 @@ final class Transcript implements AutoCloseable {
     this.http = new ApiHttpClient(new StoreAccess(certificates.resolve("ca.pem"), null));
   }
 
-  /** Repeats a request, as a client must, until its outcome is known. */
+  /**
+   * Repeats a request, as a client must, until its outcome is known. A new write gets its proof if
+   * a restored store asks for it, but a stored one must repeat without.
+   */
   TestStore.Answer send(Request request) {
+    TestStore.Answer answer = send(request, null);
+    if (answer.status() == OrderProof.MISSING) {
+      String order = answer.json().at("/error/requested").asText();
+      JsonNode account = data(Request.get(request.secret(), "/orders/" + order + "/payouts"));
+      answer = send(request, account.get("proof").asText());
+      assertThat(answer.header("Idempotent-Replayed")).as("%s", request).isNotEqualTo("true");
+    }
+    return answer;
+  }
+
+  private TestStore.Answer send(Request request, @Nullable String proof) {
     HttpRequest.Builder message =
         HttpRequest.newBuilder(URI.create(frontEnd + request.path()))
             .header("Authorization", "Bearer " + request.secret());
     if (request.key() != null) {
       message.header("Idempotency-Key", request.key());
+    }
+    if (proof != null) {
+      message.header("Order-Proof", proof);
     }
     if (request.body() != null) {
       message.header("Content-Type", "application/json");

@@ -194,7 +194,7 @@ class FileFaultMatrixTest {
       operator = new ObedientOperator(store().store());
       long order = store().sell();
       tested.prepare().run();
-      store().run("order cancel " + order + " 4 --restock");
+      store().run("order cancel " + order + " 4 --restock " + store().store().proofOption(order));
       Contents before = store().contents();
 
       tested.fault().run();

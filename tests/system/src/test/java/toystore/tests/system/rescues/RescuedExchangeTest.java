@@ -101,7 +101,8 @@ class RescuedExchangeTest {
     run("archive create --keep=2");
     run("archive check");
     assertKept(young, before);
-    assertThat(run("order exchange 2 Child 2 --units=1")).contains("nothing to pay", "by card");
+    assertThat(run("order exchange 2 Child 2 --units=1 " + store.proofOption(2)))
+        .contains("nothing to pay", "by card");
     assertLostPayoutIsNamed();
   }
 
@@ -109,7 +110,7 @@ class RescuedExchangeTest {
   private void assertLostPayoutIsNamed() {
     run("pool call-off Hall --cancel-others --yes");
     String owing = store.backUp();
-    run("order payout 4 --paid-by=cash");
+    run("order payout 4 --paid-by=cash " + store.proofOption(4));
     store.assertExact();
     run("backup create");
     run("down --wipe --yes");

@@ -81,6 +81,19 @@ class ReusedNumbersTest {
 
     assertWrongOrder(() -> tickets.refund(1, ada, REFUND, "refund"));
     assertWrongOrder(() -> tickets.exchange(2, bob, EXCHANGE, "exchange"));
+    for (ThrowingCallable unproven :
+        List.<ThrowingCallable>of(
+            () -> tickets.refund(1, REFUND, "refund"),
+            () -> tickets.exchange(2, EXCHANGE, "exchange"),
+            () -> tickets.replace(1, 1, "replace"),
+            () -> tickets.payOut(1, "cash", "payout"))) {
+      assertThatExceptionOfType(StoreException.class)
+          .isThrownBy(unproven)
+          .returns(428, StoreException::status);
+    }
+    assertThat(store.toyctl().run("order", "cancel", "1", "1", "--restock").err())
+        .contains("1 Seat", "to cy", "--proof");
+    assertThat(tickets.replace(0, 1, "older than the restore").unit()).isOne();
     assertThat(List.of(tickets.ofOrder(1).getFirst(), tickets.ofOrder(2).getFirst()))
         .extracting(Ticket::state)
         .containsOnly(Ticket.State.VALID);

@@ -2,6 +2,7 @@ package toystore.tests.system.rescues;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -63,6 +64,7 @@ class TimeTravelTest {
   private final Set<String> listed = new HashSet<>();
   private List<Sale> live = new ArrayList<>();
   private long startedMs = begunMs;
+  private boolean hasRestored;
   private @Nullable Process follower;
 
   @AfterEach
@@ -178,6 +180,13 @@ class TimeTravelTest {
     do {
       sell();
     } while (live.getLast().order() < highest);
+    if (!hasRestored) {
+      Tickets tickets = client.sales().tickets();
+      assertThatExceptionOfType(StoreException.class)
+          .as("a write without a proof after an accepted loss")
+          .isThrownBy(() -> tickets.replace(live.getLast().order(), 1, "unproven"))
+          .returns(428, StoreException::status);
+    }
     for (Request request : List.copyOf(requests)) {
       send(request);
     }
@@ -234,7 +243,13 @@ class TimeTravelTest {
     Path copy = oldCopies.remove(random.nextInt(oldCopies.size()));
     moveStoreAway();
     Files.move(copy, store.data());
+    ToyctlProcess.Outcome up = store.toyctl().run("up", "--skip-cache");
+    // Only a copy from before a restore leaves a doubt, so the first one always stops the store.
+    if (up.exitCode() != 0 || !hasRestored) {
+      assertStopped(up);
+    }
     List<Sale> lost = start();
+    assertThat(up.exitCode() == 0 || sales.size() > live.size()).as("a stop has a loss").isTrue();
     if (lost.stream()
         .anyMatch(sale -> copied.contains(sale) && !listed.contains(sale.customer()))) {
       await("the warning of status")
@@ -255,7 +270,19 @@ class TimeTravelTest {
     note(store.toyctl().succeeds("backup", "compare", "--accept", "-o", "json").json());
   }
 
+  private void assertStopped(ToyctlProcess.Outcome up) {
+    assertThat(up.exitCode()).as(up.err()).isEqualTo(11);
+    TestStore.Answer refused = store.post("/orders", TestStore.purchase("Tux", 1));
+    assertThat(refused.status()).isEqualTo(503);
+    ToyctlProcess.Outcome status = store.toyctl().run("status");
+    assertThat(status.exitCode()).isEqualTo(11);
+    assertThat(List.of(up.err(), refused.body(), status.out()))
+        .allSatisfy(
+            text -> assertThat(text).contains("gone back", "backup restore", "compare --accept"));
+  }
+
   private void restore() throws Exception {
+    hasRestored = true;
     // Half of the times are from the store's last run, and the others from any history.
     long atMs =
         random.nextLong(
@@ -273,6 +300,7 @@ class TimeTravelTest {
         isAtTime
             ? restored.succeeded()
             : store.toyctl().succeeds("backup", "restore", "-o", "json", other.group(1));
+    store.toyctl().succeeds("up", "--skip-cache");
     List<Sale> lost = start();
     List<String> dropped = note(restored.json().get("dropped"));
     assertListed(lost);
@@ -298,9 +326,8 @@ class TimeTravelTest {
         .isEmpty();
   }
 
-  /** Starts the store and its follower, and returns the sales that it has lost. */
+  /** Starts the follower, and returns the sales that the store has lost. */
   private List<Sale> start() throws Exception {
-    store.toyctl().succeeds("up", "--skip-cache");
     List<Sale> before = live;
     live = new ArrayList<>(sales);
     live.removeIf(

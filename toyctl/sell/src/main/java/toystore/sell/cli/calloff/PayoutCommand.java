@@ -1,5 +1,6 @@
 package toystore.sell.cli.calloff;
 
+import java.io.IOException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,16 +35,16 @@ public final class PayoutCommand extends ToyctlCommand {
   @Mixin private final ProofOption proof = new ProofOption();
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     String what = "order " + number;
     String label = paidBy;
     if (label != null) {
-      ProofOption.Meant meant = proof.ofDebt(context, number, key);
       Payout made =
-          sales(
-              what,
-              meant.howToRepeat(),
-              sales -> sales.tickets().payOut(number, meant.proof(), label, key.value()));
+          proof.send(
+              context,
+              number,
+              key,
+              (sales, meant) -> sales.tickets().payOut(number, meant, label, key.value()));
       output.outcome(made, () -> what + ": " + text(made));
     } else {
       Payout.Account account = sales(what, null, sales -> sales.tickets().payouts(number));

@@ -1,5 +1,6 @@
 package toystore.sell.cli.checkout;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,7 @@ public final class CancelCommand extends ToyctlCommand {
   @Mixin private final ProofOption proof = new ProofOption();
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     boolean onlyMoney = quantity == 0 && amount != null;
     if (restock == noRestock && (restock || !onlyMoney)) {
       throw usage("order cancel", "give either --restock or --no-restock");
@@ -99,11 +100,10 @@ public final class CancelCommand extends ToyctlCommand {
     if (ifUnused && evenIfUsed) {
       throw usage("order cancel", "give only one of --if-unused and --even-if-used");
     }
-    ProofOption.Meant meant = proof.of(context, number, key);
     if (units != null || ifUnused || evenIfUsed || once != null || optionForMoney() != null) {
-      refund(meant);
+      refund();
     } else {
-      cancel(meant);
+      cancel();
     }
     return ExitCode.OK;
   }
@@ -115,12 +115,13 @@ public final class CancelCommand extends ToyctlCommand {
         : paidBy != null ? "--paid-by" : noPayBack ? "--no-pay-back" : null;
   }
 
-  private void cancel(ProofOption.Meant meant) throws InterruptedException {
+  private void cancel() throws IOException, InterruptedException {
     Cancellation made =
-        sales(
-            "order " + number,
-            meant.howToRepeat(),
-            sales -> sales.cancel(number, meant.proof(), quantity, restock, reason, key.value()));
+        proof.send(
+            context,
+            number,
+            key,
+            (sales, meant) -> sales.cancel(number, meant, quantity, restock, reason, key.value()));
     output.outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
     Payout.Account debt =
         context
@@ -138,7 +139,7 @@ public final class CancelCommand extends ToyctlCommand {
     }
   }
 
-  private void refund(ProofOption.Meant meant) throws InterruptedException {
+  private void refund() throws IOException, InterruptedException {
     String what = "order " + number;
     if (optionForMoney() != null) {
       var _ =
@@ -162,10 +163,11 @@ public final class CancelCommand extends ToyctlCommand {
             once,
             paidBy);
     Refund made =
-        sales(
-            what,
-            meant.howToRepeat(),
-            sales -> sales.tickets().refund(number, meant.proof(), request, key.value()));
+        proof.send(
+            context,
+            number,
+            key,
+            (sales, meant) -> sales.tickets().refund(number, meant, request, key.value()));
     output.outcome(made, () -> what + ": " + RefundText.inWords(made));
     warnOfDebt(made.owed());
   }

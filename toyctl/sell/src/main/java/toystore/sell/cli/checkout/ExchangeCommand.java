@@ -1,5 +1,6 @@
 package toystore.sell.cli.checkout;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,17 +64,17 @@ public final class ExchangeCommand extends ToyctlCommand {
   @Mixin private final ProofOption proof = new ProofOption();
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     var request =
         new ExchangeRequest(
             units, CheckoutCommand.lines(words, "order exchange"), difference, paidBy, !evenIfUsed);
     String what = "order " + number;
-    ProofOption.Meant meant = proof.of(context, number, key);
     Exchange made =
-        sales(
-            what,
-            meant.howToRepeat(),
-            sales -> sales.tickets().exchange(number, meant.proof(), request, key.value()));
+        proof.send(
+            context,
+            number,
+            key,
+            (sales, meant) -> sales.tickets().exchange(number, meant, request, key.value()));
     output.outcome(made, () -> what + ": " + inWords(made));
     return ExitCode.OK;
   }

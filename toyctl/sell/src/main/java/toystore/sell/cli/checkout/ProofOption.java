@@ -1,13 +1,20 @@
 package toystore.sell.cli.checkout;
 
-import java.util.function.Function;
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import toystore.client.Sales;
+import toystore.client.StoreException;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Payout;
+import toystore.protocol.message.OrderProof;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.order.KeyOption;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** The option {@code --proof} of the commands that change an order by its number. */
 public final class ProofOption {
@@ -15,40 +22,79 @@ public final class ProofOption {
       names = "--proof",
       paramLabel = "PROOF",
       description =
-          "Refuse unless the order has this proof. After a restore, its number can name another"
-              + " order (default: the proof of the order that has the number now).")
+          "Refuse unless the order has this proof, which its sale has returned. If a lost order may"
+              + " have had the same number, the command otherwise shows the order and asks, or"
+              + " refuses without a terminal.")
   private @Nullable String given;
 
-  /**
-   * The proof to send, and what a user must do if the outcome is not known.
-   *
-   * @param proof null if the store has not told it
-   */
-  public record Meant(@Nullable String proof, String howToRepeat) {}
-
-  /** Reads the proof unless it is given, so that a repetition cannot hit another order. */
-  public Meant of(CommandContext context, long order, KeyOption key) throws InterruptedException {
-    return of(context, sales -> sales.order(order), FullOrder::proof, key);
+  /** A write to an order. */
+  @FunctionalInterface
+  public interface Write<T> {
+    T on(Sales sales, @Nullable String proof) throws InterruptedException;
   }
 
-  /** Like {@link #of(CommandContext, long, KeyOption)}, for an order that may be archived. */
-  public Meant ofDebt(CommandContext context, long order, KeyOption key)
-      throws InterruptedException {
-    return of(context, sales -> sales.tickets().payouts(order), Payout.Account::proof, key);
-  }
-
-  private <T> Meant of(
-      CommandContext context,
-      ThrowingStoreClient.SalesCall<T> read,
-      Function<T, @Nullable String> proofIn,
-      KeyOption key)
-      throws InterruptedException {
-    String howToRepeat = key.howToRepeat();
-    if (given != null) {
-      return new Meant(given, howToRepeat);
+  /** Sends a write. If the store wants a proof, only a person can say that this order is meant. */
+  public <T> T send(CommandContext context, long order, KeyOption key, Write<T> write)
+      throws IOException, InterruptedException {
+    try {
+      return send(context, order, key, given, write);
+    } catch (ToyctlException e) {
+      if (!(e.getCause() instanceof StoreException refusal)
+          || refusal.status() != OrderProof.MISSING) {
+        throw e;
+      }
+      return send(context, order, key, confirmedProof(context, order), write);
     }
-    T found = context.clients().store().ifKnown(context.timeout(), read);
-    String proof = found == null ? null : proofIn.apply(found);
-    return new Meant(proof, howToRepeat + (proof == null ? "" : " --proof " + proof));
+  }
+
+  private static <T> T send(
+      CommandContext context, long order, KeyOption key, @Nullable String proof, Write<T> write)
+      throws InterruptedException {
+    return context
+        .clients()
+        .sales(
+            "order " + order,
+            key.howToRepeat() + (proof == null ? "" : " --proof " + proof),
+            sales -> write.on(sales, proof));
+  }
+
+  private record Found(String text, @Nullable String proof) {}
+
+  private static @Nullable String confirmedProof(CommandContext context, long order)
+      throws IOException, InterruptedException {
+    String what = "order " + order;
+    Found found = context.clients().sales(what, null, sales -> read(sales, order));
+    String doubt = "a lost order may have had this number, which now belongs to " + found.text();
+    CommandOutput output = context.output();
+    if (output.canAsk() && output.confirm(what + ": " + doubt + ".\nDo you mean this order?", "")) {
+      return found.proof();
+    }
+    throw new ToyctlException(
+        output.canAsk() ? ExitCode.FAILED : ExitCode.USAGE,
+        what,
+        doubt
+            + "; nothing was changed. Give the --proof that the sale has returned, or confirm the order on a terminal",
+        "toyctl order get " + order);
+  }
+
+  private static Found read(Sales sales, long order) throws InterruptedException {
+    try {
+      FullOrder now = sales.order(order);
+      String text =
+          now.quantity()
+              + " "
+              + now.name()
+              + ", sold at "
+              + now.placedAt()
+              + (now.customer() == null ? "" : " to " + now.customer())
+              + (now.reference() == null ? "" : " with the reference " + now.reference());
+      return new Found(TextTable.printable(text), now.proof());
+    } catch (StoreException e) {
+      if (e.status() != HttpURLConnection.HTTP_GONE) {
+        throw e;
+      }
+      Payout.Account debt = sales.tickets().payouts(order);
+      return new Found("an archived order that is owed " + debt.owed(), debt.proof());
+    }
   }
 }

@@ -1,5 +1,6 @@
 package toystore.sell.cli.ticket;
 
+import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -142,13 +143,13 @@ public final class TicketCommand {
     @Mixin private final ProofOption proof = new ProofOption();
 
     @Override
-    public Integer call() throws InterruptedException {
-      ProofOption.Meant meant = proof.of(context, order, key);
+    public Integer call() throws IOException, InterruptedException {
       Ticket ticket =
-          sales(
-              WHAT,
-              meant.howToRepeat(),
-              sales -> sales.tickets().replace(order, meant.proof(), unit, key.value()));
+          proof.send(
+              context,
+              order,
+              key,
+              (sales, meant) -> sales.tickets().replace(order, meant, unit, key.value()));
       output.data(
           ticket,
           () ->

@@ -166,22 +166,26 @@ class TicketCommandsTest {
         .containsExactly(UNUSED.code());
     assertThat(sent)
         .extracting(r -> r.method() + " " + r.path())
-        .containsExactly("GET /orders/41", "POST /orders/41/tickets/1/replace");
+        .containsExactly("POST /orders/41/tickets/1/replace");
   }
 
   @Test
-  @DisplayName("The way to repeat an undecided write has the proof that the order had before it")
-  void repetitionHasTheProof() throws IOException {
-    var order = new FullOrder(41, "Family", 2, new Price(1), TIME, null, null, null);
+  @DisplayName("A write fetches no proof by itself, and shows the order if the store wants one")
+  void proofIsNeverGuessed() throws IOException {
+    var order = new FullOrder(41, "Family", 2, new Price(1), TIME, null, "bob", null);
     FakeServer.Handler store =
         request ->
             request.method().equals("GET")
                 ? Reply.data(order.withProof("0123456789abcdef"))
-                : Reply.problem(500, "broken");
+                : Reply.problem(request.headers().containsKey("Order-Proof") ? 500 : 428, "no");
 
-    assertThat(run("ticket replace 41 1 --key k", store).err())
+    CliHarness.Result refused = run("ticket replace 41 1 --key k", store);
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err()).contains("2 Family", "to bob", "--proof");
+    assertThat(sent).noneMatch(request -> request.headers().containsKey("Order-Proof"));
+
+    assertThat(run("ticket replace 41 1 --key k --proof 0123456789abcdef", store).err())
         .contains("--key k --proof 0123456789abcdef");
-    var _ = run("ticket replace 41 1 --key k --proof 0123456789abcdef", store);
     assertThat(sent).extracting(FakeServer.Request::method).containsOnly("POST");
   }
 

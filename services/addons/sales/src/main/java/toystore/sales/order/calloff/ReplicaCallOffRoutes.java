@@ -31,7 +31,8 @@ public record ReplicaCallOffRoutes(
     Set<PeerRole> callers = Set.of(PeerRole.FRONTEND);
     return routes
         .message(ApiPaths.CALL_OFF, CallOffMessage.class, callers, guard.leaderOnly(this::callOff))
-        .message(ApiPaths.PAYOUTS, PayoutMessage.class, callers, guard.leaderOnly(this::payOut))
+        .message(
+            ApiPaths.PAYOUTS, PayoutMessage.class, callers, guard.leaderOnly(this::payOutUnproven))
         .message(
             OrderProof.PREFIX + ApiPaths.PAYOUTS,
             PayoutMessage.Proven.class,
@@ -52,6 +53,11 @@ public record ReplicaCallOffRoutes(
   private PayoutMessage.Answer payOutProven(PayoutMessage.Proven proven) throws Exception {
     proofs.require(List.of(proven.proof()));
     return payOut(proven.payout());
+  }
+
+  private PayoutMessage.Answer payOutUnproven(PayoutMessage request) throws Exception {
+    proofs.requireNone(new ProofCheck.Write(request.order(), request.keyId()));
+    return payOut(request);
   }
 
   private PayoutMessage.Answer payOut(PayoutMessage request) throws Exception {

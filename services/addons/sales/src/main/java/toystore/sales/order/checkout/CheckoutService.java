@@ -19,6 +19,7 @@ import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Checkout;
 import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
@@ -26,6 +27,7 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.PaidBy;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
 import toystore.sales.order.payment.Payments;
@@ -51,6 +53,8 @@ public final class CheckoutService {
           new ApiProblem(
               400,
               "this reference would book the sale as one of your staff; choose another reference, or say with paid_by how staff took the money"));
+
+  private static final CheckoutAnswer STOPPED = new CheckoutAnswer.Failed(WentBack.REFUSAL);
 
   private final OrderLog log;
   private final Journal.View journal;
@@ -144,6 +148,7 @@ public final class CheckoutService {
         return;
       }
     }
+    boolean reserved = checkout != null && checkout.state() == Checkout.State.RESERVED;
     switch (request) {
       case CheckoutRequest _
           when request instanceof CheckoutRequest.Keyed keyed
@@ -178,12 +183,18 @@ public final class CheckoutService {
       case CheckoutRequest.Retake _ -> prepareRetake(attempt, requireNonNull(checkout), deadline);
       case CheckoutRequest.Cancel cancel -> prepareCancel(attempt, cancel.order(), deadline);
       case CheckoutRequest.Swap swap -> prepareCancel(attempt, swap.order(), deadline);
+      case CheckoutRequest.Confirm _ when reserved && journal.stopsSales() ->
+          attempt.answer(STOPPED);
       case CheckoutRequest.Confirm _, CheckoutRequest.Release _, CheckoutRequest.Extend _ ->
           attempt.leaveToLog();
     }
   }
 
   private void want(CheckoutAttempt attempt, @Nullable String customer, BasketHold hold) {
+    if (journal.stopsSales()) {
+      attempt.answer(STOPPED);
+      return;
+    }
     if (!inProgress.add(hold.keyId())) {
       return;
     }

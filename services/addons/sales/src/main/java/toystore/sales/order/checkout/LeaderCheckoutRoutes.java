@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.db.log.tls.PeerRole;
 import toystore.node.http.CheapRead;
@@ -130,19 +131,34 @@ public final class LeaderCheckoutRoutes {
 
   private CheckoutAnswer.Batch decide(CheckoutRequest.Batch batch) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
-    proofs.require(batch.proofs());
+    return new CheckoutAnswer.Batch(
+        proofs.decide(
+            batch.requests(),
+            batch.proofs(),
+            LeaderCheckoutRoutes::write,
+            CheckoutAnswer.Failed::new,
+            proven -> decideProven(proven, deadline)));
+  }
+
+  private static ProofCheck.@Nullable Write write(CheckoutRequest request) {
+    return switch (request) {
+      case CheckoutRequest.Cancel cancel -> new ProofCheck.Write(cancel.order(), cancel.keyId());
+      case CheckoutRequest.Swap swap -> new ProofCheck.Write(swap.order(), swap.keyId());
+      default -> null;
+    };
+  }
+
+  private List<CheckoutAnswer> decideProven(List<CheckoutRequest> requests, Deadline deadline)
+      throws Exception {
     try {
-      List<CheckoutRequest> requests = batch.requests();
       List<CheckoutAnswer> answers =
           refusals.decide(requests, open -> service.decide(open, deadline));
-      return new CheckoutAnswer.Batch(
-          IntStream.range(0, requests.size())
-              .mapToObj(i -> shown(requests.get(i), answers.get(i)))
-              .toList());
+      return IntStream.range(0, requests.size())
+          .mapToObj(i -> shown(requests.get(i), answers.get(i)))
+          .toList();
     } catch (IOException | ApiException e) {
-      return new CheckoutAnswer.Batch(
-          Collections.nCopies(
-              batch.requests().size(), new CheckoutAnswer.Undecided(FailureText.reason(e))));
+      return Collections.nCopies(
+          requests.size(), new CheckoutAnswer.Undecided(FailureText.reason(e)));
     }
   }
 

@@ -1,10 +1,18 @@
 package toystore.sales.order.payment;
 
 import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import toystore.node.rpc.RecentRefusals;
+import toystore.order.journal.JournalBook;
 import toystore.order.log.leader.OrderProposer;
 import toystore.order.log.table.OrderLookup;
 import toystore.protocol.api.ApiException;
@@ -19,7 +27,83 @@ import toystore.protocol.message.PlacedOrder;
  * restore can give a number to another order, and it restarts this process. So the result holds
  * until the message is executed, and the log needs no proof.
  */
-public record ProofCheck(OrderLookup orders, OrderProposer proposer, Duration timeout) {
+public record ProofCheck(
+    OrderLookup orders, JournalBook journal, OrderProposer proposer, Duration timeout) {
+  /** A write that names an order by its number. */
+  public record Write(long order, UUID keyId) {}
+
+  /**
+   * Checks a batch, and decides those of its requests that lack no proof.
+   *
+   * @param write returns null for a request that names no order
+   * @param refusal makes the answer to a request that lacks its proof
+   */
+  public <R, A> List<A> decide(
+      List<R> requests,
+      @Nullable List<OrderProof> proofs,
+      Function<R, @Nullable Write> write,
+      Function<ApiProblem, A> refusal,
+      RecentRefusals.Decision<R, A> service)
+      throws Exception {
+    require(proofs);
+    Map<R, A> refused = new HashMap<>();
+    Map<Long, Integer> unused = new HashMap<>();
+    requireNonNullElse(proofs, List.<OrderProof>of())
+        .forEach(proof -> unused.merge(proof.order(), 1, Integer::sum));
+    for (R request : requests) {
+      Write named = write.apply(request);
+      if (named == null) {
+        continue;
+      }
+      if (!unused.containsKey(named.order())) {
+        if (needsProof(named)) {
+          refused.put(request, refusal.apply(missing(named)));
+        }
+      } else if (unused.merge(named.order(), -1, Integer::sum) < 0) {
+        // The batch does not say whose proof it has. After this status, the front end divides it.
+        throw new ApiException(409, "writes to one order came with and without its proof");
+      }
+    }
+    if (refused.isEmpty()) {
+      return service.decide(requests);
+    }
+    List<R> open = requests.stream().filter(request -> !refused.containsKey(request)).toList();
+    Iterator<A> decided = (open.isEmpty() ? List.<A>of() : service.decide(open)).iterator();
+    return requests.stream()
+        .map(request -> requireNonNullElseGet(refused.get(request), decided::next))
+        .toList();
+  }
+
+  /** Requires that a write may come without a proof. */
+  public void requireNone(Write write) throws Exception {
+    if (needsProof(write)) {
+      throw new ApiException(missing(write));
+    }
+  }
+
+  /** A repetition needs none, because the journal's record of its key says which order it meant. */
+  private boolean needsProof(Write write) throws Exception {
+    if (write.order() < journal.firstReusedOrder() || journal.byKey(write.keyId()) != null) {
+      return false;
+    }
+    proposer.awaitEarlierEntries(timeout);
+    return journal.byKey(write.keyId()) == null;
+  }
+
+  private ApiProblem missing(Write write) {
+    String number = Long.toString(write.order());
+    if (orders.keptOrArchived(write.order()) == null) {
+      return new ApiProblem(404, "order not found", number, null);
+    }
+    String message =
+        "the store has lost orders and given their numbers again, so a write to order "
+            + write.order()
+            + " needs the header "
+            + ApiPaths.ORDER_PROOF
+            + " with the proof that its sale returned; nothing was changed";
+    return new ApiProblem(OrderProof.MISSING, message, number, null);
+  }
+
   /**
    * Requires that each order is the one that its proof means.
    *

@@ -227,6 +227,9 @@ public final class QueueService implements Queues {
               .toList();
       var _ = rows.refresh(false, List.of(), contended, lengths, deadline);
       contended &= !lengths.isEmpty();
+      if (book.journal().stopsSales()) {
+        return false;
+      }
       boolean changed =
           rows.changes() != plannedChanges
               || book.journal().value(WaitingRoom.REVISION) != plannedRevision;

@@ -108,16 +108,29 @@ public final class ReplicaTicketRoutes {
   private TicketAnswer.Batch decide(TicketRequest.Batch batch) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     requireSecret();
-    proofs.require(batch.proofs());
+    List<TicketAnswer> answers =
+        proofs.decide(
+            batch.requests(),
+            batch.proofs(),
+            ReplicaTicketRoutes::write,
+            TicketAnswer.Failed::new,
+            proven -> refusals.decide(proven, open -> service.decide(open, deadline)));
     ByteBudget budget = new ByteBudget();
     return new TicketAnswer.Batch(
-        refusals.decide(batch.requests(), open -> service.decide(open, deadline)).stream()
+        answers.stream()
             .map(
                 answer ->
                     budget.admits(bytesOfAdmissions(answer))
                         ? answer
                         : new TicketAnswer.Undecided("the answers of the batch were too large"))
             .toList());
+  }
+
+  /** A code fits only its own order, so an admission needs no proof. */
+  private static ProofCheck.@Nullable Write write(TicketRequest request) {
+    return request instanceof TicketRequest.Replace
+        ? new ProofCheck.Write(request.order(), request.keyId())
+        : null;
   }
 
   private static int bytesOfAdmissions(TicketAnswer answer) {

@@ -1,0 +1,175 @@
+package toystore.sales.order.queue;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.order.journal.JournalBook;
+import toystore.order.log.InstantLog;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.journal.WentBack;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.OrderProof;
+import toystore.sales.order.checkout.CheckoutFeature;
+import toystore.sales.order.payment.ProofCheck;
+
+/** A store whose backups have proved that it has gone back. Ann has order 0, and Bob waits. */
+class GoneBackTest {
+  private static final CheckoutAnswer STOPPED = new CheckoutAnswer.Failed(WentBack.REFUSAL);
+  private static final List<Basket.Line> ONE = List.of(new Basket.Line("Adult", 1));
+
+  private final PlayedCatalog catalog = new PlayedCatalog();
+  @AutoClose private final InstantLog log;
+  private final PlayedLeader leader;
+  private final CheckoutRequest ann = create("ann", true, null);
+  private final UUID reserved;
+  private final UUID bob;
+  private final WentBack.Report stop;
+
+  GoneBackTest(@TempDir Path directory) throws Exception {
+    log = new InstantLog(directory);
+    leader = new PlayedLeader(log, catalog);
+    catalog.hall.onHand = 2;
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SAFE_DEFAULTS));
+    leader.settle();
+    done(ann);
+    reserved = done(create("cy", false, null)).checkout().id();
+    bob = done(create("bob", false, true)).checkout().id();
+    stop = new WentBack.Report(journal().goingBack().history(), new WentBack(0, false));
+  }
+
+  private static CheckoutRequest create(String customer, boolean confirm, @Nullable Boolean waits) {
+    return new CheckoutRequest.Create(
+        Uuids.fresh(), ONE, customer, null, 600, null, confirm, waits, null);
+  }
+
+  private static CheckoutRequest.Cancel cancel(long order) {
+    return new CheckoutRequest.Cancel(Uuids.fresh(), order, 1, true, null);
+  }
+
+  private JournalBook journal() {
+    return log.state().journal();
+  }
+
+  private CheckoutAnswer decide(CheckoutRequest request) throws Exception {
+    CheckoutAnswer answer = leader.decide(request).getFirst();
+    leader.settle();
+    return answer;
+  }
+
+  private CheckoutAnswer.Done done(CheckoutRequest request) throws Exception {
+    return (CheckoutAnswer.Done) decide(request);
+  }
+
+  private Checkout.State stateOfBob() {
+    return requireNonNull(log.state().feature(CheckoutFeature.class).book().checkout(bob)).state();
+  }
+
+  private void accept(long firstOrder) throws Exception {
+    log.proposer().noteLoss(new WentBack.Report("", new WentBack(firstOrder, true)));
+  }
+
+  @Test
+  @DisplayName("Nothing takes units or places an order until the loss is accepted")
+  void takesNoUnits() throws Exception {
+    log.proposer().noteLoss(stop);
+
+    for (CheckoutRequest request :
+        List.of(
+            create("di", true, null),
+            create("di", false, true),
+            new CheckoutRequest.Purchase(Uuids.fresh(), ONE.getFirst(), "di", null),
+            new CheckoutRequest.Confirm(reserved, false),
+            new CheckoutRequest.Swap(Uuids.fresh(), 0, List.of(1), ONE, null, null, true, null))) {
+      assertThat(decide(request)).as("%s", request).isEqualTo(STOPPED);
+    }
+    assertThat(done(ann).replayed()).isTrue();
+    assertThat(decide(cancel(0))).isNotInstanceOf(CheckoutAnswer.Failed.class);
+    assertThat(stateOfBob()).isEqualTo(Checkout.State.WAITING);
+
+    accept(Long.MAX_VALUE);
+    done(new CheckoutRequest.Confirm(reserved, false));
+    assertThat(stateOfBob()).isEqualTo(Checkout.State.RESERVED);
+  }
+
+  @Test
+  @DisplayName("A stop reaches each replica and outlasts a restart, and a restore ends it")
+  void isStored(@TempDir Path other) throws Exception {
+    log.proposer().noteLoss(stop);
+    try (InstantLog follower = new InstantLog(other)) {
+      follower.catchUp(log, 100, Integer.MAX_VALUE);
+      assertThat(follower.state().journal().stopsSales()).isTrue();
+    }
+    log.restart();
+    assertThat(journal().stopsSales()).isTrue();
+
+    log.state().markRestored(log.state().applied());
+    assertThat(journal().stopsSales()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A comparison that began before the acceptance does not stop the store again")
+  void lateStop() throws Exception {
+    accept(0);
+    log.proposer().noteLoss(stop);
+
+    assertThat(journal().stopsSales()).isFalse();
+  }
+
+  /** The status with which the check refuses each request, or 200. */
+  private List<Integer> check(List<OrderProof> proofs, CheckoutRequest.Cancel... requests)
+      throws Exception {
+    return new ProofCheck(log.state().lookup(), journal(), log.proposer(), Duration.ofMinutes(1))
+        .decide(
+            List.of(requests),
+            proofs,
+            cancel -> new ProofCheck.Write(cancel.order(), cancel.keyId()),
+            ApiProblem::code,
+            open -> Collections.nCopies(open.size(), 200));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("From the first number that is given again, only a repetition needs no proof")
+  void needsProofs(boolean restored) throws Exception {
+    if (restored) {
+      log.state().markRestored(log.state().applied());
+    } else {
+      accept(1);
+    }
+    assertThat(check(List.of(), cancel(1))).containsExactly(404);
+    catalog.hall.onHand += 2;
+    leader.settle();
+    done(create("di", true, null));
+    CheckoutRequest.Cancel stored = cancel(1);
+    var _ = decide(stored);
+    var proof =
+        List.of(new OrderProof(1, requireNonNull(log.state().lookup().byNumber(1)).proof()));
+
+    assertThat(check(List.of(), cancel(0), cancel(1), stored)).containsExactly(200, 428, 200);
+    assertThat(check(proof, cancel(1))).containsExactly(200);
+    assertThatExceptionOfType(ApiException.class)
+        .as("one proof for two writes")
+        .isThrownBy(() -> check(proof, cancel(1), cancel(1)))
+        .returns(409, ApiException::status);
+  }
+}

@@ -1,0 +1,52 @@
+package toystore.order.loss;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestBody;
+import toystore.order.log.OrderLog;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.order.log.leader.OrderProposer;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.codec.Json;
+import toystore.protocol.journal.WentBack;
+import toystore.protocol.message.FeatureLevel;
+import toystore.replica.Replica;
+
+/**
+ * The endpoints with which toyctl stops the sales of a store that has gone back, or resumes them.
+ */
+public record LossRoutes(
+    Replica<OrderLog> replica, OrderProposer proposer, LevelUpgrade upgrade, Duration timeout) {
+  private static final System.Logger LOG = System.getLogger(LossRoutes.class.getName());
+  private static final int MAX_BODY_BYTES = 1_024;
+
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .get(WentBack.PATH, replica.readGuard().leaderOnly(this::state))
+        .post(WentBack.PATH, replica.readGuard().leaderOnly(this::note));
+  }
+
+  private void state(ServerRequest request, ServerResponse response) throws InterruptedException {
+    replica.readGuard().awaitAllCommitted(timeout);
+    ApiResponses.sendJson(request, response, replica.state().journal().goingBack());
+  }
+
+  private void note(ServerRequest request, ServerResponse response) throws Exception {
+    WentBack.Report report;
+    try {
+      report = Json.fromJson(RequestBody.readJson(request, MAX_BODY_BYTES), WentBack.Report.class);
+    } catch (IOException e) {
+      throw new ApiException(400, "the body is not the report of a loss", e);
+    }
+    upgrade.require(FeatureLevel.SAFE_DEFAULTS);
+    proposer.noteLoss(report);
+    LOG.log(
+        Level.WARNING, proposer.stopsSales() ? WentBack.WHY : "an operator has accepted a loss");
+    state(request, response);
+  }
+}
