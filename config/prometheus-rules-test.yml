@@ -617,8 +617,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              help: "Close the shop. toyctl status names the list of these sales, and both ways out"
-              summary: "The store lacks sales that its backup has, and may sell their units again"
+              help: "toyctl status says whether people can buy, and names the list of these sales and both ways out"
+              summary: "The store lacks sales that its backup has, and stops selling if the backup proves this"
   - name: BackupCheckFailed fires
     interval: 1m
     input_series:

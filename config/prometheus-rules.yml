@@ -143,8 +143,8 @@ groups:
         expr: max(toystore_backup_ahead) == 1
         labels: {severity: critical}
         annotations:
-          summary: "The store lacks sales that its backup has, and may sell their units again"
-          help: "Close the shop. toyctl status names the list of these sales, and both ways out"
+          summary: "The store lacks sales that its backup has, and stops selling if the backup proves this"
+          help: "toyctl status says whether people can buy, and names the list of these sales and both ways out"
 
       # Prometheus cannot connect to a node whose certificate has expired, so the last value counts.
       - alert: CertificateExpires

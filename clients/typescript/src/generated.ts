@@ -2291,6 +2291,8 @@ export interface components {
         /**
          * @description The proof of the order that is meant. If the number names another order or none, the request
          *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+         *     From the first number that a restore or an accepted loss gives again, a new request without
+         *     a proof gets status 428.
          */
         OrderProof: components["schemas"]["Proof"];
         /** @description Selects the full view, which has further fields. */
@@ -3032,6 +3034,8 @@ export interface operations {
                 /**
                  * @description The proof of the order that is meant. If the number names another order or none, the request
                  *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 *     From the first number that a restore or an accepted loss gives again, a new request without
+                 *     a proof gets status 428.
                  */
                 "Order-Proof"?: components["parameters"]["OrderProof"];
             };
@@ -3144,6 +3148,8 @@ export interface operations {
                 /**
                  * @description The proof of the order that is meant. If the number names another order or none, the request
                  *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 *     From the first number that a restore or an accepted loss gives again, a new request without
+                 *     a proof gets status 428.
                  */
                 "Order-Proof"?: components["parameters"]["OrderProof"];
             };
@@ -3497,6 +3503,8 @@ export interface operations {
                 /**
                  * @description The proof of the order that is meant. If the number names another order or none, the request
                  *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 *     From the first number that a restore or an accepted loss gives again, a new request without
+                 *     a proof gets status 428.
                  */
                 "Order-Proof"?: components["parameters"]["OrderProof"];
             };
@@ -3592,6 +3600,8 @@ export interface operations {
                 /**
                  * @description The proof of the order that is meant. If the number names another order or none, the request
                  *     is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+                 *     From the first number that a restore or an accepted loss gives again, a new request without
+                 *     a proof gets status 428.
                  */
                 "Order-Proof"?: components["parameters"]["OrderProof"];
             };

@@ -150,7 +150,8 @@ export interface WriteOptions extends CallOptions {
 export interface OrderWriteOptions extends WriteOptions {
   /**
    * The `proof` that came with the order's number. After a restore, the number can name another
-   * buyer's order, which then refuses the write with the reason `wrong_order`.
+   * buyer's order, which then refuses the write with the reason `wrong_order`. A write to such a
+   * number without a proof gets status 428.
    */
   proof?: string | undefined;
 }

@@ -1986,6 +1986,8 @@ components:
       description: |
         The proof of the order that is meant. If the number names another order or none, the request
         is refused with `wrong_order`, also if its key is known. A repeat may add or omit the proof.
+        From the first number that a restore or an accepted loss gives again, a new request without
+        a proof gets status 428.
       schema: {$ref: "#/components/schemas/Proof"}
     View:
       name: view

@@ -241,7 +241,8 @@ public final class Sales {
    * Cancels only if the order has this proof, and otherwise fails with {@link
    * Refusal.Reason#WRONG_ORDER}. After a restore, the number alone can name another buyer's order.
    *
-   * @param proof from the answer to the sale or from {@link #order}, or null for no check
+   * @param proof from the answer to the sale, or null, which a restored store may refuse with
+   *     status 428
    */
   public Cancellation cancel(
       long order,

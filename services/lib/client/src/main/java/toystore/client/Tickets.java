@@ -20,8 +20,8 @@ import toystore.protocol.codec.Json;
  * of {@link Sales}. A refusal at the door has the ticket in {@link Refusal#ticket}. Thread-safe.
  *
  * <p>After a restore, a number can name another buyer's order. So give a write the proof from the
- * answer to the sale, or from {@link Sales#order}. Another order then refuses it with {@link
- * Refusal.Reason#WRONG_ORDER}. A proof that is null is not checked.
+ * answer to the sale. Another order then refuses it with {@link Refusal.Reason#WRONG_ORDER}. A
+ * write to such a number without a proof fails with status 428.
  */
 public final class Tickets {
   private final Sales requests;
