@@ -1,4 +1,4 @@
-package toystore.order.loss;
+package toystore.order.log.leader;
 
 import static java.util.Objects.requireNonNull;
 
