@@ -2,6 +2,7 @@ package toystore.sell.cli.checkout;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import toystore.client.Sales;
@@ -14,6 +15,7 @@ import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.TicketText;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** The option {@code --proof} of the commands that change an order by its number. */
@@ -63,7 +65,8 @@ public final class ProofOption {
   private static @Nullable String confirmedProof(CommandContext context, long order)
       throws IOException, InterruptedException {
     String what = "order " + order;
-    Found found = context.clients().sales(what, null, sales -> read(sales, order));
+    ZoneId zone = context.clients().shownZone();
+    Found found = context.clients().sales(what, null, sales -> read(sales, order, zone));
     String doubt = "a lost order may have had this number, which now belongs to " + found.text();
     CommandOutput output = context.output();
     if (output.canAsk() && output.confirm(what + ": " + doubt + ".\nDo you mean this order?", "")) {
@@ -77,7 +80,7 @@ public final class ProofOption {
         "toyctl order get " + order);
   }
 
-  private static Found read(Sales sales, long order) throws InterruptedException {
+  private static Found read(Sales sales, long order, ZoneId zone) throws InterruptedException {
     try {
       FullOrder now = sales.order(order);
       String text =
@@ -85,7 +88,7 @@ public final class ProofOption {
               + " "
               + now.name()
               + ", sold at "
-              + now.placedAt()
+              + TicketText.local(now.placedAt(), zone)
               + (now.customer() == null ? "" : " to " + now.customer())
               + (now.reference() == null ? "" : " with the reference " + now.reference());
       return new Found(TextTable.printable(text), now.proof());
