@@ -45,7 +45,7 @@ async function review(evening, draft, values) {
     // A name can be taken because a colleague has just added the same evening, so each round reads the show.
     const show = await readShow(evening, [first.title, exists ? undefined : title]);
     const [{parts, effects, sizes, moved}, known] = [new ShowPlan(show, first, values, now(), taken), taken.length];
-    // Adding a retired name would bring back its old stock and its sales.
+    // Adding a retired name would bring back its old rules and its sales.
     await forEach(parts.flat().filter(({action}) => ['add', 'add-pool'].includes(action)),
       async ({action, name}) => await pastOf(action === 'add' ? 'product' : 'pool', name) && taken.push(name));
     if (taken.length === known) {

@@ -254,10 +254,11 @@ class ExportSumsTest {
 
     assertThat(file("order export --full")).isEqualTo(kept);
     assertThat(run("report --bookings").err()).contains("archived", "report --bookings --");
-    ToyctlProcess.Outcome early = run("report --bookings --from=" + firstDay.plusDays(1));
+    ToyctlProcess.Outcome early =
+        run("report --bookings --zone=UTC --from=" + firstDay.plusDays(1));
     assertThat(early.exitCode()).isOne();
     assertThat(early.err()).contains("the bookings lack");
-    String options = " -o csv --from=" + firstDay.plusDays(2);
+    String options = " -o csv --zone=UTC --from=" + firstDay.plusDays(2);
     assertThat(sums(file("report --bookings" + options), ALL, "day", "name"))
         .isEqualTo(sums(file("report" + options), ALL, "day", "name"));
     assertThat(run("report --bookings" + options).err()).contains("payouts of archived orders");

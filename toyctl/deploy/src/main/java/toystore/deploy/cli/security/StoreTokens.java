@@ -5,7 +5,7 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -125,12 +125,12 @@ final class StoreTokens {
     return secret;
   }
 
-  private static AccessToken token(String name, TokenRole role, String secret) {
+  private AccessToken token(String name, TokenRole role, String secret) {
     return new AccessToken(name, role, today(), AccessToken.hash(secret));
   }
 
-  private static String today() {
-    return LocalDate.now(ZoneOffset.UTC).toString();
+  private String today() {
+    return LocalDate.now(ZoneId.of(config.zone())).toString();
   }
 
   private void add(String name, TokenChange change) throws IOException, InterruptedException {

@@ -65,7 +65,7 @@ class RevenueReportRouteTest {
               .get(
                   "/report",
                   (request, response) ->
-                      new RevenueReportRoute(reports, "UTC").sales(request, response))
+                      new RevenueReportRoute(reports, "Asia/Tokyo").sales(request, response))
               .get(
                   "/days",
                   (request, response) ->
