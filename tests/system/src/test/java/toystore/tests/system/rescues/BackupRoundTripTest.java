@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,16 +19,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.protocol.codec.Json;
 import toystore.settings.RecordedSettings;
+import toystore.settings.Role;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
-import toystore.tests.system.TlsProbe;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;
 
 /** The way of a real store through a backup, its check and a restore. */
 @LongSuite.Backups
+@ResourceLock(ToyctlInTest.CERTIFICATE)
 class BackupRoundTripTest {
   private static final List<String> PIECES =
       List.of(
@@ -67,6 +70,17 @@ class BackupRoundTripTest {
                     .containsPattern(pattern));
   }
 
+  /** The first bytes of the answer to a request without TLS. */
+  private static String askOrderReplica(RecordedSettings store) throws IOException {
+    var replica =
+        store.nodes().stream().filter(n -> n.role() == Role.ORDER).findFirst().orElseThrow();
+    try (Socket socket = new Socket(replica.host(), store.portBase() + replica.portOffset())) {
+      socket.setSoTimeout(10_000);
+      socket.getOutputStream().write("GET /status HTTP/1.0\r\n\r\n".getBytes(UTF_8));
+      return new String(socket.getInputStream().readNBytes(5), UTF_8);
+    }
+  }
+
   private static void assertCheckAnswersNoStranger(ToyctlInTest toyctl, Path temporary) {
     var check =
         CompletableFuture.supplyAsync(
@@ -80,12 +94,11 @@ class BackupRoundTripTest {
                 for (Path directory : own) {
                   RecordedSettings started = RecordedSettings.read(directory.resolve("data"));
                   if (started != null) {
-                    answers.add(
-                        TlsProbe.plain(started.portBase() + 2, TlsProbe.request("GET", "/status")));
+                    answers.add(askOrderReplica(started));
                   }
                 }
               } catch (IOException _) {
-                // The order replica of the check does not listen yet, or no longer.
+                // The order replica of the check does not listen, or has reset the connection.
               }
               return check.isDone();
             });
