@@ -121,7 +121,9 @@ final class ProductRows {
     }
     List<String> lacking =
         known.stream()
-            .filter(column -> !columns.containsKey(column) && !titles.containsKey(column))
+            .filter(column -> !titles.containsKey(column))
+            // A product that is not listed still sells, so that column does not stand for a status.
+            .filter(column -> column.equals("listed") || !columns.containsKey(column))
             .toList();
     for (int i = 0; i < table.header().size(); i++) {
       SimilarColumn similar =

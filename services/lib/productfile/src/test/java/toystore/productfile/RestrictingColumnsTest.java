@@ -66,6 +66,13 @@ class RestrictingColumnsTest {
   }
 
   @Test
+  @DisplayName("A draft is refused also beside the column listed")
+  void draftBesideListed() {
+    assertThatThrownBy(() -> read("name,price,quantity,listed,Status\nShirt,45,3,,draft", Map.of()))
+        .hasMessageContaining("Status");
+  }
+
+  @Test
   @DisplayName("Similar columns that restrict nothing are no obstacle")
   void harmless() throws IOException {
     assertThat(
