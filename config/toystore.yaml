@@ -38,8 +38,8 @@ currency: ''
 
 # The store's time zone, by its IANA name, such as Europe/Berlin. It decides the days of reports, and
 # each time without an offset in commands, files and pages. GET /seller tells it to shops. Timestamps
-# of the API and of exports are always in UTC.
-zone: UTC
+# of the API and of exports are always in UTC. With '', the store's zone is UTC too.
+zone: ''
 
 office:
   # Whether the box office of a store that ran release 1.1.0 or an earlier one offers refunds of an

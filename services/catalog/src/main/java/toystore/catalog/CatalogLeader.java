@@ -5,7 +5,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.List;
 import toystore.catalog.state.CatalogState;
 import toystore.node.Node;
@@ -85,7 +84,7 @@ record CatalogLeader(
   private static List<ProductCsv.Item> readFirstProducts(Node node) throws IOException {
     String file = node.argument("--catalog");
     if (file != null) {
-      return ProductCsv.read(Path.of(file), ZoneId.of(node.config().zone()));
+      return ProductCsv.read(Path.of(file), node.config().zoneId());
     }
     if (!node.config().catalog().toys()) {
       return List.of();

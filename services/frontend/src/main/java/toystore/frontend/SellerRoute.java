@@ -16,6 +16,7 @@ record SellerRoute(StoreConfig config) implements Handler {
     ApiResponses.sendData(
         request,
         response,
-        new Seller(config.currency().isEmpty() ? null : config.currency(), config.zone()));
+        new Seller(
+            config.currency().isEmpty() ? null : config.currency(), config.zoneId().getId()));
   }
 }

@@ -143,19 +143,19 @@ public final class BackupSettings {
 
   /** The zone of the store, by a given settings file or the newest backup, or else UTC. */
   public static ZoneId zone(BackupDirectory directory, @Nullable Path given) throws IOException {
-    String zone = given == null ? null : StoreConfig.load(given).zone();
+    ZoneId zone = given == null ? null : StoreConfig.load(given).zoneId();
     for (Iterator<BackupFiles> all = directory.all(_ -> {}).reversed().iterator();
         zone == null && all.hasNext(); ) {
       BackupFiles backup = all.next();
       try {
         directory.target().fetch(backup.directory().resolve("settings.yaml"));
         Path saved = backup.settings();
-        zone = saved == null ? "UTC" : StoreConfig.load(saved).zone();
+        zone = saved == null ? ZoneId.of("UTC") : StoreConfig.load(saved).zoneId();
       } catch (IOException | ConfigException _) {
         // An older backup most likely has the same zone.
       }
     }
-    return ZoneId.of(zone == null ? "UTC" : zone);
+    return zone == null ? ZoneId.of("UTC") : zone;
   }
 
   /** Whether a file is a part of a backup, which may be deleted while the store needs the file. */

@@ -63,15 +63,19 @@ public record StoreConfig(
         "currency: '"
             + currency
             + "' is not a currency; give its three capital letters of ISO 4217, such as EUR or USD, or '' for none");
-    zone = zone.isEmpty() ? "UTC" : zone;
     require(
-        isZone(zone),
+        zone.isEmpty() || isZone(zone),
         "zone: '"
             + zone
             + "' is not the name of an IANA time zone; give one such as Europe/Berlin or UTC");
     if (security.hasProxySockets()) {
       topology.nodes(Role.FRONTEND).forEach(frontEnd -> security.proxySocket(frontEnd.name()));
     }
+  }
+
+  /** The time zone of the store, which is UTC without the setting. */
+  public ZoneId zoneId() {
+    return ZoneId.of(zone.isEmpty() ? "UTC" : zone);
   }
 
   /** Whether the setting {@code zone} takes this name. */

@@ -49,7 +49,7 @@ class HostCommandsTest {
     init().succeeded();
 
     assertThat(directory.resolve("store.yaml")).content().contains("\nzone: ");
-    assertThat(ZoneId.of(written().zone()).getRules()).isEqualTo(ZoneId.systemDefault().getRules());
+    assertThat(written().zoneId().getRules()).isEqualTo(ZoneId.systemDefault().getRules());
   }
 
   private StoreConfig written() {

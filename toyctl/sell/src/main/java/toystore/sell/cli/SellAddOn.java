@@ -4,7 +4,6 @@ import static toystore.toyctl.cli.usage.ListedCommand.Task.RUN;
 import static toystore.toyctl.cli.usage.ListedCommand.Task.SELL;
 
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import toystore.productfile.ProductCsv;
@@ -59,7 +58,7 @@ public final class SellAddOn implements AddOn {
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {
     return Optional.of(
         ProductCsv.text(
-            new ProductFileReader(columns, () -> ZoneId.of(context.settings().load().zone()))
+            new ProductFileReader(columns, () -> context.settings().load().zoneId())
                 .firstProducts(file, isNewStore, context.output())));
   }
 }

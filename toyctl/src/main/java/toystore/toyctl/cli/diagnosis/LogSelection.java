@@ -93,8 +93,7 @@ final class LogSelection {
       Selector<T> selector,
       Function<T, String> text)
       throws IOException, InterruptedException {
-    Instant begin =
-        since == null ? Instant.MIN : begin(since, ZoneId.of(context.settings().load().zone()));
+    Instant begin = since == null ? Instant.MIN : begin(since, context.settings().load().zoneId());
     MergedLog log = new MergedLog(context.dataDirectory(), nodes, follow, begin);
     boolean first = true;
     boolean isRead = true;

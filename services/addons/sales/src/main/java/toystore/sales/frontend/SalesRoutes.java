@@ -66,8 +66,10 @@ record SalesRoutes(
         new TicketRoutes(ticketSender, new DoorMetrics(node.metrics()), maxBodyBytes);
     TicketQueries tickets = new TicketQueries(journal);
     FeedRoutes feed = new FeedRoutes(replicas);
-    RevenueReportRoute report = new RevenueReportRoute(reports(CheckoutPaths.SALES), config.zone());
-    TakingsRoute takings = new TakingsRoute(reports(CheckoutPaths.TAKINGS), config.zone());
+    RevenueReportRoute report =
+        new RevenueReportRoute(reports(CheckoutPaths.SALES), config.zoneId().getId());
+    TakingsRoute takings =
+        new TakingsRoute(reports(CheckoutPaths.TAKINGS), config.zoneId().getId());
     ScanQueries scans = new ScanQueries(replicas);
     CallOffRoutes callOffs = new CallOffRoutes(leader, journal, options, config.http());
 

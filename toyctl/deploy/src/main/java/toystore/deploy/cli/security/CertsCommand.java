@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -146,7 +145,7 @@ public final class CertsCommand {
           new Row(
               name,
               one.owner().role().word(),
-              LocalDate.ofInstant(one.expires(), ZoneId.of(config.zone())).toString(),
+              LocalDate.ofInstant(one.expires(), config.zoneId()).toString(),
               files.of(name).toString()));
     }
 

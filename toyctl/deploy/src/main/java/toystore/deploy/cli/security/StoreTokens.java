@@ -5,7 +5,6 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -130,7 +129,7 @@ final class StoreTokens {
   }
 
   private String today() {
-    return LocalDate.now(ZoneId.of(config.zone())).toString();
+    return LocalDate.now(config.zoneId()).toString();
   }
 
   private void add(String name, TokenChange change) throws IOException, InterruptedException {
