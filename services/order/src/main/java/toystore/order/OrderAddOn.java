@@ -1,6 +1,8 @@
 package toystore.order;
 
+import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
@@ -10,6 +12,7 @@ import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLog;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.replica.Replica;
 
 /**
@@ -30,6 +33,9 @@ public interface OrderAddOn {
 
     /** The cancelled units of the order with this number. */
     int cancelled(long order);
+
+    /** The first order in this range that must not be archived, or null. */
+    ArchivedOrders.@Nullable Needed firstNeeded(long from, long end) throws IOException;
 
     /**
      * Logs what the add-on needs once, if the feature level allows it. Returns whether that is

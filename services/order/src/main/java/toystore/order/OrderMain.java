@@ -64,7 +64,9 @@ public final class OrderMain {
     sales.addTo(routes, journal);
     new RestoreRoutes(replica, timeout).addTo(routes);
     new LossRoutes(replica, proposer, leader.upgrade(), timeout).addTo(routes);
-    new ArchiveRoutes(replica, proposer, leader.catalog(), leader.upgrade(), timeout).addTo(routes);
+    new ArchiveRoutes(
+            replica, proposer, leader.catalog(), leader.upgrade(), sales::firstNeeded, timeout)
+        .addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
     journal.addTo(routes);
     PeerReader peers = new PeerReader(caller, node::config);

@@ -14,6 +14,7 @@ import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.runtime.cluster.StatusClient;
@@ -56,21 +57,27 @@ public record Archiver(
    * @param directory the archive that was proved to contain them, or null if none was needed
    * @param archived the number of all dropped orders
    * @param dropped how many of them this command has dropped
+   * @param kept why the store keeps more orders than the command asked for, or null
    */
-  public record Result(@Nullable String directory, long archived, long dropped) {}
+  public record Result(
+      @Nullable String directory, long archived, long dropped, @Nullable String kept) {}
+
+  private record Answer(Node leader, byte[] body) {}
 
   /**
-   * Archives all orders except the newest ones.
+   * Archives all orders except the newest ones, and none from the first that is still needed.
    *
    * @param keep the number of orders that stay in the store, at least 1
    */
   public Result create(BackupDirectory directory, long keep)
       throws IOException, InterruptedException {
     OrderFence fence = fence();
-    long end = fence.orders() - keep;
     long first = client.archived(fence.leader(), timeout).count();
+    ArchivedOrders.Needed needed = firstNeeded(fence.leader(), first, fence.orders() - keep);
+    long end = needed == null ? fence.orders() - keep : needed.order();
+    String kept = needed == null ? null : needed.reason();
     if (end <= first) {
-      return new Result(null, first, 0);
+      return new Result(null, first, 0, kept);
     }
     requireSpace();
     awaitCopies(end);
@@ -94,14 +101,30 @@ public record Archiver(
     Node leader = fence.leader();
     for (Map.Entry<Long, String> step : steps.entrySet()) {
       long begunNanos = System.nanoTime();
-      leader = drop(leader, step.getKey(), step.getValue());
+      leader =
+          post(leader, ApiPaths.ARCHIVE + "?end=" + step.getKey() + "&hash=" + step.getValue())
+              .leader();
       // Purchases get the processors and the disks for at least half of the time.
       Deadline.in(MAX_REST).pause(Duration.ofNanos(System.nanoTime() - begunNanos));
       if (step.getKey() % ORDERS_BETWEEN_REPORTS == 0) {
         progress.accept("dropped " + (step.getKey() - first) + " of " + (end - first) + " orders");
       }
     }
-    return new Result(archive.directory().toString(), end, end - first);
+    return new Result(archive.directory().toString(), end, end - first, kept);
+  }
+
+  private ArchivedOrders.@Nullable Needed firstNeeded(Node lastLeader, long first, long end)
+      throws IOException, InterruptedException {
+    Node leader = lastLeader;
+    for (long from = first; from < end; from += ArchivedOrders.MAX_DROPPED) {
+      Answer answer = post(leader, ApiPaths.ARCHIVE_CHECK + "?from=" + from + "&end=" + end);
+      ArchivedOrders.Needed[] found = Json.fromJson(answer.body(), ArchivedOrders.Needed[].class);
+      if (found.length > 0) {
+        return found[0];
+      }
+      leader = answer.leader();
+    }
+    return null;
   }
 
   /** An updater cannot copy an order that the store has dropped. */
@@ -149,7 +172,7 @@ public record Archiver(
               .own(all.stream().map(Moment::of).toList(), List.of(fence().leader()))
               .getLast()
               .backup();
-      return new Result(newest.directory().toString(), prove(newest, _ -> {}), 0);
+      return new Result(newest.directory().toString(), prove(newest, _ -> {}), 0, null);
     }
     long archived = client.archived(fence().leader(), timeout).count();
     if (archived > 0) {
@@ -159,7 +182,7 @@ public record Archiver(
           "the store has dropped " + archived + " orders, but this directory has no archive",
           "toyctl archive check --archive OTHER_DIRECTORY");
     }
-    return new Result(null, 0, 0);
+    return new Result(null, 0, 0, null);
   }
 
   private OrderFence fence() throws InterruptedException {
@@ -176,24 +199,21 @@ public record Archiver(
     return archived.count();
   }
 
-  /**
-   * Lets the leader drop the orders before a number, and retries until the time limit.
-   *
-   * @param hash the running hash of the last of these orders in the archive
-   * @return the replica that leads now
-   */
-  private Node drop(Node lastLeader, long end, String hash) throws InterruptedException {
+  /** Sends a request to the leader, and retries until the time limit. */
+  private Answer post(Node lastLeader, String target) throws InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     Node leader = lastLeader;
     while (true) {
       String reason;
       try {
-        ApiHttpClient.Response answer =
-            client.post(leader, ApiPaths.ARCHIVE + "?end=" + end + "&hash=" + hash, timeout);
+        ApiHttpClient.Response answer = client.post(leader, target, timeout);
         if (answer.ok()) {
-          return leader;
+          return new Answer(leader, answer.body());
         }
-        reason = answer.errorMessage();
+        reason =
+            answer.status() == 404
+                ? answer.errorMessage() + ", so " + leader.name() + " may need an upgrade"
+                : answer.errorMessage();
         if (answer.status() != 421 && answer.status() != 503) {
           throw notDropped(ExitCode.FAILED, reason);
         }

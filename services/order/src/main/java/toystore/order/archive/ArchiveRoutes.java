@@ -5,6 +5,8 @@ import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -31,18 +33,36 @@ public record ArchiveRoutes(
     OrderProposer proposer,
     LeaderClient catalog,
     LevelUpgrade upgrade,
+    Needs needs,
     Duration timeout) {
   private static final System.Logger LOG = System.getLogger(ArchiveRoutes.class.getName());
+
+  /** Knows which orders people still need. */
+  @FunctionalInterface
+  public interface Needs {
+    ArchivedOrders.@Nullable Needed first(long from, long end) throws IOException;
+  }
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .get(ApiPaths.ARCHIVE, this::summary)
+        .post(ApiPaths.ARCHIVE_CHECK, replica.readGuard().leaderOnly(this::check))
         .post(ApiPaths.ARCHIVE, replica.readGuard().leaderOnly(this::drop));
   }
 
   /** Returns what this replica has now, even if it lags behind. */
   private void summary(ServerRequest request, ServerResponse response) {
     ApiResponses.sendJson(request, response, replica.state().archiveSummary());
+  }
+
+  /** Returns a list with the first needed order of one step, or an empty list. */
+  private void check(ServerRequest request, ServerResponse response) throws Exception {
+    long from = RequestParameters.number(request, "from", 0);
+    long end =
+        Math.clamp(
+            RequestParameters.number(request, "end", 0), from, from + ArchivedOrders.MAX_DROPPED);
+    replica.readGuard().awaitAllCommitted(timeout);
+    ApiResponses.sendJson(request, response, Stream.ofNullable(needs.first(from, end)).toList());
   }
 
   /**
@@ -79,7 +99,7 @@ public record ArchiveRoutes(
     ApiResponses.sendJson(request, response, log.archived());
   }
 
-  private void requireDroppable(long first, long end, String hash) {
+  private void requireDroppable(long first, long end, String hash) throws IOException {
     if (end - first > ArchivedOrders.MAX_DROPPED) {
       throw ApiException.badRequest(
           "one request can drop at most " + ArchivedOrders.MAX_DROPPED + " orders");
@@ -92,6 +112,10 @@ public record ArchiveRoutes(
     if (last != null && !last.hash().equals(hash)) {
       throw new ApiException(
           409, "order " + (end - 1) + " has another running hash in the store than in the archive");
+    }
+    ArchivedOrders.Needed needed = needs.first(first, end);
+    if (needed != null) {
+      throw new ApiException(409, needed.reason());
     }
   }
 

@@ -1,5 +1,6 @@
 package toystore.backup.cli;
 
+import static java.util.Objects.requireNonNullElse;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
@@ -59,7 +60,7 @@ public final class ArchiveCommand {
         "The store continues to sell, and still recognises the keys of archived orders. It drops"
             + " nothing before the archive was synced and read back. You can interrupt and repeat"
             + " the command. Afterwards, older versions cannot run the store.",
-        "Archived orders have no tickets, so archive none of an event that is still to come."
+        "It stops before the first order that is still owed money, or has a valid ticket for a pool that is not over. A pool is over a week after its beginning."
       })
   public static final class CreateCommand extends ToyctlCommand {
     @Option(
@@ -76,16 +77,15 @@ public final class ArchiveCommand {
       if (keep < 1) {
         throw usage("--keep", "must be at least 1");
       }
-      Archiver archiver = archiver(context);
-      output.warn("archived orders have no tickets: their codes no longer get anybody in");
-      Archiver.Result result = archiver.create(directory.open(context), keep);
+      Archiver.Result result = archiver(context).create(directory.open(context), keep);
       output.outcome(result, () -> text(result));
       return ExitCode.OK;
     }
 
     private String text(Archiver.Result result) {
       if (result.dropped() == 0) {
-        return "nothing to archive: the store has no more orders than it should keep";
+        return "nothing to archive: "
+            + requireNonNullElse(result.kept(), "the store has no more orders than it should keep");
       }
       return "archived the orders "
           + (result.archived() - result.dropped())
@@ -94,7 +94,8 @@ public final class ArchiveCommand {
           + " in "
           + result.directory()
           + "; the store now begins with order "
-          + result.archived();
+          + result.archived()
+          + (result.kept() == null ? "" : ", because " + result.kept());
     }
   }
 

@@ -208,7 +208,6 @@ class BackupCreatorTest extends FakeBackupSource {
     CliHarness.Result result = cli.run("archive", "create", "--keep=1").exitedWith(ExitCode.FAILED);
 
     assertThat(result.err()).contains("needs 600 MiB", "order-2", "500 MiB are free");
-    assertThat(result.err()).startsWith("toyctl: archived orders have no tickets");
     assertThat(directory.resolve("data-archive")).doesNotExist();
   }
 

@@ -116,6 +116,7 @@ public abstract class FakeBackupSource {
               : Reply.problem(421, "this replica does not lead");
       case ApiPaths.LOG -> node.equals(broken) ? Reply.problem(500, "broken") : page(node, request);
       case CheckoutPaths.JOURNAL -> records(node, request);
+      case ApiPaths.ARCHIVE_CHECK -> Reply.ok(List.of());
       case ApiPaths.ARCHIVE ->
           Reply.ok(
               archived == 0

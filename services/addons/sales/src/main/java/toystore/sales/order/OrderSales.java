@@ -1,7 +1,9 @@
 package toystore.sales.order;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
@@ -13,9 +15,11 @@ import toystore.order.log.leader.LevelUpgrade;
 import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.FeatureLevel;
 import toystore.replica.Replica;
 import toystore.sales.order.calloff.CallOffService;
+import toystore.sales.order.calloff.NeededOrders;
 import toystore.sales.order.calloff.Payouts;
 import toystore.sales.order.calloff.ReplicaCallOffRoutes;
 import toystore.sales.order.checkout.BasketClient;
@@ -111,6 +115,15 @@ final class OrderSales implements OrderAddOn.Sales {
   @Override
   public int cancelled(long order) {
     return book.cancelled(order);
+  }
+
+  @Override
+  public ArchivedOrders.@Nullable Needed firstNeeded(long from, long end) throws IOException {
+    CallOffService.Rows rows = SharedRows.from(leader.catalog())::changes;
+    long wallMs = System.currentTimeMillis();
+    return new NeededOrders(
+            replica.state(), book::checkout, rows, wallMs, Deadline.in(timeout.dividedBy(2)))
+        .first(from, end);
   }
 
   @Override

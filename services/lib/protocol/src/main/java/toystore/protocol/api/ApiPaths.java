@@ -118,6 +118,9 @@ public final class ApiPaths {
    */
   public static final String ARCHIVE = "/archive";
 
+  /** The path at which the order leader says which order an archive must leave in the store. */
+  public static final String ARCHIVE_CHECK = "/archive/check";
+
   /**
    * The path at which the catalog leader returns the order number below which its stock accounts
    * for all orders.

@@ -21,6 +21,13 @@ public record ArchivedOrders(long count, String hash, long checksum, Map<String,
   /** The largest number of orders that one request, and so one log entry, may drop. */
   public static final int MAX_DROPPED = 1_000;
 
+  /**
+   * The first order that must stay in the store. All later ones stay with it.
+   *
+   * @param reason a sentence for the operator
+   */
+  public record Needed(long order, String reason) {}
+
   public ArchivedOrders {
     quantities = Map.copyOf(quantities);
   }

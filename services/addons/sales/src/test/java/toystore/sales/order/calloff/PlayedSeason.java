@@ -106,7 +106,7 @@ final class PlayedSeason implements AutoCloseable {
     }
   }
 
-  private PoolChanges.Page rows() {
+  PoolChanges.Page rows() {
     List<Stock> rows = new ArrayList<>();
     Stream.of("Fri", "Sat", "Sun")
         .forEach(name -> rows.add(row(name, evenings.contains(name) ? 1L : null, null)));
