@@ -21,6 +21,7 @@ import toystore.settings.ConfigException;
 import toystore.settings.Role;
 import toystore.settings.SavedSettings;
 import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -107,12 +108,19 @@ public final class BackupSettings {
     }
     if (saved != null && given != null) {
       requireComplete(given, saved, warnings);
-      List<String> before = hosts(StoreConfig.load(saved));
-      List<String> now = hosts(StoreConfig.load(given));
+      StoreConfig old = StoreConfig.load(saved);
+      StoreConfig wanted = StoreConfig.load(given);
+      if (wanted.topology().hasCatalogOnOneOfSeveralHosts()
+          && !old.topology().hasCatalogOnOneOfSeveralHosts()) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "--config", Topology.NEEDS_CATALOGS, "toyctl config init --help");
+      }
+      List<String> before = hosts(old);
+      List<String> now = hosts(wanted);
       // A file without any of these hosts moves the store on purpose.
       if (!now.equals(before) && !Collections.disjoint(now, before)) {
         warnings.accept(
-            "%s has the hosts %s, but the backup has %s; if the file is from before a host was replaced, run 'toyctl down --wipe', and restore without --config"
+            "%s has the hosts %s, but the backup has %s; if the file is from before a host was replaced, move the restored directory away, and restore without --config"
                 .formatted(given, String.join(", ", now), String.join(", ", before)));
       }
     }

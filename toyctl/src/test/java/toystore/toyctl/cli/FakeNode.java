@@ -22,7 +22,7 @@ import java.util.concurrent.Semaphore;
  * once with this exit code), {@code fake.stubborn} (it ignores SIGTERM), {@code fake.starting} (it
  * never becomes ready), {@code fake.answers} (it lacks entries of its group, and ends after this
  * number of answers). If its directory has the file "electing", it deletes the file and knows no
- * leader in one answer.
+ * leader in one answer. With the file "outsider", it has another history than the other nodes.
  */
 public final class FakeNode {
   private FakeNode() {}

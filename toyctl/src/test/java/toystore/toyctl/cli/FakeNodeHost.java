@@ -14,13 +14,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.GroupMembers;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
+import toystore.runtime.cluster.MemberGroup;
 import toystore.runtime.cluster.NodeSettings;
 import toystore.runtime.cluster.ReleaseCheck;
+import toystore.settings.Founding;
 import toystore.settings.RecordedSettings;
 import toystore.settings.RememberedSettings;
 import toystore.settings.Role;
@@ -113,13 +116,23 @@ final class FakeNodeHost {
         if (answersLeft.getAndDecrement() == 0) {
           process.shutdownOutput();
         }
-        yield Reply.ok(status(Files.deleteIfExists(data.resolve(self.name(), "electing"))));
+        yield Reply.ok(
+            status(isOutsider() || Files.deleteIfExists(data.resolve(self.name(), "electing"))));
+      }
+      case MemberGroup.PATH -> {
+        UUID group = new UUID(0, isOutsider() ? 2 : 1);
+        yield Reply.ok(
+            MemberGroup.of(config, self, new Founding("", group, List.of(group)), group));
       }
       case ApiPaths.LEADERSHIP -> Reply.ok(List.of());
       case ApiPaths.MEMBERS -> Reply.ok(new GroupMembers(List.of("order-1", "order-2", "order-3")));
       case NodeSettings.PATH -> Reply.ok(new NodeSettings(config.sharedValues(), null));
       default -> Reply.problem(404, "no such path");
     };
+  }
+
+  private boolean isOutsider() {
+    return Files.exists(data.resolve(self.name(), "outsider"));
   }
 
   private NodeStatus status(boolean electing) {

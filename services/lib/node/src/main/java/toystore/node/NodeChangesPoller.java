@@ -24,6 +24,7 @@ import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.cluster.MemberGroup;
 import toystore.settings.ConfigException;
 import toystore.settings.Founding;
+import toystore.settings.LogDirectory;
 import toystore.settings.NodeChanges;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;

@@ -20,6 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param changes the changes that {@code nodes} already contains
  */
 public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
+  /** Why no store may newly get the shape of {@link #hasCatalogOnOneOfSeveralHosts}. */
+  public static final String NEEDS_CATALOGS =
+      "a store on several hosts needs catalog replicas on several hosts, because it would sell from old stock if their only host missed a restore";
+
+  /** Ways to write the address of this computer. */
+  private static final Set<String> THIS_HOST =
+      Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
+
   private static final int RAFT_OFFSET = 100;
   private static final int OBSERVE_OFFSET = 200;
 
@@ -150,6 +158,19 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
             .mapToInt(Node::id)
             .max()
             .orElse(0);
+  }
+
+  /** Whether one host has all catalog replicas, and another one has an order replica. */
+  public boolean hasCatalogOnOneOfSeveralHosts() {
+    return hostsOf(Set.of(Role.CATALOG)) == 1 && hostsOf(Set.of(Role.CATALOG, Role.ORDER)) > 1;
+  }
+
+  private long hostsOf(Set<Role> roles) {
+    return nodes.stream()
+        .filter(node -> roles.contains(node.role()))
+        .map(node -> THIS_HOST.contains(node.host()) ? "" : node.host())
+        .distinct()
+        .count();
   }
 
   /** The usual name of the next node with this role. */

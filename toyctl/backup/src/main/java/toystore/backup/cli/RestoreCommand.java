@@ -115,7 +115,7 @@ public final class RestoreCommand extends ToyctlCommand {
         output.warn(
             "the store has the hosts of that moment, "
                 + String.join(", ", hosts)
-                + "; if you have replaced a host since, run 'toyctl down --wipe', and restore with a --config that has the present nodes");
+                + "; if you have replaced a host since, move the restored directory away, and restore with a --config that has the present nodes");
       }
     }
     report.print(output);

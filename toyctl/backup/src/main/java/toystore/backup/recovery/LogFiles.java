@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import toystore.db.log.files.DurableFiles;
+import toystore.settings.LogDirectory;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -24,7 +25,7 @@ public final class LogFiles {
   private LogFiles() {}
 
   private static Path log(Path nodeDirectory) {
-    return nodeDirectory.resolve("raft");
+    return nodeDirectory.resolve(LogDirectory.NAME);
   }
 
   /**

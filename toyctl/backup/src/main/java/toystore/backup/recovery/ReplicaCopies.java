@@ -27,6 +27,7 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.RestoreDirectory;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.Distribution;
@@ -84,6 +85,7 @@ public final class ReplicaCopies {
    */
   public <T> T use(Path parent, Duration timeout, Use<T> use)
       throws IOException, InterruptedException {
+    new StartObstacles(data).requireOneHistory(config);
     List<Node> replicas =
         LastHost.withFiles(
             LastHost.isLeftBehind(config, data)

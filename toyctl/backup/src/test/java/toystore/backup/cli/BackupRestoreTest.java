@@ -75,6 +75,21 @@ class BackupRestoreTest {
     backups = directory.resolve("data-backups");
   }
 
+  @Test
+  @DisplayName("A restore spreads a store with one catalog over hosts only if the backup had them")
+  void onlyCatalogOnSeveralHosts() throws Exception {
+    String spread =
+        ONE_OF_EACH.replace("order, id: 1, host: 127.0.0.1", "order, id: 1, host: 127.0.0.2");
+    String given = "--config=" + Files.writeString(directory.resolve("spread.yaml"), spread);
+    var _ = backup("one-host", 1, "a");
+    assertThat(cli.run("backup", "restore", given).exitedWith(ExitCode.USAGE).err())
+        .contains("needs catalog replicas on several hosts");
+
+    settings = spread;
+    var _ = backup("two-hosts", 2, "ab");
+    cli.succeeds("backup", "restore", given);
+  }
+
   /** Writes a backup with one order for each letter, whose hash stands for the letters so far. */
   private Path backup(String name, int hour, String orders) throws Exception {
     Path target = Files.createDirectories(backups.resolve(name));

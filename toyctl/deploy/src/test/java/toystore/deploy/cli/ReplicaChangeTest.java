@@ -208,6 +208,26 @@ class ReplicaChangeTest {
   }
 
   @Test
+  @DisplayName("No order replica is added on a second host while the catalog has only one")
+  void secondHostNeedsCatalog() throws IOException {
+    ClusterFile.claim(cli.data, cli.config());
+    Path settings =
+        Files.writeString(
+            directory.resolve("settings.yaml"),
+            """
+            nodes:
+              - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
+              - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
+              - {name: order-4, role: order, id: 4, host: 127.0.0.2, port-offset: 2}
+              - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
+            """);
+
+    assertThat(cli.run("member", "add", "order-4", "--config=" + settings).err())
+        .contains("needs catalog replicas on several hosts", "member join");
+    assertThat(recorded()).doesNotContain("order-4");
+  }
+
+  @Test
   @DisplayName("Only members count, not all replicas that the settings name")
   void twoMembersRemain() throws IOException {
     members = List.of("order-2", "order-3");

@@ -214,6 +214,7 @@ public final class CommandSettings {
   }
 
   private void requireStartable(StoreConfig config) {
+    new StartObstacles(options.data).requireOneHistory(config);
     RecoveryFiles recovery = new RecoveryFiles(options.data);
     if (recovery.hasPlan()) {
       throw new ToyctlException(

@@ -17,6 +17,15 @@ final class MembershipMarkers {
     return data.resolve("members");
   }
 
+  /** Whether the marker says that a replica must copy the data of its group before it serves. */
+  static boolean isJoining(Path data, String node) {
+    try {
+      return Files.readString(directory(data).resolve(node)).contains("joins its group");
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /** The names of all replicas of this host that have been members of their groups, sorted. */
   static List<String> names(Path data) throws IOException {
     Path directory = directory(data);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import toystore.db.log.files.DurableFiles;
+import toystore.runtime.notes.Rescues;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -55,9 +56,9 @@ public final class RestoreDirectory {
         throw new ToyctlException(
             ExitCode.IN_USE,
             "data directory " + data,
-            "a restore is running or was interrupted; wait for it, or wipe the directory and"
+            "a restore is running or was interrupted; wait for it, or move the directory away and"
                 + " restore again",
-            "toyctl down --wipe");
+            Rescues.moveAside(data));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

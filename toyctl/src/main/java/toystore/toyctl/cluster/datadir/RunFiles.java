@@ -56,6 +56,11 @@ public final class RunFiles {
     return directory.resolve(node + SUFFIX);
   }
 
+  /** Whether a replica of this host runs, and still has to copy the data of its group. */
+  public boolean isJoining(String node) {
+    return MembershipMarkers.isJoining(data, node) && process(node).isPresent();
+  }
+
   /** When a node was started, in milliseconds since 1970, by the clock that dates files. */
   public long writtenAt(String node) throws IOException {
     return Files.getLastModifiedTime(path(node)).toMillis();

@@ -5,13 +5,17 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import toystore.db.log.StoredFiles;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
+import toystore.runtime.notes.Rescues;
 import toystore.settings.RecordedSettings;
+import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 import toystore.toyctl.cluster.ExitCode;
@@ -94,6 +98,30 @@ public final class StartObstacles {
                   + " For a new store, run 'mkdir %s' first")
               .formatted(data, risk, ShellWord.quoted(data)),
           "toyctl backup restore");
+    }
+  }
+
+  /** Refuses a directory in which a replica has the logs of two histories. */
+  public void requireOneHistory(StoreConfig config) {
+    Optional<String> mixed = new Rescues(config, data).mixedHistories();
+    if (mixed.isPresent()) {
+      throw new ToyctlException(ExitCode.FAILED, "data directory " + data, mixed.get(), null);
+    }
+  }
+
+  /** Refuses to begin a catalog on only one host of a store that has several. */
+  public void checkNewCatalog(StoreConfig config, List<Topology.Node> starting) throws IOException {
+    List<String> catalogs = config.nodes(Role.CATALOG).stream().map(Topology.Node::name).toList();
+    if (config.topology().hasCatalogOnOneOfSeveralHosts()
+        && starting.stream().anyMatch(node -> node.role() == Role.CATALOG)
+        && catalogs.stream().allMatch(name -> StoredFiles.list(data.resolve(name)).isEmpty())
+        && Collections.disjoint(catalogs, MembershipMarkers.names(data))) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "nothing was started",
+          Topology.NEEDS_CATALOGS
+              + ". If the store exists, and its catalog has lost its files, run 'toyctl backup restore --catalog'",
+          "toyctl config init --help");
     }
   }
 

@@ -64,6 +64,21 @@ public record WaitReason(String text, List<Node> missing) {
     return new WaitReason(withoutMissingNodes(node, status), List.of());
   }
 
+  /** What a replica waits for that copies the data of its group. It does not listen meanwhile. */
+  public static WaitReason ofJoining(
+      StoreConfig config, Node node, Predicate<Node> running, Predicate<Node> stopped) {
+    List<Node> missing =
+        config.nodes(node.role()).reversed().stream()
+            .filter(other -> !other.equals(node) && !running.test(other))
+            .toList();
+    return new WaitReason(
+        "joins its group, and "
+            + (missing.isEmpty()
+                ? "waits for the data of its leader"
+                : "waits for all other " + plural(node.role()) + "; " + absence(missing, stopped)),
+        missing);
+  }
+
   /**
    * Says which of these nodes do not run. The others may run: they can be slow, starting, cut off,
    * or have another certificate.

@@ -96,6 +96,7 @@ public final class Cluster {
     try (Closeable _ = runs.lock(deadline)) {
       List<Node> missing =
           nodes.stream().filter(node -> runs.process(node.name()).isEmpty()).toList();
+      new StartObstacles(data).checkNewCatalog(config, missing);
       NodePorts.requireFree(config, missing);
       NodeLauncher processes = launcher.get();
       processes.rememberSettings(config.nodes().getFirst());

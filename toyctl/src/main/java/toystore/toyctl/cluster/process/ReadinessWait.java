@@ -21,6 +21,7 @@ import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.nodes.Histories;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
@@ -69,11 +70,9 @@ final class ReadinessWait {
       throws InterruptedException {
     Map<Node, NodeProcess> processes =
         started.stream().collect(Collectors.toMap(NodeProcess::node, process -> process));
-    boolean othersMayBeDown = processes.size() < config.nodes().size();
     Map<Node, ProbeResult> last;
     try {
-      last =
-          ParallelTasks.forEach(nodes, node -> await(node, processes, othersMayBeDown, deadline));
+      last = ParallelTasks.forEach(nodes, node -> await(node, processes, deadline));
     } catch (RuntimeException e) {
       stopper.undo(started, e);
       throw e;
@@ -92,7 +91,9 @@ final class ReadinessWait {
     for (Map.Entry<Node, ProbeResult> entry : last.entrySet()) {
       Node node = entry.getKey();
       ProbeResult probe = entry.getValue();
-      if (!(probe instanceof ProbeResult.Answered answer)) {
+      if (probe instanceof ProbeResult.Refused && runs.isJoining(node.name())) {
+        late.add(node.name() + " " + monitor.reason(node, null).text());
+      } else if (!(probe instanceof ProbeResult.Answered answer)) {
         late.add(node.name() + " (" + runs.suspension(node.name()).orElse(describe(probe)) + ")");
       } else if (isReady(probe, processes.get(node)) || monitor.givenUp().containsKey(node)) {
         ready.put(node, answer.status());
@@ -104,9 +105,11 @@ final class ReadinessWait {
       }
     }
     if (!late.isEmpty()) {
+      // Without a majority of one history, no replica counts as the odd one.
+      List<String> histories = Histories.read(config, config.nodes(), PROBE_TIMEOUT).warnings();
       throw new NotReadyException(
           "not ready after " + deadline.inWords(),
-          String.join(", ", late),
+          histories.isEmpty() ? String.join(", ", late) : String.join(". ", histories),
           othersMissing ? "toyctl up" : "toyctl status");
     }
     return new Result(ready, monitor.givenUp());
@@ -115,11 +118,9 @@ final class ReadinessWait {
   /**
    * Polls a node until the node is ready or the deadline passes.
    *
-   * @param othersMayBeDown whether the store has nodes that this program has not started
    * @return the result of the last status request
    */
-  private ProbeResult await(
-      Node node, Map<Node, NodeProcess> started, boolean othersMayBeDown, Deadline deadline)
+  private ProbeResult await(Node node, Map<Node, NodeProcess> started, Deadline deadline)
       throws InterruptedException {
     NodeProcess process = started.get(node);
     ProbeResult last = new ProbeResult.Refused();
@@ -134,8 +135,9 @@ final class ReadinessWait {
         return last;
       }
       requireAlive(node, process, started.values());
-      if (othersMayBeDown
-          && last instanceof ProbeResult.Answered answer
+      if (last instanceof ProbeResult.Refused) {
+        monitor.checkJoining(node);
+      } else if (last instanceof ProbeResult.Answered answer
           && isOwn(answer, process)
           && monitor.givesUp(node, answer.status())) {
         return last;

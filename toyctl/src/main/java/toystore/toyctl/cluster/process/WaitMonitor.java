@@ -76,12 +76,24 @@ final class WaitMonitor {
       givenUp.put(node, reason.missing().stream().map(Node::name).toList());
       return true;
     }
+    tell(node, reason);
+    return false;
+  }
+
+  /** Like {@link #givesUp}, for a node that does not listen yet. */
+  void checkJoining(Node node) throws InterruptedException {
+    Deadline next = nextChecks.get(node);
+    if ((next == null || next.passed()) && runs.isJoining(node.name())) {
+      tell(node, reason(node, null));
+    }
+  }
+
+  private void tell(Node node, WaitReason reason) {
     String sentence = node.name() + " " + reason.text();
     if (!reason.missing().isEmpty() && told.add(sentence)) {
       notices.accept(sentence);
     }
     nextChecks.put(node, Deadline.in(INTERVAL));
-    return false;
   }
 
   /** The nodes for which {@link #givesUp} has ended the wait, and what each of them needs. */
@@ -106,7 +118,8 @@ final class WaitMonitor {
             .allMatch(ProbeResult.Refused.class::isInstance);
   }
 
-  WaitReason reason(Node node, NodeStatus status) throws InterruptedException {
+  /** What a node waits for. A replica that joins its group has no status. */
+  WaitReason reason(Node node, @Nullable NodeStatus status) throws InterruptedException {
     Set<Node> running = new HashSet<>();
     Set<Node> stopped = new HashSet<>();
     List<Node> unknown = new ArrayList<>();
@@ -124,7 +137,9 @@ final class WaitMonitor {
                 stopped.add(other);
               }
             });
-    return WaitReason.of(config, node, status, running::contains, stopped::contains);
+    return status == null
+        ? WaitReason.ofJoining(config, node, running::contains, stopped::contains)
+        : WaitReason.of(config, node, status, running::contains, stopped::contains);
   }
 
   /** Only the nodes of the same host have run files here. Others may be about to listen. */

@@ -31,6 +31,7 @@ import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.nodes.Histories;
+import toystore.toyctl.cluster.nodes.WaitReason;
 import toystore.toyctl.cluster.process.ForeignNodes;
 import toystore.toyctl.cluster.process.NodePorts;
 
@@ -110,13 +111,23 @@ public final class StatusReader {
     histories.addAll(DivergedReplicas.among(answering, client, TIMEOUT));
     warnings.addAll(histories);
     warnings.addAll(further);
+    List<Node> stopped =
+        observed.values().stream()
+            .filter(NodeObservation::stopped)
+            .map(NodeObservation::node)
+            .toList();
     for (Node node : config.nodes()) {
       if (!(probes.get(node) instanceof ProbeResult.Answered)) {
         runs.suspension(node.name()).ifPresent(text -> warnings.add(node.name() + " is " + text));
+        if (runs.isJoining(node.name())) {
+          WaitReason reason =
+              WaitReason.ofJoining(config, node, answering::contains, stopped::contains);
+          warnings.add(node.name() + " " + reason.text());
+        }
       }
     }
     foreign.find(TIMEOUT).ifPresent(problem -> warnings.add(problem.why()));
-    if (observed.values().stream().anyMatch(NodeObservation::stopped)) {
+    if (!stopped.isEmpty()) {
       new StartObstacles(data).find().ifPresent(warnings::add);
     }
     // The other warnings would advise a restart, which loses what only the processes have.

@@ -5,7 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import toystore.db.log.LogStorageException;
+import toystore.settings.LogDirectory;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.RememberedSettings;
 import toystore.settings.Role;
@@ -45,12 +50,49 @@ public record Rescues(StoreConfig config, Path data) {
     return line(startOthers(replica.role(), replica), "toyctl heal " + replica.name());
   }
 
+  /** Names the replicas that have the logs of several histories, and says what helps. */
+  public Optional<String> mixedHistories() {
+    List<Node> mixed =
+        Stream.concat(config.replicas().stream(), config.topology().changes().lostNodes().stream())
+            .filter(node -> logsOf(node).size() > 1)
+            .toList();
+    if (mixed.isEmpty()) {
+      return Optional.empty();
+    }
+    Node first = mixed.getFirst();
+    boolean heals = mixed.size() == 1 && config.nodes(first.role()).size() > 1;
+    return Optional.of(
+        mixed.stream()
+                .map(node -> node.name() + " has the logs " + logsOf(node))
+                .collect(Collectors.joining(", and "))
+            + ". They belong to different histories, as after a copy of one data directory over"
+            + " another. The other files are mixed too, so deleting one log does not help. "
+            + (heals
+                ? "Fetch the data of the other replicas: '"
+                    + line(moveAside(data.resolve(first.name())), heal(first))
+                    + "'"
+                : "Run '"
+                    + line("toyctl down", moveAside(data))
+                    + "'. Then put one whole copy in its place, or restore a backup"));
+  }
+
+  private List<UUID> logsOf(Node replica) {
+    try {
+      return LogDirectory.groupsIn(data.resolve(replica.name()));
+    } catch (LogStorageException _) {
+      // The replica says itself that it cannot read its log, and the others may start.
+      return List.of();
+    }
+  }
+
   /** A sentence for the only replica of a group, if its own files are not enough. */
   public String withBackup(Node replica) {
     Path home = data.resolve(replica.name());
     return replica.role() == Role.ORDER
             && healsBothGroups()
-            && Stream.of("raft", "orders.mv.db").map(home::resolve).anyMatch(Files::exists)
+            && Stream.of(LogDirectory.NAME, "orders.mv.db")
+                .map(home::resolve)
+                .anyMatch(Files::exists)
         ? "Take the old rows from a backup, and keep the later ones that are left: '"
             + heal(replica)
             + "'"

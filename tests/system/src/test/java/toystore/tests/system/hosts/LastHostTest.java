@@ -228,7 +228,7 @@ class LastHostTest {
               List.of(1, 3),
               host ->
                   assertThat(up(host).err())
-                      .contains("recovered from another host", "down --wipe"));
+                      .contains("recovered from another host", "move the data directory away"));
       awaitEnd(1, 3);
       assertThat(up(3).err()).as("a later start").contains("recovered from another host");
       assertThat(on(3, "recover", "--yes").err()).contains("recovered from another host");

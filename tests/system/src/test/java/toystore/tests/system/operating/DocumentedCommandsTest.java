@@ -215,7 +215,10 @@ public class DocumentedCommandsTest {
               if (!RUN_BY_OTHER_TESTS.contains(command.line())) {
                 check(
                     new Command(
-                        command.line().replace(":12503", ":" + (store.portBase() + 3)),
+                        command
+                            .line()
+                            .replace(":12503", ":" + (store.portBase() + 3))
+                            .replace("mv data ", "mv '" + store.data() + "' "),
                         command.output()),
                     work,
                     ONLY_WITH_BASH.contains(document) ? null : store.toyctl());

@@ -21,6 +21,7 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodePorts;
 
@@ -75,6 +76,7 @@ public final class EngineCommand {
       Engine from = recorded.engine();
       StoreConfig config = context.settings().load(OWN_DIRECTORY, OWN_PORTS).withEngine(from);
       ClusterFile.checkReplicas(data, config, context.configFile() != null);
+      new StartObstacles(data).requireOneHistory(config);
       Engine unfinished = EngineChange.read(data);
       if (unfinished == null && from == to) {
         report(new Converted(name(from), name(to), false, List.of()), "the store already uses");

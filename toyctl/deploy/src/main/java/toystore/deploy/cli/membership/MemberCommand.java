@@ -20,6 +20,7 @@ import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
+import toystore.settings.Topology;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NamedNodes;
@@ -178,6 +179,7 @@ public final class MemberCommand {
       StoreConfig present = changeable(context);
       StoreConfig config = withNode(present);
       Node added = config.node(name);
+      requireCatalogs(config, added);
       context.interruption().interruptThisThread();
       if (added.role() == Role.CATALOG) {
         config = withCatalogReplica(config, added);
@@ -206,6 +208,18 @@ public final class MemberCommand {
         throw interrupted("add", added, e);
       }
       return ExitCode.OK;
+    }
+
+    /** A store that already has one catalog on several hosts can still replace its replicas. */
+    private static void requireCatalogs(StoreConfig config, Node added) {
+      List<Node> others = config.nodes().stream().filter(node -> !node.equals(added)).toList();
+      if (added.role() == Role.ORDER
+          && config.nodes(Role.ORDER).size() > 1
+          && config.topology().hasCatalogOnOneOfSeveralHosts()
+          && !config.withNodes(others).topology().hasCatalogOnOneOfSeveralHosts()) {
+        throw new ToyctlException(
+            ExitCode.USAGE, added.name(), Topology.NEEDS_CATALOGS, "toyctl member join --help");
+      }
     }
 
     /** The settings with the present replicas and the new one, whichever others the file lists. */

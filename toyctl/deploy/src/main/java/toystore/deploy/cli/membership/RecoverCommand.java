@@ -32,6 +32,7 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodePorts;
@@ -83,6 +84,7 @@ public final class RecoverCommand extends ToyctlCommand {
     StoreConfig config =
         context.settings().load(USABLE_FILE, OWN_DIRECTORY, OWN_PORTS, RECORDED_REPLICAS);
     ClusterFile.requireNoEngineChange(data);
+    new StartObstacles(data).requireOneHistory(config);
     if (LastHost.isLeftBehind(config, data)) {
       throw new ToyctlException(
           ExitCode.USAGE, "this host", NodeChanges.LEFT_BEHIND, "toyctl backup create --stopped");
