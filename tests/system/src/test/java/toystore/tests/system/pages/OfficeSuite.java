@@ -39,6 +39,7 @@ import toystore.db.log.tls.CertificateFiles;
 import toystore.protocol.codec.Json;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.BoxOffice;
+import toystore.tests.system.PastEvents;
 import toystore.tests.system.TokenApi;
 import toystore.tests.system.ToyctlProcess;
 
@@ -805,7 +806,7 @@ public abstract class OfficeSuite {
   void archivedOrdersAreNamed(@TempDir Path archive) throws IOException {
     long archived = buy("customer-23", 1, "Reduced");
     long kept = buy("customer-24", 1, "Reduced");
-    toyctl.run("archive", "create", "--keep", "1", "--archive", archive.toString()).succeeded();
+    PastEvents.archive(toyctl::run, "--keep=1", "--archive=" + archive);
 
     Page page = open(clerk, "door?product=Reduced");
     String gap = "This list may be incomplete: the orders before number " + kept;

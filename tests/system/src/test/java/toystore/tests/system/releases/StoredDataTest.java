@@ -30,6 +30,7 @@ import toystore.protocol.codec.Json;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.DatabaseFiles;
 import toystore.tests.system.FeedSums;
+import toystore.tests.system.PastEvents;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.releases.Transcript.Request;
@@ -178,7 +179,7 @@ class StoredDataTest {
       next += assertTasksEnd(store, transcript, requests, true);
       assertSells(store, transcript, requests, next);
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
-      store.toyctl().succeeds("archive", "create", "--keep=1");
+      PastEvents.archive(store.toyctl()::run, "--keep=1");
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(next);
     }
   }

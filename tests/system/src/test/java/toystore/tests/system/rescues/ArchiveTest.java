@@ -57,7 +57,21 @@ class ArchiveTest {
       assertArchivedTicketsAreGone(store, checkout, code);
       assertListingsBeginWith(store, archived);
       assertCatalogCanBeRestored(store);
+      assertComingEveningStays(store);
     }
+  }
+
+  private static void assertComingEveningStays(TestStore store) {
+    ToyctlInTest toyctl = store.toyctl();
+    toyctl.succeeds("pool", "add", "Gala", "--quantity=9", "--starts-at=2999-03-06T20:00Z");
+    toyctl.succeeds("product", "add", "Adult", "--price=30", "--quantity=9", "--uses=Gala");
+    long order = store.buy("Adult", 1);
+    store.buy("Adult", 1);
+
+    assertThat(toyctl.succeeds("archive", "create", "--keep=1").out())
+        .contains("begins with order " + order + ", because", "valid ticket for 'Gala'");
+    assertThat(store.get(store.frontEnd() + "/orders/" + order + "/tickets").status())
+        .isEqualTo(200);
   }
 
   private static long archive(TestStore store) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.tests.support.suites.LongSuite;
+import toystore.tests.system.PastEvents;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 
@@ -97,8 +98,9 @@ class RescuedExchangeTest {
 
     // The archive takes the old order, and leaves the new ones.
     List<String> young = List.of(READS.getFirst(), "ticket list 2", "product export", EXCHANGE);
+    PastEvents.end(store.toyctl()::run);
     before = read(young);
-    run("archive create --keep=2");
+    assertThat(run("archive create --keep=2")).endsWith("begins with order 2\n");
     run("archive check");
     assertKept(young, before);
     assertThat(run("order exchange 2 Child 2 --units=1 " + store.proofOption(2)))

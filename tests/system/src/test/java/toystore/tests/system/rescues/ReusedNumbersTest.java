@@ -106,12 +106,13 @@ class ReusedNumbersTest {
     // An order keeps its proof through a restore and in the archive.
     assertThat(sales.order(0).proof()).isEqualTo(kept);
     run("pool call-off Hall --cancel-others --yes");
-    run("archive create --keep=1");
-    assertThat(tickets.payouts(1).proof()).isEqualTo(stranger);
     assertWrongOrder(() -> tickets.payOut(1, ada, "cash", "payout"));
     assertThat(tickets.payOut(1, stranger, "cash", "payout").amount()).isEqualByComparingTo("20");
     assertThat(store.toyctl().run("order", "payout", "0", "--paid-by=cash", "--proof=" + ada).err())
         .contains("order 0 is not the order of this Order-Proof");
     assertThat(run("order payout 0 --paid-by=cash --proof=" + kept)).contains("paid out 20.00");
+    assertThat(run("archive create --keep=1")).contains("order 2 is still owed money");
+    assertThat(tickets.payouts(1).proof()).isEqualTo(stranger);
+    assertWrongOrder(() -> tickets.payOut(1, ada, "cash", "payout"));
   }
 }

@@ -42,7 +42,7 @@ class CalledOffStoreTest {
   @ParameterizedTest
   @ValueSource(strings = {"builtin", "ratis"})
   @DisplayName(
-      "Three callers outlast the leader, and the mark and the debt outlast restores and an archive")
+      "Three callers outlast the leader, and the mark and the payouts outlast restores and an archive")
   void callOff(String engine) throws Exception {
     try (TestStore store = TestStore.startOnEngine(engine);
         ToyStore client = new ToyStore(List.of(store.frontEnd()), PATIENCE)) {
@@ -84,11 +84,14 @@ class CalledOffStoreTest {
           .untilAsserted(
               () -> assertThat(office.show(takings, "0/paid_by 0/net")).isEqualTo("card -10.0"));
 
-      toyctl(store, "archive create --keep=5");
-      assertThat(office.get("/orders/0").status()).isEqualTo(410);
+      assertThat(toyctl(store, "archive create --keep=5").out())
+          .contains("nothing to archive", "order 0 is still owed money");
       assertThat(toyctl(store, "order payout 0").out()).contains("is owed 10.00", "10.00 by card");
       data(office.post("/orders/0/payouts", "{'paid_by':'cash'}"));
       refused(office.post("/orders/0/payouts", "{'paid_by':'cash'}"), "already_refunded");
+      toyctl(store, "archive create --keep=5");
+      assertThat(office.get("/orders/0").status()).isEqualTo(410);
+      assertThat(toyctl(store, "order payout 0").out()).contains("10.00 by cash", "10.00 by card");
 
       office.change("set Fri 'closes_at':'none'");
       assertThat(office.show("/pools/Fri", "state called_off")).isEqualTo("open -");

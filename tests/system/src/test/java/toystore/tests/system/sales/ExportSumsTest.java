@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.ClockShim;
+import toystore.tests.system.PastEvents;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 import toystore.tests.system.pages.OfficeSuite;
@@ -250,7 +251,7 @@ class ExportSumsTest {
   @DisplayName("After an archive, the bookings have the report's sums, or the command fails")
   void archived() throws IOException {
     var kept = file("order export --full --after=7");
-    run("archive create --keep=2").succeeded();
+    PastEvents.archive(store.toyctl()::run, "--keep=2");
 
     assertThat(file("order export --full")).isEqualTo(kept);
     assertThat(run("report --bookings").err()).contains("archived", "report --bookings --");

@@ -45,6 +45,7 @@ import toystore.tests.support.http.EventReader;
 import toystore.tests.support.ports.TestPorts;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.Concert;
+import toystore.tests.system.PastEvents;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;
@@ -179,7 +180,8 @@ class SaleOperationsTest {
       String archived = requireNonNull(concert.sell(fans.subList(0, 3)).getFirst().customer());
       fans.add(sales.create(Concert.tickets("late", 1), "late").id());
 
-      run(store, "archive create --keep=1");
+      assertThat(run(store, "archive create --keep=1")).contains("'Hall', which has no date");
+      PastEvents.archive(store.toyctl()::run, "--keep=1");
       expect("409 limit_exceeded", () -> sales.create(Concert.tickets(archived, 2), "more"));
       run(store, "order cancel 2 1 --restock");
       assertThat(sales.awaitTurn(fans.get(3), PATIENCE).state()).isEqualTo(Checkout.State.RESERVED);
