@@ -88,14 +88,14 @@ public final class ChaosRun {
 
   /** The initial products of a store for this run, as CSV text. */
   public static String catalog() {
-    StringBuilder csv = new StringBuilder("name,price,quantity,limit\n");
+    StringBuilder csv = new StringBuilder("name,price,quantity,limit,restock\n");
     for (int i = 0; i < PRODUCTS.size(); i++) {
       csv.append(PRODUCTS.get(i))
           .append(",9.99,")
           .append(i < 8 ? 1_000_000_000 : 100)
-          .append(",0\n");
+          .append(",0,auto\n");
     }
-    return csv.append("Ticket,9.99,100,4\n").toString();
+    return csv.append("Ticket,9.99,100,4,auto\n").toString();
   }
 
   /**

@@ -1,6 +1,7 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -194,6 +195,9 @@ class EarlyStoredDataTest {
     store.awaitHealthy();
     store.assertExact();
     assertThat(answers(store)).containsAll(released);
+    await("the end of refills that nobody chose")
+        .until(() -> restock(store, WRITTEN_PRODUCT).equals("never"));
+    assertThat(restock(store, "Tux")).isEqualTo("auto");
 
     for (int number : List.of(0, ARCHIVED_ORDERS, orders - 1)) {
       TestStore.Answer repeated =
@@ -218,6 +222,18 @@ class EarlyStoredDataTest {
             "order", "cancel", "" + (orders - 1), "1", "--restock", store.proofOption(orders - 1));
     store.assertExact();
     assertThat(RecordedStore.setAside(store)).isEmpty();
+  }
+
+  private static String restock(TestStore store, String name) {
+    return store
+        .get(store.frontEnd() + "/products?view=full")
+        .json()
+        .get("data")
+        .valueStream()
+        .filter(product -> product.get("name").asText().equals(name))
+        .map(product -> product.get("restock").asText())
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The products, their changes, the orders that are not archived, and the running hash. */
