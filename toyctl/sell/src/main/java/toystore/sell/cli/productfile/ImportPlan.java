@@ -168,7 +168,7 @@ final class ImportPlan {
         unchangedProducts++;
       }
       if (known != null) {
-        warnOfEmptyRules(item, known.product(), content.columns());
+        warnOfEmptyRules(item, known, content.columns());
         warnOfSetup(item, known.product(), content.columns());
       }
       if (item.restock() == RestockPolicy.AUTO && !mode.storeRefills()) {
@@ -321,8 +321,10 @@ final class ImportPlan {
     return needed;
   }
 
-  private void warnOfEmptyRules(Item item, Item now, Set<String> columns) {
+  private void warnOfEmptyRules(Item item, StoredProduct known, Set<String> columns) {
+    Item now = known.product();
     if (columns.contains("restock")
+        && !known.retired()
         && item.restock() == null
         && now.restock() == RestockPolicy.AUTO) {
       warnings.add("an empty restock changes nothing, but never would", item.name(), "keeps auto");

@@ -116,7 +116,7 @@ final class ImportedQuantities {
       offered.add(Quantities.TOTAL);
     }
     String has =
-        hasSold
+        hasSold && item.quantity() != known.total()
             ? known.total() + " in all, " + known.sold() + " of them sold"
             : onHand + (known.reserved() == 0 ? "" : " and " + known.reserved() + " reserved");
     warnings.add(
