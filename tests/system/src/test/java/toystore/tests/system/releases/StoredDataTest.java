@@ -419,7 +419,13 @@ class StoredDataTest {
     store
         .toyctl()
         .succeeds(
-            "order", "cancel", "" + (next - 1), "1", "--restock", store.proofOption(next - 1));
+            "order",
+            "cancel",
+            "" + (next - 1),
+            "1",
+            "--restock",
+            "--even-if-used",
+            store.proofOption(next - 1));
     store.assertExact();
     assertThat(RecordedStore.setAside(store)).isEmpty();
   }
