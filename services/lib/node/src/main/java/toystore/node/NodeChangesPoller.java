@@ -24,7 +24,6 @@ import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.cluster.MemberGroup;
 import toystore.settings.ConfigException;
 import toystore.settings.Founding;
-import toystore.settings.LogDirectory;
 import toystore.settings.NodeChanges;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;

@@ -9,7 +9,7 @@ import toystore.db.log.LogEngine;
 import toystore.db.log.LogGroup;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.LogPositionTable;
-import toystore.settings.LogDirectory;
+import toystore.node.LogDirectory;
 
 /**
  * The files of a member that has not started yet: its Raft log, its membership marker and its H2

@@ -17,7 +17,6 @@ import toystore.replica.start.FoundingServer;
 import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.notes.Rescues;
 import toystore.settings.EngineChange;
-import toystore.settings.LogDirectory;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.Role;
@@ -62,7 +61,7 @@ final class ReplicaOpening<S extends ReplicatedState> {
    */
   Ready<S> open(LogGroup group, Path raft, DataFile<S> data, SocketNodeCaller caller)
       throws IOException {
-    if (LogDirectory.groupsIn(node.directory()).size() > 1) {
+    if (rescues.logsOf(node.self()).size() > 1) {
       throw new StorageException(rescues.mixedHistories().orElseThrow());
     }
     String target = node.argument("--convert-to");

@@ -12,10 +12,10 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.StorageException;
+import toystore.node.LogDirectory;
 import toystore.replica.MemberStorage.Ready;
 import toystore.replica.StartDecision.RefusedException;
 import toystore.settings.Founding;
-import toystore.settings.LogDirectory;
 
 /**
  * The normal start of a member, also after a crash: opens its files before it takes part in its

@@ -42,11 +42,11 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
+import toystore.node.LogDirectory;
 import toystore.protocol.backup.BackupManifest;
 import toystore.replica.start.GroupFounding;
 import toystore.runtime.cluster.MemberGroup;
 import toystore.settings.Founding;
-import toystore.settings.LogDirectory;
 import toystore.settings.RecoveryFiles;
 import toystore.tests.support.files.FileTrees;
 

@@ -23,6 +23,9 @@ public record Founding(String moment, UUID id, List<UUID> founders) {
   public static final Founding UNKNOWN =
       new Founding("unknown", new UUID(0, 0), List.of(new UUID(0, 0)));
 
+  /** Matches the id of a group, as the directory of a log has it. */
+  public static final String ID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
+
   private static final String FILE = "founding.json";
 
   public Founding {

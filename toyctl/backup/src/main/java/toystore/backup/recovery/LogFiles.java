@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import toystore.db.log.files.DurableFiles;
-import toystore.settings.LogDirectory;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -25,7 +24,7 @@ public final class LogFiles {
   private LogFiles() {}
 
   private static Path log(Path nodeDirectory) {
-    return nodeDirectory.resolve(LogDirectory.NAME);
+    return nodeDirectory.resolve("raft");
   }
 
   /**

@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import toystore.db.log.StoredFiles;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
@@ -114,7 +113,9 @@ public final class StartObstacles {
     List<String> catalogs = config.nodes(Role.CATALOG).stream().map(Topology.Node::name).toList();
     if (config.topology().hasCatalogOnOneOfSeveralHosts()
         && starting.stream().anyMatch(node -> node.role() == Role.CATALOG)
-        && catalogs.stream().allMatch(name -> StoredFiles.list(data.resolve(name)).isEmpty())
+        && catalogs.stream()
+            .map(name -> data.resolve(name).toFile().list())
+            .allMatch(files -> files == null || files.length == 0)
         && Collections.disjoint(catalogs, MembershipMarkers.names(data))) {
       throw new ToyctlException(
           ExitCode.USAGE,

@@ -6,11 +6,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import toystore.db.log.LogStorageException;
-import toystore.settings.LogDirectory;
+import toystore.settings.Founding;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.RememberedSettings;
 import toystore.settings.Role;
@@ -76,13 +74,12 @@ public record Rescues(StoreConfig config, Path data) {
                     + "'. Then put one whole copy in its place, or restore a backup"));
   }
 
-  private List<UUID> logsOf(Node replica) {
-    try {
-      return LogDirectory.groupsIn(data.resolve(replica.name()));
-    } catch (LogStorageException _) {
-      // The replica says itself that it cannot read its log, and the others may start.
-      return List.of();
-    }
+  /** The ids of a replica's logs. None if they cannot be read, which the replica says itself. */
+  public List<String> logsOf(Node replica) {
+    String[] names = data.resolve(replica.name()).resolve("raft").toFile().list();
+    return names == null
+        ? List.of()
+        : Stream.of(names).filter(name -> name.matches(Founding.ID)).sorted().toList();
   }
 
   /** A sentence for the only replica of a group, if its own files are not enough. */
@@ -90,9 +87,7 @@ public record Rescues(StoreConfig config, Path data) {
     Path home = data.resolve(replica.name());
     return replica.role() == Role.ORDER
             && healsBothGroups()
-            && Stream.of(LogDirectory.NAME, "orders.mv.db")
-                .map(home::resolve)
-                .anyMatch(Files::exists)
+            && Stream.of("raft", "orders.mv.db").map(home::resolve).anyMatch(Files::exists)
         ? "Take the old rows from a backup, and keep the later ones that are left: '"
             + heal(replica)
             + "'"

@@ -1,10 +1,10 @@
-package toystore.settings;
+package toystore.node;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.StoredFiles;
+import toystore.settings.Founding;
 
 /** The Raft log in the directory of a node. Both engines keep it under the id of its group. */
 public final class LogDirectory {
@@ -14,16 +14,11 @@ public final class LogDirectory {
 
   /** The id of the group whose log is in the directory of a node, or null if there is no log. */
   public static @Nullable UUID groupIn(Path node) {
-    return groupsIn(node).stream().findFirst().orElse(null);
-  }
-
-  /** There are several ids only if somebody has copied the files of another history here. */
-  public static List<UUID> groupsIn(Path node) {
     return StoredFiles.list(node.resolve(NAME)).stream()
         .map(path -> String.valueOf(path.getFileName()))
-        .filter(name -> name.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
+        .filter(name -> name.matches(Founding.ID))
         .map(UUID::fromString)
-        .sorted()
-        .toList();
+        .findFirst()
+        .orElse(null);
   }
 }
