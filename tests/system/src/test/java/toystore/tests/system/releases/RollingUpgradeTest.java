@@ -1,11 +1,13 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.hosts.DeployedStore.BASKET;
 import static toystore.tests.system.hosts.DeployedStore.PAUSE;
 import static toystore.tests.system.hosts.DeployedStore.TUX;
 import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,6 +90,7 @@ class RollingUpgradeTest {
           Buyers buyers = new Buyers(DeployedStore.shop(client, true), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
+        String[] oldRefund = useOldDefaults(store, previous);
         TicketUpgrade tickets = pools.tickets();
         SeasonUpgrade season = pools.season();
         for (int host = 1; host <= 3; host++) {
@@ -128,10 +131,38 @@ class RollingUpgradeTest {
           }
           store.awaitRefusal(leaked, host);
         }
-        int orders = buyers.finish().size() + 4 + pools.orders() + tickets.orders();
+        assertNewDefaults(store, oldRefund);
+        int orders = buyers.finish().size() + 5 + pools.orders() + tickets.orders();
         orders += season.orders();
         assertThat(store.verify(3, orders).get("pools")).hasSize(pools.pools() + season.pools());
       }
+    }
+
+    /** Returns the command of a refund that has paid the price of a ticket, and not its value. */
+    private String[] useOldDefaults(DeployedStore store, Path previous) throws Exception {
+      store.on(1, previous, "product", "add", "Poster", "--price=10", "--quantity=3").succeeded();
+      store.on(1, previous, "product", "add", "Pin", "--price=1", "--restock=auto").succeeded();
+      String order = store.on(1, previous, "-q", "buy", "Poster", "3").succeeded().out().strip();
+      store.on(1, previous, "order", "cancel", order, "0", "--amount=6").succeeded();
+      String[] refund = {"order", "cancel", order, "1", "--restock", "--units=1", "--key=old"};
+      store.on(1, previous, refund).succeeded();
+      return refund;
+    }
+
+    private void assertNewDefaults(DeployedStore store, String[] oldRefund) throws Exception {
+      String order = oldRefund[2];
+      store.on(1, oldRefund).succeeded();
+      store.on(1, "order", "cancel", order, "1", "--restock").succeeded();
+      JsonNode refunds = store.on(1, "order", "get", order, "--cancellations", "-ojson").json();
+      assertThat(refunds.findValues("amount")).map(JsonNode::asInt).containsExactly(6, 10, 7);
+
+      await().until(() -> restockOf(store, "Poster"), "never"::equals);
+      assertThat(restockOf(store, "Pin")).isEqualTo("auto");
+      assertThat(restockOf(store, "Tux")).as("a seller's own Tux is no toy").isEqualTo("never");
+    }
+
+    private String restockOf(DeployedStore store, String name) throws Exception {
+      return store.on(1, "product", "get", name, "--full", "-ojson").json().at("/restock").asText();
     }
 
     private void upgradeLastFrontEndBesideADoor(DeployedStore store, String code) throws Exception {
