@@ -82,9 +82,11 @@ class BackupRoundTripTest {
   }
 
   private static void assertCheckAnswersNoStranger(ToyctlInTest toyctl, Path temporary) {
+    // The HTTP client of the check needs the common pool, which may have only one thread.
     var check =
         CompletableFuture.supplyAsync(
-            () -> toyctl.run("backup", "check", "--temp-dir", temporary.toString()));
+            () -> toyctl.run("backup", "check", "--temp-dir", temporary.toString()),
+            Thread.ofPlatform()::start);
     List<String> answers = new ArrayList<>();
     await()
         .atMost(Duration.ofMinutes(5))
