@@ -226,11 +226,11 @@ class BackupFilesTest {
   @DisplayName("A backup in a format of a later version is refused with the reason")
   void refusesAnotherFormat() throws IOException {
     Path manifest = directory.resolve("manifest.json");
-    Files.writeString(manifest, "{\"format\": 7, \"chapters\": []}");
+    Files.writeString(manifest, "{\"format\": 8, \"chapters\": []}");
 
     assertThatThrownBy(() -> BackupFiles.open(directory))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("format 7")
-        .hasMessageContaining("reads only format 1 to 6");
+        .hasMessageContaining("format 8")
+        .hasMessageContaining("reads only format 1 to 7");
   }
 }
