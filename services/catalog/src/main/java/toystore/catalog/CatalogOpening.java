@@ -263,7 +263,7 @@ final class CatalogOpening implements LeadershipListener {
                   products.size(),
                   position,
                   lines,
-                  choosesRefills && position == 0 ? true : null));
+                  (choosesRefills && position == 0) ? true : null));
       end = position;
     }
     if (end == 0) {

@@ -46,14 +46,11 @@ record SimilarColumn(String title, String meant, String harmless) {
         candidates.stream()
             .filter(column -> word.matches(OTHER_TITLES.getOrDefault(column, "-")))
             .findFirst()
-            .orElse(null);
+            .orElseGet(() -> Spelling.nearest(title.replace(' ', '_'), candidates));
     String harmless =
-        !LISTED.equals(meant)
-            ? ""
-            : word.matches(HIDES)
-                ? "(?i)|no?|false|0"
-                : "(?i)|y|yes|true|1|active|publish(ed)?|visible";
-    meant = meant == null ? Spelling.nearest(title.replace(' ', '_'), candidates) : meant;
+        LISTED.equals(meant) && !word.matches(HIDES)
+            ? "(?i)|y|yes|true|1|active|publish(ed)?|visible"
+            : "(?i)|no?|none|false|0";
     return meant == null || ProductCsv.COLUMNS.contains(title)
         ? null
         : new SimilarColumn(title, meant, harmless);
@@ -63,7 +60,8 @@ record SimilarColumn(String title, String meant, String harmless) {
     if (!cell.matches(harmless)) {
       throw new IllegalArgumentException(
           "the column %s is not read, but looks like %s; %s, or pass over the column with --columns %s="
-              .formatted(title, meant, harmless.isEmpty() ? "rename it" : "delete the row", meant));
+              .formatted(
+                  title, meant, meant.equals(LISTED) ? "delete the row" : "rename it", meant));
     }
   }
 }

@@ -106,7 +106,10 @@ class PoolRulesTest {
         .isEqualTo("Hall");
 
     version = version("Family");
-    shop.change("count Family 'quantity':50,'if_version':" + ownVersion, "set Family 'uses':[]");
+    refused(shop.tryChange("set Family 'uses':[]"), "would_oversell");
+    shop.change(
+        "count Family 'quantity':50,'if_version':" + ownVersion,
+        "set Family 'uses':[],'allow_oversell':true");
 
     assertThat(version("Family")).isGreaterThan(version);
     assertThat(shop.show("/products/Family", "quantity")).isEqualTo("50");

@@ -65,11 +65,11 @@ class RevenueReportRouteTest {
               .get(
                   "/report",
                   (request, response) ->
-                      new RevenueReportRoute(reports, "Asia/Tokyo").sales(request, response))
+                      new RevenueReportRoute(reports, "Europe/Lisbon").sales(request, response))
               .get(
                   "/days",
                   (request, response) ->
-                      new RevenueReportRoute(reports, "Asia/Tokyo").days(request, response)));
+                      new RevenueReportRoute(reports, "Europe/Lisbon").days(request, response)));
 
   private RevenueReports reports(Duration limit) {
     NodeCaller caller =
@@ -114,7 +114,7 @@ class RevenueReportRouteTest {
   @DisplayName("The days are those of the store, unless the request names a zone")
   void storesZone() throws Exception {
     var _ = server.get("/days");
-    assertThat(asked).last().asString().contains("Tokyo");
+    assertThat(asked).last().asString().contains("Lisbon");
     var _ = server.get("/days?zone=UTC");
     assertThat(asked).last().asString().contains("zone=UTC");
   }
@@ -274,7 +274,7 @@ class RevenueReportRouteTest {
     happens(DAY, "Tux", 1, 1, 0);
     assertThat(values("sold")).containsExactly("1");
     CompletableFuture<Boolean> released = new CompletableFuture<>();
-    replicas = (url, _, _) -> url.contains("zone=UTC") || released.join() ? page(url) : status(500);
+    replicas = (url, _, _) -> url.contains("Lisbon") || released.join() ? page(url) : status(500);
     asked.clear();
     List<Future<HttpResponse<String>>> others = new ArrayList<>();
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
