@@ -148,14 +148,16 @@ class PoolRulesTest {
     assertThat(fields(data(shop.order("Chair", 1, "bo")), "order_number"))
         .isEqualTo(Long.toString(order + 1));
 
-    shop.change("set Chair 'uses':" + lines("Roof 2"), "set Bench 'uses':" + lines("Roof 1"));
+    shop.change(
+        "set Chair 'allow_oversell':true,'uses':" + lines("Roof 2"),
+        "set Bench 'allow_oversell':true,'uses':" + lines("Roof 1"));
     shop.release(reserved);
     data(shop.post("/orders/" + order + "/cancellations", "{'quantity':1,'restock':true}"));
 
     assertThat(shop.show("/pools/Deck", "quantity")).isEqualTo("19");
     assertThat(shop.show("/pools/Roof", "quantity")).isEqualTo("20");
 
-    shop.change("set Chair 'uses':" + lines("Deck 1"));
+    shop.change("set Chair 'allow_oversell':true,'uses':" + lines("Deck 1"));
     shop.checkout("Chair 5", "'customer':'bo','confirm':true", "confirmed");
 
     shop.await("/pools/Deck", "quantity reserved sold", "14 0 6");
@@ -384,7 +386,7 @@ class PoolRulesTest {
     shop.change(
         "set Aisle 'closes_at':" + PAST,
         "retire Rear",
-        "set Front 'uses':[]",
+        "set Front 'uses':[],'allow_oversell':true",
         "set Sleeper 'limit':1",
         "price Upper 'price':11",
         "set Tram 'queue':false",
