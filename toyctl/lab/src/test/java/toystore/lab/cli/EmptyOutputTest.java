@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,12 @@ class EmptyOutputTest {
         "logs catalog        | ''       | '' | time,node,text",
       })
   void keepsItsForm(String command, String table, String json, String csv) throws IOException {
-    try (FakeServer frontEnd = new FakeServer(0, _ -> Reply.data(List.of()))) {
+    try (FakeServer frontEnd =
+        new FakeServer(
+            0,
+            request ->
+                Reply.data(
+                    request.path().equals("/seller") ? Map.of("currency", "EUR") : List.of()))) {
       CliHarness cli = cli(frontEnd);
       Files.createFile(Files.createDirectories(cli.data.resolve("logs")).resolve("catalog.log"));
 

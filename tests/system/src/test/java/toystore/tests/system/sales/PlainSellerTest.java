@@ -135,12 +135,14 @@ class PlainSellerTest {
   private void addProduct() {
     String name = "Goods" + ++names;
     int quantity = 1 + random.nextInt(4);
-    String add = "{'user':'ann','changes':[{'action':'add','name':'%s','price':7,'quantity':%d}]}";
+    String add =
+        "{'user':'ann','changes':[{'action':'add','name':'%s','price':7,'quantity':%d}]}"
+            .formatted(name, quantity);
     boolean added =
         switch (random.nextInt(3)) {
           case 0 -> run("product", "add", name, "--price=7", "--quantity=" + quantity);
           case 1 -> importFile("name,price,quantity\n%s,7,%d\n".formatted(name, quantity));
-          default -> post("/product-changes", add.formatted(name, quantity)).status() == 200;
+          default -> post("/product-changes", add).status() == 200;
         };
     if (noted("add", added)) {
       ledger.add(name, quantity);
