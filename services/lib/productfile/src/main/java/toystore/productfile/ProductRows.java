@@ -119,21 +119,20 @@ final class ProductRows {
         columns.put(column, found.getFirst());
       }
     }
-    List<String> lacking =
-        known.stream()
-            .filter(column -> !titles.containsKey(column))
-            // A product that is not listed still sells, so that column does not stand for a status.
-            .filter(column -> column.equals("listed") || !columns.containsKey(column))
-            .toList();
+    // An export has rules of its own for what the shop does not offer.
+    String ofShop = "(?i)status|published|visibility in catalog|in stock[?]|available";
     for (int i = 0; i < table.header().size(); i++) {
-      SimilarColumn similar =
-          SimilarColumn.of(table.header().get(i).strip(), lacking, has(SetupColumns.IS_POOL));
-      // An export has rules of its own for what the shop does not offer.
-      if (similar != null
-          && !columns.containsValue(i)
-          && (shop == null
-              || !similar.title().matches("(?i)status|published|visibility in catalog"))) {
-        similarColumns.put(i, similar);
+      String title = table.header().get(i).strip();
+      boolean understood = ProductCsv.COLUMNS.contains(title) || columns.containsValue(i);
+      if (understood || (shop != null && title.matches(ofShop))) {
+        continue;
+      }
+      for (String column : known) {
+        // A product that is not listed still sells, so that column does not stand for a status.
+        boolean lacking = column.equals("listed") || !columns.containsKey(column);
+        if (lacking && !titles.containsKey(column) && SimilarColumn.resembles(title, column)) {
+          similarColumns.putIfAbsent(i, new SimilarColumn(title, column));
+        }
       }
     }
   }

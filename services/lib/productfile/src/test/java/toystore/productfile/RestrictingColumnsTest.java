@@ -51,6 +51,14 @@ class RestrictingColumnsTest {
     "limits, 2, limit",
     "Max per order, 2, limit",
     "lsited, no, listed",
+    "opens_ta, 2099-01-08T10:00, opens_at",
+    "usse, Hall, uses",
+    "available, no, listed",
+    "on sale, no, listed",
+    "For sale?, FALSE, listed",
+    "Availability, sold out, listed",
+    "Not for sale, x, listed",
+    "Discontinued, yes, listed",
     "Status, draft, listed",
     "Published, FALSE, listed",
     "is_hidden, yes, listed",
@@ -61,7 +69,9 @@ class RestrictingColumnsTest {
   void refused(String title, String cell, String meant) throws IOException {
     String text = "name,price,quantity," + title + "\nShirt,45,3," + cell;
 
-    assertThatThrownBy(() -> read(text, Map.of())).hasMessageContainingAll(title, meant);
+    assertThatThrownBy(() -> read(text, Map.of()))
+        .hasMessageContainingAll(title, meant)
+        .hasMessageNotContaining(", or pass over");
     assertThat(read(text, Map.of(meant, ""))).hasSize(1);
   }
 
@@ -72,12 +82,23 @@ class RestrictingColumnsTest {
         .hasMessageContaining("Status");
   }
 
-  @Test
-  @DisplayName("Similar columns that restrict nothing are no obstacle")
-  void harmless() throws IOException {
-    assertThat(
-            read("name,price,quantity,Status,Hidden,Opens,Pack\nShirt,45,3,Active,no,,6", Map.of()))
-        .hasSize(1);
+  @ParameterizedTest
+  @CsvSource({
+    "Status, Active",
+    "Status, in stock",
+    "available, yes",
+    "Available, 12",
+    "Hidden, no",
+    "Opens, ''",
+    "Pack, 6",
+    "Quote, 6",
+    "user, ann",
+    "fees, 2",
+    "posted, 2020-01-08"
+  })
+  @DisplayName("Columns and values that restrict nothing are no obstacle")
+  void harmless(String title, String cell) throws IOException {
+    assertThat(read("name,price,quantity," + title + "\nShirt,45,3," + cell, Map.of())).hasSize(1);
   }
 
   @Test

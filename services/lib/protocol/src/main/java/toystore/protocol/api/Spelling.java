@@ -19,7 +19,8 @@ public final class Spelling {
     return nearest(word, names, Math.max(1, Math.min(word.length() / 2, MOST_EDITS)));
   }
 
-  static @Nullable String nearest(String word, Collection<String> names, int mostEdits) {
+  /** Like {@link #nearest(String, Collection)}, with another number of edits. */
+  public static @Nullable String nearest(String word, Collection<String> names, int mostEdits) {
     String typed = word.toLowerCase(Locale.ROOT);
     long letters = letters(typed);
     String best = null;
