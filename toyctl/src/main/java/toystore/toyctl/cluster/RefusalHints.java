@@ -1,9 +1,7 @@
 package toystore.toyctl.cluster;
 
-import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
-import toystore.productfile.TimeText;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
 
@@ -22,7 +20,7 @@ final class RefusalHints {
     if (refusal.opensAt() == null) {
       return "";
     }
-    String local = TimeText.format(Instant.parse(refusal.opensAt()).toEpochMilli(), zone);
+    String local = TicketText.local(refusal.opensAt(), zone);
     return local.endsWith("Z") ? "" : ", which is " + local;
   }
 

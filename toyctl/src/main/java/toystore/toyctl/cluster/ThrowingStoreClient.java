@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -254,26 +255,27 @@ public final class ThrowingStoreClient {
    */
   public StoreClient.Purchase buy(
       String name, long quantity, String key, Deadline deadline, BooleanSupplier worthWaiting) {
-    String command = "toyctl buy " + ShellWord.operand(name) + " " + quantity;
-    String withKey =
-        name.startsWith("-")
-            ? "toyctl buy --key "
-                + ShellWord.quoted(key)
-                + " "
-                + ShellWord.operand(name)
-                + " "
-                + quantity
-            : command + " --key " + ShellWord.quoted(key);
+    String wish = " " + ShellWord.operand(name) + " " + quantity;
+    String option = " --key " + ShellWord.quoted(key);
+    String withKey = "toyctl buy" + (name.startsWith("-") ? option + wish : wish + option);
     String repeat = withKey + "   # the same key never buys twice";
+    AtomicReference<@Nullable Refusal> why = new AtomicReference<>();
     try {
-      return switch (client.buyUntilDecided(name, quantity, key, deadline, worthWaiting)) {
+      return switch (client.buyUntilDecided(
+          name, quantity, key, deadline, worthWaiting, why::set)) {
         case PurchaseOutcome.Placed placed -> placed.purchase();
         case PurchaseOutcome.Failed(StoreResult.Refused<?> refused)
             when refused.status() == NOT_FOUND ->
             throw unknownProduct(name, "toyctl buy ", " " + quantity, refused, deadline);
         case PurchaseOutcome.Failed(StoreResult.Refused<?> refused)
             when refused.status() == KEY_ALREADY_USED ->
-            throw new ToyctlException(ExitCode.FAILED, "buy", refused.message(), command);
+            throw new ToyctlException(
+                ExitCode.FAILED, "buy", refused.message(), "toyctl buy" + wish);
+        case PurchaseOutcome.Failed(StoreResult.Refused<?> refused)
+            when refused.status() == 409 -> {
+          String text = refused.message() + addition(why.get(), deadline.left());
+          throw new ToyctlException(ExitCode.FAILED, "buy", text, Topic.PURCHASE.remedy(409));
+        }
         // The store might have committed the purchase before the server error occurred.
         case PurchaseOutcome.Failed(StoreResult.Refused<?> refused) when refused.status() >= 500 ->
             throw failure(Topic.PURCHASE, "buy", refused, ExitCode.STATE_UNKNOWN);

@@ -299,7 +299,7 @@ public final class StoreClient {
   }
 
   /** Also passes on the refusal of each answer with status 409, or null if it has none. */
-  PurchaseOutcome buyUntilDecided(
+  public PurchaseOutcome buyUntilDecided(
       String name,
       long quantity,
       String key,

@@ -75,6 +75,12 @@ public record TimeText(long ms, boolean isLocal) {
                     zone, local, local.atOffset(offsets.get(0)), local.atOffset(offsets.get(1))));
   }
 
+  /** A moment as {@link Instant#toString} writes it, but in a zone and with its offset. */
+  public static String format(Instant time, ZoneId zone) {
+    ZoneOffset offset = zone.getRules().getOffset(time);
+    return time.plusSeconds(offset.getTotalSeconds()).toString().replace("Z", offset.getId());
+  }
+
   /** A time in a zone, with its offset; or "none". */
   public static String format(long ms, ZoneId zone) {
     return ms == SetupChange.NO_TIME

@@ -18,6 +18,7 @@ import toystore.backup.LeftBehind;
 import toystore.backup.Moment;
 import toystore.backup.SalesStop;
 import toystore.backup.place.BackupTarget;
+import toystore.productfile.TimeText;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.OrderHead;
 import toystore.runtime.notes.BackupState;
@@ -246,7 +247,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
             + found.list().save(file));
     found.list().warnings().forEach(text -> lines.add(place.shown(text)));
     Instant end = found.list().sales().completeUntil(last.state().timeMs());
-    lines.add("sales after " + end + " may be lost too, and are on no list");
+    String shown = TimeText.format(end, context.settings().load().zoneId());
+    lines.add("sales after " + shown + " may be lost too, and are on no list");
     lines.add(
         "either return to the backup, which drops and lists what was sold since: " + wayBack(last));
     lines.add(

@@ -6,6 +6,7 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,6 +21,7 @@ import toystore.backup.Moment;
 import toystore.backup.MoneyRows;
 import toystore.backup.TokenHistory;
 import toystore.backup.cli.BackupCommand.Backup;
+import toystore.productfile.TimeText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.settings.StoreConfig;
@@ -107,9 +109,9 @@ public final class RestoreCommand extends ToyctlCommand {
       Instant lastSale = BackupHistory.lastSale(files);
       output.warn(
           "the store has no sales"
-              + (lastSale == null ? "" : " after " + lastSale)
+              + (lastSale == null ? "" : " after " + TimeText.format(lastSale, config.zoneId()))
               + "; compare later payments with the orders");
-      tell(new LossList(context, dropped), ends, place, data);
+      tell(new LossList(context, dropped), ends, place, data, config.zoneId());
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {
         output.warn(
@@ -144,7 +146,8 @@ public final class RestoreCommand extends ToyctlCommand {
   }
 
   /** Lists what the restore drops, and notes that the operator has got this list. */
-  private void tell(LossList list, List<Moment> ends, BackupDirectory place, Path data) {
+  private void tell(
+      LossList list, List<Moment> ends, BackupDirectory place, Path data, ZoneId zone) {
     if (!list.sales().isEmpty()) {
       output.warn(
           "the restore drops " + list.summary() + list.save(data.resolve(DataWipe.DROPPED_SALES)));
@@ -152,7 +155,7 @@ public final class RestoreCommand extends ToyctlCommand {
       Moment last = LossList.last(ends);
       output.warn(
           "the list ends at "
-              + list.sales().completeUntil(last.state().timeMs())
+              + TimeText.format(list.sales().completeUntil(last.state().timeMs()), zone)
               + ", with "
               + last.name()
               + "; later sales are in no backup");

@@ -3,6 +3,7 @@ package toystore.sell.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.Seller;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -36,6 +42,52 @@ class ProductCommandsTest extends FakeStoreFixture {
     two.succeeds("product", "get", "Tux");
     assertThat(two.run("buy", "Tux", "2").out()).contains("order 0: 2 Tux");
     two.succeeds("order", "get", "0");
+  }
+
+  @Test
+  @DisplayName("A product that cannot refill as asked names the store's setting")
+  void refillsThatAreOffAreExplained() throws IOException {
+    Price price = Price.of(BigDecimal.ONE);
+    serve(
+        request ->
+            request.path().equals(ApiPaths.PRODUCT_CHANGES)
+                ? Reply.data(
+                    List.of(
+                        Map.of(
+                            "name",
+                            "Cap",
+                            "price",
+                            1,
+                            "quantity",
+                            2,
+                            "version",
+                            1,
+                            "retired",
+                            false)))
+                : Reply.data(new FullProduct("Cap", price, 2, 0, 0, RestockPolicy.NEVER, 0, 1)));
+
+    CliHarness.Result auto = cli.run("product", "set", "Cap", "--restock", "auto").succeeded();
+    CliHarness.Result never = cli.run("product", "set", "Cap", "--restock", "never").succeeded();
+
+    assertThat(auto.out() + auto.err()).contains("catalog.restock-to is 0");
+    assertThat(never.out() + never.err()).contains("never restocked").doesNotContain("restock-to");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Europe/Berlin, '09:00:00Z, which is 2099-01-01T10:00:00+01:00'", "UTC, 09:00:00Z"})
+  @DisplayName("A purchase before the opening shows that time in the store's zone")
+  void openingIsInTheStoresZone(String zone, String ending) throws IOException {
+    String opening = "2099-01-01T09:00:00Z";
+    serve(
+        request ->
+            request.method().equals("POST")
+                ? Reply.refused(
+                    "the sale of 'Tux' opens at " + opening,
+                    new Refusal(Refusal.Reason.NOT_OPEN, null, null, null, opening, null))
+                : Reply.data(new Seller(null, zone)));
+
+    assertThat(cli.run("buy", "Tux", "1").exitedWith(ExitCode.FAILED).err())
+        .contains(ending + "\n");
   }
 
   @Test

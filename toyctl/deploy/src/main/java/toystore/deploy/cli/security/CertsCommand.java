@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -150,16 +151,14 @@ public final class CertsCommand {
     }
 
     int report() {
-      context
-          .output()
-          .data(
-              issued,
-              () -> {
-                TextTable table = new TextTable("NAME", "ROLE", "EXPIRES (UTC)", "FILE");
-                issued.forEach(row -> table.row(row.name(), row.role(), row.expires(), row.file()));
-                return table.render();
-              });
+      context.output().data(issued, () -> render(issued, config.zoneId()));
       return ExitCode.OK;
+    }
+
+    static String render(List<Row> rows, ZoneId zone) {
+      TextTable table = new TextTable("NAME", "ROLE", "EXPIRES (" + zone + ")", "FILE");
+      rows.forEach(row -> table.row(row.name(), row.role(), row.expires(), row.file()));
+      return table.render();
     }
   }
 

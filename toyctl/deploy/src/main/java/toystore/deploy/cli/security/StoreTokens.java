@@ -35,7 +35,7 @@ final class StoreTokens {
   private static final Duration FILE_CHECK = Duration.ofSeconds(1);
 
   private final CommandContext context;
-  private final StoreConfig config;
+  final StoreConfig config;
   private final TokenFile file;
 
   private final TokenLogClient log;

@@ -3,9 +3,8 @@ package toystore.deploy.cli.security;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.ZoneId;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,6 +16,7 @@ import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.TicketText;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl token …} */
@@ -107,7 +107,8 @@ public final class TokenCommand {
           overlap,
           role -> output.data(new Created(name, role.word(), secret), () -> secret));
       if (overlap.isPositive() && !output.isQuiet()) {
-        Instant until = Instant.now().plus(overlap).truncatedTo(ChronoUnit.SECONDS);
+        String until =
+            TicketText.local(Instant.now().plus(overlap).toString(), tokens.config.zoneId());
         output.warn("earlier secrets can stay valid until " + until);
       }
       return ExitCode.OK;
@@ -125,14 +126,9 @@ public final class TokenCommand {
      */
     record Row(String name, String role, String created, @Nullable String until) {
       static Row of(StoredToken token) {
-        Long until = token.untilMs();
-        return new Row(
-            token.name(),
-            token.role(),
-            token.created(),
-            until == null
-                ? null
-                : Instant.ofEpochMilli(until).truncatedTo(ChronoUnit.SECONDS).toString());
+        Long ms = token.untilMs();
+        String until = ms == null ? null : Instant.ofEpochSecond(ms / 1000).toString();
+        return new Row(token.name(), token.role(), token.created(), until);
       }
     }
 
@@ -140,15 +136,15 @@ public final class TokenCommand {
     public Integer call() throws IOException, InterruptedException {
       StoreTokens tokens = new StoreTokens(context);
       List<Row> rows = tokens.list().stream().map(Row::of).toList();
-      output.rows(Row.class, rows, () -> render(rows));
+      output.rows(Row.class, rows, () -> render(rows, tokens.config.zoneId()));
       return ExitCode.OK;
     }
 
-    private static String render(List<Row> rows) {
-      TextTable table = new TextTable("NAME", "ROLE", "CREATED (UTC)", "UNTIL");
+    static String render(List<Row> rows, ZoneId zone) {
+      TextTable table = new TextTable("NAME", "ROLE", "CREATED (" + zone + ")", "UNTIL");
       for (Row row : rows) {
-        table.row(
-            row.name(), row.role(), row.created(), Objects.requireNonNullElse(row.until(), "-"));
+        String until = row.until() == null ? "-" : TicketText.local(row.until(), zone);
+        table.row(row.name(), row.role(), row.created(), until);
       }
       return table.render();
     }

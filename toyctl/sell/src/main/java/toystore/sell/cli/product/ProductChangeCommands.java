@@ -26,6 +26,7 @@ import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.SetupChange;
 import toystore.sell.cli.productfile.ImportedNames;
@@ -105,7 +106,7 @@ public final class ProductChangeCommands {
               ? store.ifKnown(context.timeout(), sales -> sales.product(name))
               : null;
       if (full != null) {
-        output.say(StockCommands.Rules.inWords(full));
+        output.say(StockCommands.Rules.inWords(full, fields.get("restock") == RestockPolicy.AUTO));
       }
       return ExitCode.OK;
     }

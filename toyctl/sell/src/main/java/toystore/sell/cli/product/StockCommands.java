@@ -80,13 +80,14 @@ public final class StockCommands {
           with(with(fields, "restock", restock), "limit", limit), "allow_oversell", allowOversell);
     }
 
-    /** Says what the rules of a product are now. */
-    static String inWords(FullProduct product) {
+    /** Says what the rules of a product are now, and why it does not refill if that was asked. */
+    static String inWords(FullProduct product, boolean askedForRefills) {
       return (product.restock() == RestockPolicy.AUTO
               ? "It refills itself when it is sold out; --restock never ends that."
               : !SetupWords.uses(product).isEmpty()
                   ? "It uses a pool, so it never refills itself."
-                  : "It is never restocked automatically.")
+                  : "It is never restocked automatically"
+                      + (askedForRefills ? " while catalog.restock-to is 0." : "."))
           + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".")
           + (product.state() == null || product.state() == SaleState.OPEN
               ? ""
