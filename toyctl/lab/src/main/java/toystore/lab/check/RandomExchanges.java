@@ -183,7 +183,8 @@ public final class RandomExchanges implements AutoCloseable {
   }
 
   private void giveBack(Sales sales, Ticket ticket) throws InterruptedException {
-    var request = RefundRequest.ofUnits(List.of(ticket.unit()), true).withAmount(BigDecimal.ONE);
+    var request =
+        RefundRequest.ofUnits(List.of(ticket.unit()), true).evenIfUsed().withAmount(BigDecimal.ONE);
     try {
       sales
           .tickets()
