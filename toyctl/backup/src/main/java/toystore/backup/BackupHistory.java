@@ -15,7 +15,9 @@ import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.JournalFileReader;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHead;
 
@@ -126,6 +128,20 @@ public final class BackupHistory {
       }
     }
     return hashes;
+  }
+
+  /** Whether the store had stopped its sales, because it had gone back. */
+  static boolean isStopped(BackupFiles backup) throws IOException {
+    boolean stopped = false;
+    try (var rows = new JournalFileReader(backup.directory(), backup.manifest().journalFiles())) {
+      for (JournalRecord row = rows.next(); row != null; row = rows.next()) {
+        stopped =
+            row.entry() instanceof WentBack loss
+                ? !loss.accepted()
+                : stopped && !(row.entry() instanceof JournalEntry.Restored);
+      }
+    }
+    return stopped;
   }
 
   /** The time of the last order, or null if there is none. */

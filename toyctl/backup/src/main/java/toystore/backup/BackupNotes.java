@@ -202,7 +202,13 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
 
   /** Makes the first sales of a replica that starts wait for {@link #compared}. */
   public void expectComparison() {
-    var _ = write(LossNote.pendingFile(data), new byte[0], "rw-r--r--", false);
+    Path pending = LossNote.pendingFile(data);
+    var _ = Files.exists(pending) || write(pending, new byte[0], "rw-r--r--", false);
+  }
+
+  /** Prolongs that wait. Only progress may do so, or a follower in trouble would hold all sales. */
+  public void stillComparing() {
+    var _ = LossNote.pendingFile(data).toFile().setLastModified(System.currentTimeMillis());
   }
 
   public void compared() {

@@ -45,6 +45,9 @@ public final class BackupUpdater implements Closeable {
     /** Looks whether the store lacks sales of the backups, and returns whether all is well. */
     boolean compare(BackupDirectory directory) throws InterruptedException;
 
+    /** Makes the first sales of a store that starts wait for {@link #compare}. */
+    default void expectComparison() {}
+
     void warn(String text);
   }
 
@@ -160,6 +163,12 @@ public final class BackupUpdater implements Closeable {
     }
   }
 
+  /** The store may return with older data. */
+  private void noLeader() {
+    surroundings.expectComparison();
+    upkeep.makeDue();
+  }
+
   private void become(State next) throws IOException {
     State left = state;
     state = next;
@@ -176,7 +185,10 @@ public final class BackupUpdater implements Closeable {
             NodeClient client = surroundings.client(config);
             yield findPlace(
                 new PieceWriter(
-                    config, client, timeout, new MomentReader(config, client, timeout)));
+                    config,
+                    client,
+                    timeout,
+                    new MomentReader(config, client, timeout, this::noLeader)));
           }
           case Searching searching -> findPlace(searching.store());
           case Following following -> following;

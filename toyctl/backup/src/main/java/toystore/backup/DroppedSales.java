@@ -198,6 +198,7 @@ public record DroppedSales(
     }
 
     private void learn(JournalRecord record) {
+      kept.noteProgress();
       money.learn(record);
       JournalEntry entry = record.entry();
       boolean begins =
@@ -227,6 +228,7 @@ public record DroppedSales(
 
     @Override
     public void order(LoggedOrder order) {
+      kept.noteProgress();
       if (!kept.hasOrder(order.number(), order.hash()) && lost.add(order.hash())) {
         money.add(order);
       }

@@ -20,11 +20,14 @@ final class KeptRows implements Closeable {
   private final long archived;
   private final CheckedRows<LoggedOrder> orders;
   private final CheckedRows<JournalRecord> records;
+  private final Runnable progress;
+  private long rowsRead;
 
   /**
    * @param archived the number of orders that the store has dropped on purpose
    */
-  KeptRows(OrderHead head, long archived, RowSources sources) {
+  KeptRows(OrderHead head, long archived, RowSources sources, Runnable progress) {
+    this.progress = progress;
     this.head = head;
     this.archived = archived;
     this.orders = sources.orders();
@@ -33,7 +36,14 @@ final class KeptRows implements Closeable {
 
   static KeptRows of(BackupFiles files) {
     RowSources rows = new RowSources(_ -> {}).ordersOf(List.of(files)).recordsOf(List.of(files));
-    return new KeptRows(files.manifest().head(), 0, rows);
+    return new KeptRows(files.manifest().head(), 0, rows, () -> {});
+  }
+
+  /** Takes note that a row of a backup has been read. */
+  void noteProgress() {
+    if (rowsRead++ % 100 == 0) {
+      progress.run();
+    }
   }
 
   boolean hasOrder(long number, String hash) {

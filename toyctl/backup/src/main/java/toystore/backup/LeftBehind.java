@@ -19,8 +19,14 @@ import toystore.toyctl.cluster.nodes.NodeClient;
  *
  * <p>A known loss is an empty file in the backup, named after its last piece. So all hosts see it,
  * it outlasts the data directory, and a history that runs again counts again.
+ *
+ * @param progress runs often while rows are compared with a running store
  */
-public record LeftBehind(BackupDirectory directory) {
+public record LeftBehind(BackupDirectory directory, Runnable progress) {
+  public LeftBehind(BackupDirectory directory) {
+    this(directory, () -> {});
+  }
+
   /** The last moment of each backup of a store with this name, unless its loss is known. */
   List<Moment> ends(String store) throws IOException {
     List<Moment> ends = new ArrayList<>();
@@ -97,12 +103,12 @@ public record LeftBehind(BackupDirectory directory) {
     }
   }
 
-  private static KeptRows keptRows(StoreConfig config, NodeClient client, Duration timeout)
+  private KeptRows keptRows(StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
     MomentReader store = new MomentReader(config, client, timeout);
     OrderHead head = store.head();
     Node leader = store.orderReplicas().getFirst();
     RowSources rows = new RowSources(_ -> {}).replicas(client, List.of(leader), timeout);
-    return new KeptRows(head, client.archived(leader, timeout).count(), rows);
+    return new KeptRows(head, client.archived(leader, timeout).count(), rows, progress);
   }
 }

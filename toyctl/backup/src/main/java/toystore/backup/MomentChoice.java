@@ -251,6 +251,9 @@ public record MomentChoice(BackupDirectory directory) {
     if (!lacking.isEmpty()) {
       Moment other = latest(lacking);
       Moment later = other.state().timeMs() > newest.state().timeMs() ? other : newest;
+      List<Moment> all = new ArrayList<>(others);
+      all.add(newest);
+      Moment meant = unlessStopped(later, all);
       throw new ToyctlException(
           ExitCode.USAGE,
           "backups in " + directory.path(),
@@ -260,10 +263,24 @@ public record MomentChoice(BackupDirectory directory) {
               + "; they are from different stores, a restore came between them, or a clock was wrong."
               + " Give the whole name of the one that you mean, or move the others away. By the clock, "
               + later.name()
-              + " is the later one",
-          directory.hint("restore " + ShellWord.quoted(nameAt(later, untilMs))));
+              + " is the later one"
+              + (meant.equals(later) ? "" : ", but its store had gone back and lacks sales"),
+          directory.hint("restore " + ShellWord.quoted(nameAt(meant, untilMs))));
     }
     return chosen;
+  }
+
+  /** This moment, or the latest of another history if its store had stopped its sales. */
+  private Moment unlessStopped(Moment moment, List<Moment> all) throws InterruptedException {
+    try {
+      BackupFiles files = open(moment).files();
+      List<Moment> rest =
+          BackupHistory.isStopped(files) ? BackupHistory.notContainedIn(files, all) : List.of();
+      return rest.isEmpty() ? moment : unlessStopped(latest(rest), rest);
+    } catch (IOException | ToyctlException _) {
+      // The restore of this moment names the damage.
+      return moment;
+    }
   }
 
   private ToyctlException doubtful(String why) {

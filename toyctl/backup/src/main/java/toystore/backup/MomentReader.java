@@ -43,6 +43,7 @@ final class MomentReader {
 
   private final NodeClient client;
   private final Duration timeout;
+  private final Runnable onSilence;
 
   /** In both lists, the last known leader comes first. */
   private final List<Node> orders;
@@ -50,6 +51,11 @@ final class MomentReader {
   private final List<Node> catalogs;
 
   MomentReader(StoreConfig config, NodeClient client, Duration timeout) {
+    this(config, client, timeout, () -> {});
+  }
+
+  MomentReader(StoreConfig config, NodeClient client, Duration timeout, Runnable onSilence) {
+    this.onSilence = onSilence;
     this.client = client;
     this.timeout = timeout;
     this.orders = new ArrayList<>(config.nodes(Role.ORDER));
@@ -127,6 +133,7 @@ final class MomentReader {
         }
         Collections.rotate(group, -1);
       }
+      onSilence.run();
       deadline.pause(POLL);
       if (deadline.passed()) {
         throw new IOException("no leader answers: " + String.join("; ", reasons.values()));

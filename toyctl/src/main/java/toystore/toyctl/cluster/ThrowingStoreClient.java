@@ -30,6 +30,7 @@ import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.Spelling;
+import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.ProductChanges;
 
 /**
@@ -281,6 +282,7 @@ public final class ThrowingStoreClient {
             throw failure(Topic.PURCHASE, "buy", refused, ExitCode.STATE_UNKNOWN);
         case PurchaseOutcome.Failed failed ->
             throw failure(Topic.PURCHASE, "buy", failed.failure(), ExitCode.FAILED);
+        case PurchaseOutcome.Undecided undecided when isStop(undecided.last()) -> throw stopped();
         case PurchaseOutcome.Undecided undecided ->
             throw new ToyctlException(
                 ExitCode.TIMED_OUT,
@@ -295,6 +297,16 @@ public final class ThrowingStoreClient {
       throw new ToyctlException(
           ExitCode.STATE_UNKNOWN, "buy", "interrupted; the purchase may still happen", repeat, e);
     }
+  }
+
+  private static boolean isStop(StoreResult.Failed<?> failed) {
+    return failed instanceof StoreResult.Refused<?> refused
+        && refused.message().contains(WentBack.WHY);
+  }
+
+  /** The error of a command that meets a store which has stopped its sales. */
+  public static ToyctlException stopped() {
+    return new ToyctlException(ExitCode.NO_QUORUM, "nobody can buy", WentBack.WHY, "toyctl status");
   }
 
   /** Requests about checkouts, cancellations, full views or the feed. */
@@ -314,6 +326,9 @@ public final class ThrowingStoreClient {
     try {
       return call.on(new Sales(client, limit, repeatsReads));
     } catch (StoreException e) {
+      if (isStop(e.failure())) {
+        throw stopped();
+      }
       boolean unsent =
           e.failure() instanceof StoreResult.Unanswered<?> unanswered
               && unanswered.reason() == StoreResult.Reason.UNREACHABLE;

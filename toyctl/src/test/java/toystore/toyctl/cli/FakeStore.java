@@ -31,6 +31,9 @@ public final class FakeStore implements FakeServer.Handler {
   /** How many of the next purchases the store records but answers with status 503. */
   public int undecided;
 
+  /** The message of these answers. */
+  public String whyUndecided = "the outcome is unknown";
+
   /** Whether every order is shown with a quantity that is too large by one. */
   public boolean showsWrongQuantity;
 
@@ -113,7 +116,7 @@ public final class FakeStore implements FakeServer.Handler {
     }
     if (undecided > 0) {
       undecided--;
-      return Reply.problem(503, "the outcome is unknown");
+      return Reply.problem(503, whyUndecided);
     }
     return new Reply(
         200,

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.api.Order;
+import toystore.protocol.journal.WentBack;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
 
@@ -60,6 +61,17 @@ class StoreCommandsTest extends FakeStoreFixture {
         .contains("may still happen")
         .contains("--key " + store.keys.getFirst());
     assertThat(store.orders).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("A purchase in a store that has stopped its sales fails with that reason alone")
+  void stoppedStoreSaysWhy() {
+    store.undecided = Integer.MAX_VALUE;
+    store.whyUndecided = WentBack.WHY;
+
+    assertThat(cli.run("buy", "Tux", "1", "--timeout", "1").exitedWith(ExitCode.NO_QUORUM).err())
+        .containsOnlyOnce("gone back")
+        .doesNotContain("no answer", "may still happen");
   }
 
   @Test

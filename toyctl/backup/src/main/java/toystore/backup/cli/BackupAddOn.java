@@ -2,7 +2,6 @@ package toystore.backup.cli;
 
 import static toystore.toyctl.cli.usage.ListedCommand.Task.PROTECT;
 
-import java.io.IOException;
 import java.util.List;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.extension.AddOn;
@@ -24,17 +23,12 @@ public final class BackupAddOn implements AddOn {
   }
 
   @Override
-  public boolean afterUp(CommandContext context) throws InterruptedException {
-    try {
-      return LossWatch.afterStart(context) && LossWatch.salesStop(context).state().stopped();
-    } catch (IOException _) {
-      // The comparison has warned, and status knows the rest.
-      return false;
-    }
+  public void afterUp(CommandContext context) throws InterruptedException {
+    LossWatch.afterStart(context);
   }
 
   @Override
   public void endUp(CommandContext context) {
-    BackupCommand.notes(context).compared();
+    LossWatch.endStart(context);
   }
 }

@@ -71,7 +71,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     // What is wrong from the start is a mistake, and no outage to sit out.
     var _ = connect();
     // After a boot, the store starts at the same time as this command.
-    notes().expectComparison();
+    expectComparison();
     try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
         BackupUpdater updater =
             new BackupUpdater(this, context.timeout(), BackupUpdater.Limits.USUAL)) {
@@ -223,6 +223,11 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
       notes().succeeded(place, moment.backup());
     }
     output.progress("following the store in " + place.shown(moment.backup().directory()));
+  }
+
+  @Override
+  public void expectComparison() {
+    notes().expectComparison();
   }
 
   @Override

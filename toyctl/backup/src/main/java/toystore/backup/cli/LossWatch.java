@@ -63,15 +63,17 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     }
   }
 
-  /**
-   * Compares a store that has just started with its last backups.
-   *
-   * @return whether the comparison has found a loss, or has failed
-   */
-  static boolean afterStart(CommandContext context) throws InterruptedException {
+  /** Ends that wait. Without a folder, sales wait only for a follower. */
+  static void endStart(CommandContext context) {
+    if (lastFolder(context) != null) {
+      BackupCommand.notes(context).compared();
+    }
+  }
+
+  /** Compares a store that has just started with its last backups. */
+  static void afterStart(CommandContext context) throws InterruptedException {
     String folder = lastFolder(context);
     AtomicBoolean answered = new AtomicBoolean();
-    AtomicBoolean warned = new AtomicBoolean();
     Thread comparison =
         Thread.ofPlatform()
             .daemon()
@@ -80,8 +82,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
                   if (folder != null && Files.isReadable(Path.of(folder))) {
                     try (var place = new BackupDirectory(Path.of(folder), _ -> {})) {
                       answered.set(!place.all().isEmpty());
-                      warned.set(
-                          !new LossWatch(context, place, false).warn(context.output()::warn));
+                      var _ = new LossWatch(context, place, false).warn(context.output()::warn);
                     } catch (IOException | InterruptedException _) {
                       // Nothing is left to close, or the command has said that it gave up.
                     }
@@ -94,7 +95,6 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
           .warn(
               "the backups are slow to read; 'toyctl backup compare' shows whether they have more than the store");
     }
-    return warned.get();
   }
 
   /** Warns of a loss, or of a failure. Returns whether all is well. */
@@ -130,7 +130,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     StoreConfig config = context.settings().load();
     try {
       if (found.list().sales().firstOrder() < Long.MAX_VALUE) {
-        new LeftBehind(place)
+        new LeftBehind(place, notes()::stillComparing)
             .stopIfProven(
                 found.ends(),
                 notes().knownRows(),
@@ -184,7 +184,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     StoreConfig config = context.settings().load();
     return ends.isEmpty()
         ? DroppedSales.NONE
-        : new LeftBehind(place)
+        : new LeftBehind(place, notes()::stillComparing)
             .sales(ends, known, config, context.clients().nodes(config), context.timeout());
   }
 
@@ -211,6 +211,10 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     long firstOrder = found.list().sales().firstOrder();
     if (firstOrder < Long.MAX_VALUE) {
       salesStop(context).accept(firstOrder);
+      context
+          .output()
+          .warn(
+              "from now on, each write to order " + firstOrder + " or a later one needs its proof");
     }
     new LeftBehind(place).accept(found.ends());
     notes().noteKnown(found.list().sales());
@@ -255,6 +259,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
         "or keep this store, and settle with those buyers: 'toyctl backup compare --accept "
             + placeOptions()
             + "'");
+    lines.add("if the backup is that of a trial, move it away before you accept");
     LossNote note =
         new LossNote(
             place.target().address(),

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -189,6 +190,93 @@ class LostSalesTest extends FakeFollowedStore {
 
     assertThat(backup("create").err()).contains("1 sale");
     assertThat(goingBack().stopped()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5})
+  @DisplayName("A restore without a name suggests the lost history, and not the stopped store's")
+  void wayBack(int soldSince) throws Exception {
+    BackupUpdater updater = updater();
+    sell(updater, 2);
+    restore();
+    Moment lost = sell(updater, 3);
+    goBack(2, 1);
+    place(soldSince, "again");
+    pause();
+    assertThat(backup("create").err()).contains("gone back");
+    var _ = updater().copy();
+    Files.move(cli.data, directory.resolve("stopped"));
+
+    assertThat(backup("restore").err()).contains("backup restore " + lost.name());
+  }
+
+  @Test
+  @DisplayName("A follower makes sales wait while no leader answers, and compares when one does")
+  void followerOutlastsStore() throws Throwable {
+    sell(updater(), 2);
+    restore();
+    Path pending = LossNote.pendingFile(cli.data);
+    following(
+        "--keep-for=30d",
+        () -> {
+          await().until(() -> !Files.exists(pending));
+          for (boolean goesBack : List.of(false, true)) {
+            synchronized (this) {
+              leader = "none";
+            }
+            await().until(() -> Files.exists(pending));
+            synchronized (this) {
+              if (goesBack) {
+                goBack(1, 1);
+              }
+              leader = "order-3";
+            }
+            await().until(() -> !Files.exists(pending));
+            assertThat(goingBack().stopped()).isEqualTo(goesBack);
+          }
+        });
+  }
+
+  @Test
+  @DisplayName("Only a comparison that reads rows prolongs the wait of the first sales")
+  void keepsWaitFresh() throws Exception {
+    sell(updater(), 2);
+    restore();
+    goBack(1, 1);
+    BackupNotes notes = BackupNotes.ofCreate(cli.data, _ -> {});
+    notes.expectComparison();
+    Path pending = LossNote.pendingFile(cli.data);
+    FileTime old = FileTime.fromMillis(1_000);
+    Files.setLastModifiedTime(pending, old);
+
+    notes.expectComparison();
+    assertThat(Files.getLastModifiedTime(pending)).isEqualTo(old);
+    assertThat(backup("compare").err()).contains("1 sale");
+    assertThat(Files.getLastModifiedTime(pending)).isGreaterThan(old);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("An acceptance requires proofs and says so, unless a trial's backup was moved away")
+  void acceptsTrial(boolean moved) throws Exception {
+    sell(updater(), 2);
+    restore();
+    append(new JournalEntry.Restored());
+    append(new JournalEntry.Begun());
+    place(3, "trial");
+    Path trial = create().directory();
+    goBack(2, 1);
+    String warning = backup("compare").err();
+    if (moved) {
+      Files.move(trial, directory.resolve("trial"));
+    }
+
+    String accepted = backup("compare", "--accept").succeeded().err();
+
+    assertThat(backup("compare").exitCode()).isZero();
+    assertThat(journal).hasSize(moved ? 1 : 2);
+    assertThat(accepted.contains("order 2 or a later one needs its proof")).isEqualTo(!moved);
+    assertThat(warning).contains("trial, move it away");
   }
 
   private boolean warns() {

@@ -40,15 +40,13 @@ public interface AddOn {
     return Optional.empty();
   }
 
-  /** Runs before {@code up} starts nodes. */
+  /** Runs before {@code up} or {@code start} starts all nodes of this host. */
   default void beforeUp(CommandContext context) {}
 
-  /** Runs once the store is ready, and returns whether it has stopped its sales. */
-  default boolean afterUp(CommandContext context) throws InterruptedException {
-    return false;
-  }
+  /** Runs once the store is ready. */
+  default void afterUp(CommandContext context) throws InterruptedException {}
 
-  /** Runs at the end of {@code up}, also after a failure. */
+  /** Runs at the end of that command, also after a failure. */
   default void endUp(CommandContext context) {}
 
   /**

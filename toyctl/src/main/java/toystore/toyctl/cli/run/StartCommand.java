@@ -14,6 +14,7 @@ import toystore.toyctl.cli.context.InterruptedStart;
 import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WaitOption;
+import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.ReadyNode;
@@ -55,11 +56,18 @@ public final class StartCommand extends ToyctlCommand {
     List<Node> wanted = host.nodes(context, config, nodes);
     Cluster cluster = context.clients().cluster(config);
     context.interruption().interruptThisThread();
+    List<AddOn> addOns = nodes.isEmpty() ? AddOn.installed() : List.of();
+    addOns.forEach(addOn -> addOn.beforeUp(context));
     try {
       Nodes started = new Nodes(cluster.startPartOfStore(wanted, wait.deadline()));
+      for (AddOn addOn : addOns) {
+        addOn.afterUp(context);
+      }
       output.outcome(started, started::text);
     } catch (InterruptedException e) {
       throw InterruptedStart.error(cluster, wanted, e);
+    } finally {
+      addOns.forEach(addOn -> addOn.endUp(context));
     }
     return ExitCode.OK;
   }

@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.client.Deadline;
-import toystore.protocol.journal.WentBack;
 import toystore.protocol.message.NodeStatus;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.ConfigException;
@@ -33,6 +32,7 @@ import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.EarlierBuild;
@@ -112,13 +112,11 @@ public final class UpCommand extends ToyctlCommand {
         observers.addAll(addOn.startMonitoring(context, config, monitoring));
       }
       EarlierBuild.warnings(context.distribution(), context.dataDirectory()).forEach(output::warn);
-      boolean stopped = knowsOfStop(config, local);
       for (AddOn addOn : addOns) {
-        stopped |= addOn.afterUp(context);
+        addOn.afterUp(context);
       }
-      if (stopped) {
-        throw new ToyctlException(
-            ExitCode.NO_QUORUM, "nobody can buy", WentBack.WHY, "toyctl status");
+      if (stopsSales(config)) {
+        throw ThrowingStoreClient.stopped();
       }
       report(config, local, started, ready, took, supervisor, observers);
     } catch (InterruptedException e) {
@@ -129,10 +127,15 @@ public final class UpCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  /** Whether the store has stopped its sales before this start, perhaps through another host. */
-  private boolean knowsOfStop(StoreConfig config, List<Node> local) throws InterruptedException {
-    List<Node> replicas = local.stream().filter(node -> node.role() == Role.ORDER).toList();
-    return context.clients().nodes(config).probeAll(replicas, context.timeout()).values().stream()
+  /** Asks all replicas, because only the leader is sure to have a new stop. */
+  private boolean stopsSales(StoreConfig config) throws InterruptedException {
+    List<Node> replicas = config.nodes(Role.ORDER);
+    return context
+        .clients()
+        .nodes(config)
+        .probeAll(replicas, Duration.ofSeconds(2))
+        .values()
+        .stream()
         .anyMatch(
             probe ->
                 probe instanceof ProbeResult.Answered answer

@@ -18,8 +18,8 @@ public record WentBack(long firstOrder, boolean accepted) implements JournalEntr
   /** Why a stopped store sells nothing, and both ways out. */
   public static final String WHY =
       "the store has gone back in time, and sells nothing because its backups have sales that it"
-          + " lacks; its operator must either return to them with 'toyctl backup restore', or keep"
-          + " this store with 'toyctl backup compare --accept'";
+          + " lacks; its operator must either run 'toyctl backup restore' with the moment that"
+          + " 'toyctl status' names, or keep this store with 'toyctl backup compare --accept'";
 
   /** Status 503 makes no promise about earlier attempts, and a paid checkout stays open. */
   public static final ApiProblem REFUSAL = new ApiProblem(503, WHY);

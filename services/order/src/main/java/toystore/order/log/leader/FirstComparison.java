@@ -18,7 +18,7 @@ import toystore.runtime.notes.LossNote;
  * toyctl can read the backups, and it needs a running store for that.
  */
 public final class FirstComparison implements LeadershipListener {
-  /** The comparison may hang, or its process may have been killed. */
+  /** A comparison that shows no progress for this long may hang, or may have been killed. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private static final Duration POLL = Duration.ofMillis(20);
@@ -26,11 +26,17 @@ public final class FirstComparison implements LeadershipListener {
   private final String self;
   private final OrderLog log;
   private final Path pending;
+  private final Duration firstWait;
   private final AtomicReference<@Nullable Deadline> limit = new AtomicReference<>();
   private volatile boolean followed;
   private volatile boolean over;
 
   public FirstComparison(Path data, String self, OrderLog log) {
+    this(data, self, log, PATIENCE);
+  }
+
+  FirstComparison(Path data, String self, OrderLog log, Duration firstWait) {
+    this.firstWait = firstWait;
     this.self = self;
     this.log = log;
     this.pending = LossNote.pendingFile(data);
@@ -39,10 +45,12 @@ public final class FirstComparison implements LeadershipListener {
   /** Throws an {@link ApiException} with status 503 if the comparison outlasts the deadline. */
   public void await(Deadline deadline) throws InterruptedException {
     while (!over) {
-      limit.compareAndSet(null, Deadline.in(PATIENCE));
+      limit.compareAndSet(null, Deadline.in(firstWait));
       // A store that has sold under another leader must not pause for a host that returns.
       boolean joined = followed && log.head().orders() > log.ordersAtStart();
-      if (joined || !Files.exists(pending) || requireNonNull(limit.get()).passed()) {
+      long ageMs = Math.abs(System.currentTimeMillis() - pending.toFile().lastModified());
+      boolean stale = requireNonNull(limit.get()).passed() && ageMs >= PATIENCE.toMillis();
+      if (joined || !Files.exists(pending) || stale) {
         var _ = pending.toFile().delete();
         over = true;
       } else if (deadline.passed()) {

@@ -181,7 +181,8 @@ class TicketCommandsTest {
 
     CliHarness.Result refused = run("ticket replace 41 1 --key k", store);
     assertThat(refused.exitCode()).isEqualTo(2);
-    assertThat(refused.err()).contains("2 Family", "to bob", "--proof");
+    assertThat(refused.err())
+        .contains("2 Family", "to bob", "--proof", "order export --full --after 40");
     assertThat(sent).noneMatch(request -> request.headers().containsKey("Order-Proof"));
 
     assertThat(run("ticket replace 41 1 --key k --proof 0123456789abcdef", store).err())
