@@ -288,6 +288,8 @@ class ApiContractTest {
       GET /checkouts 200 | /checkouts?state=waiting
       POST /checkouts/{id}/release 200 released | /checkouts/$ID/release
       GET /checkouts 200 | /checkouts?customer=eli&view=full
+      POST /product-changes 409 would_oversell | /product-changes | | \
+      {"user":"ada","changes":[{"action":"set","name":"Elk","uses":[]}]}
       POST /product-changes 409 in_use | /product-changes | | \
       {"user":"ada","changes":[{"action":"retire","name":"Zoo"}]}
       POST /product-changes 200 | /product-changes | | \

@@ -123,8 +123,8 @@ enum PlantedBug {
   EXCHANGE_AT_PRICE(
       PlantedFault.in(
           "sales/order/ticket/RefundRules.java",
-          "units.stream().mapToLong(values::of).sum()",
-          "Math.min(remainingCents, bought.order().unitPriceCents() * units.size())"));
+          "row(valueOfTaken(), parts)",
+          "row(Math.min(remainingCents, bought.order().unitPriceCents() * units.size()), parts)"));
 
   @SuppressWarnings("ImmutableEnumChecker") // A PlantedFault is immutable.
   private final PlantedFault fault;
