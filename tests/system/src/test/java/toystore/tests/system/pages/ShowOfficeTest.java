@@ -255,15 +255,16 @@ class ShowOfficeTest {
         BoxOffice.product("Box", 10, "Faust 1"));
     String sale =
         "{'lines':[{'name':'Box','quantity':%d}],'customer':'ada','paid_by':'cash','confirm':true}";
-    long order =
-        data(shop.post("/checkouts", sale.formatted(3), "Idempotency-Key", "first"))
-            .at("/lines/0/order_number")
-            .asLong();
+    var line =
+        data(shop.post("/checkouts", sale.formatted(3), "Idempotency-Key", "first")).at("/lines/0");
+    long order = line.get("order_number").asLong();
     data(shop.post("/checkouts", sale.formatted(1), "Idempotency-Key", "second"));
     String refund =
         "{'quantity':3,'restock':true,'pay_back':true,'once':'%s'}"
             .formatted(PoolCalledOff.label("Faust"));
-    data(shop.post("/orders/" + order + "/cancellations", refund, "Idempotency-Key", "refund"));
+    // The first test has restored the store, so the refund needs its proof.
+    String[] headers = {"Idempotency-Key", "refund", "Order-Proof", line.get("proof").asText()};
+    data(shop.post("/orders/" + order + "/cancellations", refund, headers));
     Page counter = open("sell");
     row(counter, "Box").locator("button").click();
     assertThat(counter.locator(".basket li")).containsText("Faust");

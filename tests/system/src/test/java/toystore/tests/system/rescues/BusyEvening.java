@@ -1,5 +1,6 @@
 package toystore.tests.system.rescues;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
@@ -9,13 +10,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import toystore.client.Sales;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.RefundRequest;
 import toystore.protocol.api.Ticket;
 import toystore.tests.system.TestStore;
 
@@ -33,6 +38,9 @@ final class BusyEvening {
   private final ToyStore client;
   private final List<Step> steps = new ArrayList<>();
   private final Deque<Ticket> unused = new ArrayDeque<>();
+
+  /** The proofs by order number. A store that was restored before refunds nothing without one. */
+  private final Map<Long, String> proofs = new HashMap<>();
 
   BusyEvening(TestStore store, ToyStore client) {
     this.store = store;
@@ -64,7 +72,8 @@ final class BusyEvening {
     switch (unused.isEmpty() ? -1 : random.nextInt(8)) {
       case 0 -> {
         long order = unused.pop().orderNumber();
-        var _ = sales.cancel(order, 1, random.nextBoolean(), null, key());
+        RefundRequest refund = RefundRequest.ofQuantity(1, random.nextBoolean());
+        var _ = sales.tickets().refund(order, proofs.get(order), refund, key());
         note("refund", () -> has(order) && !sales.cancellations(order).isEmpty());
       }
       case 1 -> {
@@ -93,11 +102,9 @@ final class BusyEvening {
         note("reservation", () -> store.get(store.frontEnd() + "/checkouts/" + id).status() == 200);
       }
       default -> {
-        Ticket ticket =
-            sales
-                .tickets()
-                .ofCheckout(sales.create(basket.confirmedAtOnce(), key()).id())
-                .getFirst();
+        Checkout paid = sales.create(basket.confirmedAtOnce(), key());
+        Ticket ticket = sales.tickets().ofCheckout(paid.id()).getFirst();
+        proofs.put(ticket.orderNumber(), requireNonNull(paid.lines().getFirst().proof()));
         unused.push(ticket);
         note("sale", () -> has(ticket.orderNumber()));
       }
