@@ -77,7 +77,9 @@ public final class ProofOption {
         what,
         doubt
             + "; nothing was changed. Give the --proof that the sale has returned, or confirm the order on a terminal",
-        "toyctl order export --full" + (order == 0 ? "" : " --after " + (order - 1)));
+        order == 0
+            ? "toyctl order export --full"
+            : "toyctl order export --full --after " + (order - 1));
   }
 
   private static Found read(Sales sales, long order, ZoneId zone) throws InterruptedException {
