@@ -47,7 +47,8 @@ public final class Monitoring {
   }
 
   /**
-   * Starts the programs that are installed and do not run.
+   * Starts the programs that are installed and do not run. Restarts them if their settings are
+   * outdated, because they would keep the alerts and dashboards of the release before.
    *
    * @param home the directory that contains config/ and grafana/
    * @param path the directories in which to look for the programs, as in the variable PATH
@@ -56,11 +57,20 @@ public final class Monitoring {
       StoreConfig config, Path data, Path home, String path, Deadline deadline)
       throws InterruptedException {
     MonitoringFiles files = new MonitoringFiles(config, home, MonitoringData.directory(data));
+    Optional<Path> installed = DetachedProcess.find("prometheus", path);
+    try {
+      if (installed.isPresent() && files.isOutdated()) {
+        var _ = stop(deadline);
+      }
+    } catch (IOException e) {
+      return List.of(
+          new MonitoringService(MonitoringData.PROMETHEUS, null, FailureText.reasonWithPath(e)));
+    }
     MonitoringService first =
         start(
             prometheus,
             MonitoringData.PROMETHEUS,
-            DetachedProcess.find("prometheus", path),
+            installed,
             PROMETHEUS_MISSING,
             program -> {
               MonitoringData.rotateLogs(data, config.logs());

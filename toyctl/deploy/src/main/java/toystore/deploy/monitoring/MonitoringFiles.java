@@ -79,22 +79,34 @@ final class MonitoringFiles {
   /** Writes the configuration of Prometheus and returns its path. */
   Path writePrometheusConfig() throws IOException {
     writeTargets();
+    return Files.writeString(prometheusConfigFile(), prometheusConfig(), UTF_8);
+  }
+
+  /** Whether the written configuration is that of another installation, or of other settings. */
+  boolean isOutdated() throws IOException {
+    Path file = prometheusConfigFile();
+    return Files.exists(file) && !Files.readString(file).equals(prometheusConfig());
+  }
+
+  private Path prometheusConfigFile() {
+    return directory.resolve("prometheus.yml");
+  }
+
+  private String prometheusConfig() throws IOException {
     String shipped = Files.readString(home.resolve("config/prometheus.yml"));
     int targets = shipped.indexOf(DEFAULT_TARGETS);
     if (targets < 0) {
       throw new IOException("config/prometheus.yml has no line '" + DEFAULT_TARGETS.trim() + "'");
     }
-    String text =
-        shipped
-                .substring(0, targets)
-                .replace(
-                    "- prometheus-rules.yml",
-                    "- " + quoted(home.resolve("config/prometheus-rules.yml")))
-            + encryption()
-            + "    file_sd_configs:\n      - files: ["
-            + quoted(targetsFile())
-            + "]\n";
-    return Files.writeString(directory.resolve("prometheus.yml"), text, UTF_8);
+    return shipped
+            .substring(0, targets)
+            .replace(
+                "- prometheus-rules.yml",
+                "- " + quoted(home.resolve("config/prometheus-rules.yml")))
+        + encryption()
+        + "    file_sd_configs:\n      - files: ["
+        + quoted(targetsFile())
+        + "]\n";
   }
 
   /** The settings with which Prometheus reads the metrics of nodes that have certificates. */

@@ -96,6 +96,42 @@ class MonitoringTest {
   }
 
   @Test
+  @Tag("slow")
+  @DisplayName("After an upgrade, both programs start again with the new alerts and dashboards")
+  void anotherInstallationRestartsThem() throws Exception {
+    Path starts = directory.resolve("starts");
+    install("prometheus", "$(echo prometheus >>'" + starts + "')" + PROMETHEUS_PORT);
+    install("grafana", "$(echo grafana >>'" + starts + "')$GF_SERVER_HTTP_PORT");
+    Path upgraded = Files.createSymbolicLink(directory.resolve("upgraded"), HOME.toAbsolutePath());
+    Monitoring monitoring = new Monitoring(data);
+    try {
+      List<MonitoringService> before = start();
+      // Without the programs, nothing could take the place of those that run.
+      assertThat(monitoring.start(config, data, upgraded, "", Deadline.in(LIMIT)))
+          .isEqualTo(before);
+
+      for (int i = 0; i < 2; i++) {
+        assertThat(
+                monitoring.start(config, data, upgraded, programs.toString(), Deadline.in(LIMIT)))
+            .extracting(MonitoringService::problem)
+            .containsOnlyNulls();
+      }
+
+      assertThat(Files.readAllLines(starts))
+          .containsExactly("prometheus", "grafana", "prometheus", "grafana");
+      assertThat(data.resolve("monitoring/prometheus.yml"))
+          .content()
+          .contains(upgraded + "/config/prometheus-rules.yml");
+      assertThat(data.resolve("monitoring/provisioning/dashboards/toystore.yml"))
+          .content()
+          .contains(upgraded + "/grafana/dashboards");
+    } finally {
+      var _ = monitoring.stop(Deadline.in(LIMIT));
+      Files.delete(upgraded);
+    }
+  }
+
+  @Test
   @DisplayName("If a program is missing, the result says how to get it")
   void missingProgramsAreExplained() throws Exception {
     assertThat(start())
