@@ -1,6 +1,7 @@
 package toystore.client;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 import static toystore.client.Calls.one;
 import static toystore.client.Calls.page;
 import static toystore.client.Calls.query;
@@ -236,6 +237,12 @@ public final class Sales {
     return requireNonNull(calls.get("/events?after=now", page(JsonNode.class)).next());
   }
 
+  /** As {@link #report(SalesQuery)}, for the days of the store's zone. */
+  public List<SalesRow> report(SalesQuery.By by, @Nullable LocalDate from, @Nullable LocalDate to)
+      throws InterruptedException {
+    return report(new SalesQuery(by, from, to, storeZone()));
+  }
+
   /**
    * The report of sales, in the order of day and name.
    *
@@ -261,6 +268,11 @@ public final class Sales {
     return calls.get(query(days, "zone", zone, "after", after), page(Booking.class));
   }
 
+  /** As {@link #takings(LocalDate, ZoneId)}, for a day of the store's zone. */
+  public List<Takings> takings(LocalDate day) throws InterruptedException {
+    return takings(day, storeZone());
+  }
+
   /**
    * The money of one day for each label of {@code paid_by}, and then that of the shop.
    *
@@ -269,5 +281,9 @@ public final class Sales {
   public List<Takings> takings(LocalDate day, ZoneId zone) throws InterruptedException {
     String name = zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
     return calls.report(query("/reports/takings", "day", day, "zone", name), Takings.class);
+  }
+
+  private ZoneId storeZone() throws InterruptedException {
+    return ZoneId.of(requireNonNullElse(seller().zone(), "UTC"));
   }
 }

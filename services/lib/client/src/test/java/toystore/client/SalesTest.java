@@ -6,6 +6,7 @@ import static toystore.client.internal.TestFrontEnds.answer;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,6 +26,7 @@ import toystore.protocol.api.Pool;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.UnsendableTextException;
 
 @Execution(ExecutionMode.CONCURRENT)
@@ -86,6 +88,22 @@ class SalesTest {
     return "{'name':'"
         + name
         + "','quantity':1,'reserved':2,'sold':3,'limit':4,'state':'open','queue':true,'pace':5,'waiting':6,'version':7}";
+  }
+
+  @Test
+  @DisplayName("The report and the takings count the days of the store's zone by default")
+  void reportsUseTheZoneOfTheStore() throws Exception {
+    var seller = data("{'zone':'Asia/Tokyo'}");
+    Sales sales = store(seller, data("[]"), seller, data("[]")).sales();
+    LocalDate day = LocalDate.of(2030, 1, 31);
+
+    sales.takings(day);
+    sales.report(SalesQuery.By.PRODUCT, day, null);
+
+    assertThat(asked)
+        .containsSubsequence(
+            "/reports/takings?day=2030-01-31&zone=Asia%2FTokyo",
+            "/reports/sales?by=product&from=2030-01-31&zone=Asia%2FTokyo");
   }
 
   @Test
