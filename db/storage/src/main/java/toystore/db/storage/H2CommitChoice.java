@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * file is cut short. The newest chunk then follows the header's chunk or the last chunk of the
  * file. The text of a row can look like a chunk in those places. So a candidate counts only if its
  * layout gives the place and the millisecond of another chunk.
+ *
+ * <p>This search tells a commit from a torn one by its time, and so assumes that the clock was not
+ * set back after an earlier crash. The result can be older than the lost commit. The node then logs
+ * a warning, and starts only if its Raft log or another replica has the later entries.
  */
 final class H2CommitChoice {
   private static final System.Logger LOG = System.getLogger(H2CommitChoice.class.getName());

@@ -14,7 +14,7 @@ import toystore.db.log.Checksum;
 
 /**
  * Finds rows by a random id, in a table whose rows have the positions 0, 1, 2 and so on, and never
- * change their ids. See docs/internals/design/storage.md#indexes-of-ids.
+ * change their ids. See docs/internals/design/storage.md#indexes-and-sums.
  *
  * <p>Memory has a short hash of each id, which leads to the few rows that may have the id. The file
  * has the same hashes in blocks that are only appended, so that a start need not read the rows.

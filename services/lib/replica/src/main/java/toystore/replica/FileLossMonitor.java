@@ -27,6 +27,10 @@ import toystore.settings.Topology;
  * this replica leaves. Otherwise its open files may be the last copy, and it stays for a backup. It
  * then still counts for a majority, so it tells the replicas of both groups to refuse changes too.
  * All go on if the files come back.
+ *
+ * <p>A process can write to a deleted file without an error. So a thread looks at the paths twice a
+ * second, and a purchase only reads the result. A node that has stayed for a backup ends without
+ * closing its files, because their paths may belong to a copy.
  */
 final class FileLossMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(FileLossMonitor.class.getName());

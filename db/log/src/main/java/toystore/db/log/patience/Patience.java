@@ -12,6 +12,11 @@ import java.util.function.LongSupplier;
  *
  * <p>Only suspicions may depend on this class. A lease, a client's deadline or a rule of safety
  * must not. Times are in nanoseconds.
+ *
+ * <p>The extra time holds for elections, stepping down, transfers, handshakes and calls between
+ * members, on both engines. Readiness, reachability and the status requests of toyctl have their
+ * own. A leader whose process has ended gets none. The second after which Ratis sends an entry
+ * again never changes.
  */
 public final class Patience {
   private static final long MILLI = 1_000_000;

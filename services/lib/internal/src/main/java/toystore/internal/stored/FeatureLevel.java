@@ -3,6 +3,13 @@ package toystore.internal.stored;
 /**
  * The feature levels (docs/internals/design/checkout.md). A store that serves has at least {@link
  * #BASE}. The lower levels only say by which rules a replica applies old entries.
+ *
+ * <p>A replica halts at an entry that it cannot read, so a release that logs anything new needs a
+ * level. Add the next number, and make it {@link #NEWEST}. Return it from {@code
+ * CheckoutRequest.level}, or let the order leader call {@code LevelUpgrade.require} before it
+ * proposes the new entry. For a change of products, wait for it in {@code CatalogService.edit}. The
+ * catalog does not store the level, so its leader must put into the command whatever depends on
+ * one.
  */
 public final class FeatureLevel {
   /** Purchases without a customer. The journal has not begun. */
@@ -29,7 +36,10 @@ public final class FeatureLevel {
   /** Refunds follow the way in which an order was paid, and can have several parts. */
   public static final int PAYMENTS = 6;
 
-  /** A request without its optional fields gets the safe outcome, for stock and for money. */
+  /**
+   * A request without its optional fields gets the safe outcome, for stock and for money. A
+   * cancellation refunds the value of its tickets, not their price, and refuses used ones.
+   */
   public static final int SAFE_DEFAULTS = 7;
 
   /** The highest level of the release before, which every running node therefore knows. */

@@ -23,6 +23,10 @@ import toystore.node.overload.PacedEngine;
  * The TLS of a listener to which thousands of clients connect at once. A handshake in Conscrypt
  * needs a sixth of the time that the JDK needs before its code is compiled. Only servers can use
  * it.
+ *
+ * <p>If Conscrypt cannot be loaded, the front end logs a warning and uses the JDK's TLS. A client
+ * can resume a session at the same front end for at most ten minutes, whatever lifetime its ticket
+ * names.
  */
 final class PublicTls extends SSLContextSpi {
   private static final System.Logger LOG = System.getLogger(PublicTls.class.getName());

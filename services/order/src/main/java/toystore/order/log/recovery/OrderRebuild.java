@@ -35,6 +35,11 @@ import toystore.runtime.notes.Rescues;
  * from the Raft log (docs/internals/design/node.md).
  *
  * <p>The index in the backup's manifest is not used, because other histories reach the same index.
+ *
+ * <p>The Raft log has no running hash, so it is trusted only in two cases. Either the old file is
+ * intact after the backup's end, and the log continues it without a gap; the file then links the
+ * log to the backup. Or the log contains the entry that made the last intact row; comparing the two
+ * shows that both belong to one history.
  */
 final class OrderRebuild {
   private static final String SOURCE = "the backup";

@@ -16,7 +16,7 @@ import toystore.protocol.api.SalesQuery;
 
 /**
  * Keeps an {@link IndexBlock} for each block of a table's rows; see
- * docs/internals/design/storage.md#finding-rows. The newest one is in memory until its last row
+ * docs/internals/design/storage.md#indexes-and-sums. The newest one is in memory until its last row
  * commits. A block that is missing or damaged costs only time, because readers then get all its
  * rows.
  *

@@ -9,8 +9,8 @@ import toystore.db.storage.Database;
 
 /**
  * Keeps the sums of each whole block of a table's rows; see
- * docs/internals/design/storage.md#sums-of-sales. Only the writer thread adds rows, and any thread
- * may read.
+ * docs/internals/design/storage.md#indexes-and-sums. Only the writer thread adds rows, and any
+ * thread may read.
  *
  * <p>A replica keeps nothing between two pages of a report, so any other one can continue.
  *
@@ -20,6 +20,9 @@ import toystore.db.storage.Database;
  *
  * <p>Quarters of an hour fit the days of every time zone. Reading every row instead is too slow
  * while the store sells. The front end adds the blocks up, because it has the larger heap.
+ *
+ * <p>A block has the sold units by product, price and quarter of an hour. Sums for each day would
+ * fix the time zone.
  */
 public final class TableSums {
   public static final int BLOCK_ROWS = 4_096;

@@ -41,6 +41,18 @@ import toystore.sales.order.payment.Payments;
  * Makes the steps that a {@link CallOffPlan} chooses, while this replica leads
  * (docs/internals/design/tickets.md). Memory only saves time: a new leader finds in the journal all
  * that it needs to continue.
+ *
+ * <p>An entry names the state of the call-off that the leader had read, and has no effect in any
+ * other state. So a late entry can neither change the choices nor close a reopened pool.
+ *
+ * <p>An exchange holds none of its kept units, so the last step cannot wait for it. Its entry is
+ * refused if a call-off is running, or began after the leader asked the catalog. The order log
+ * therefore need not learn that a pool was opened again.
+ *
+ * <p>If the catalog returns to files from before a pool's reopening, it marks the pool as called
+ * off again. A later sale in the journal removes the mark, but the pool stays closed ({@code
+ * BasketRules}). A restore logs each running call-off again. A recovery reads from the journal
+ * which pools are called off.
  */
 public final class CallOffService {
   /** A request begins no further step after this time. */

@@ -136,7 +136,8 @@ public sealed interface CheckoutRequest extends CborRecord {
    * @param by the name of the client
    * @param takesUsed true if the request allows used tickets. Each request that needs {@link
    *     FeatureLevel#SAFE_DEFAULTS} has a value, so that an older leader refuses it. An older front
-   *     end sends null, which counts as false
+   *     end sends null, which counts as false. The field is no part of the request's key, so a
+   *     stored request keeps its outcome
    */
   @CborTag(6)
   record Cancel(

@@ -8,6 +8,15 @@ import toystore.internal.http.ApiProblem;
  * The store lacks sales that its backups have. It sells nothing until an operator accepts the loss,
  * or restores it (docs/internals/design/backups.md).
  *
+ * <p>The store names its history by the hash of its last record {@code Begun}, or of a later
+ * accepted loss. {@code Begun} follows the first start and each restore, and has a time, so two
+ * restores of one moment differ in it. A backup has this history if it has that record, and no
+ * {@code Restored} or {@code Begun} after it.
+ *
+ * <p>An acceptance is a second record of this kind. The backups of the lost sales lack it, so they
+ * prove nothing on any host afterwards. A report names the history that it was made for, and the
+ * log ignores a stop for an earlier one.
+ *
  * @param firstOrder the first order number that the store gives again
  */
 @CborTag(22)

@@ -13,6 +13,9 @@ import toystore.internal.codec.Json;
  * The secrets that the backups know as revoked or replaced. A restore writes them into the data
  * directory, and the order leader repeats these changes (docs/internals/design/node.md#tokens).
  *
+ * <p>The file is {@code ended-tokens.json}. The leader ends these secrets before it answers a poll,
+ * and without an overlap.
+ *
  * @param byHash the change that has ended each secret, by the hash of that secret
  */
 public record EndedTokens(Map<String, TokenChange> byHash) {
