@@ -3,6 +3,7 @@ package toystore.deploy.monitoring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import toystore.toyctl.cluster.status.MonitoringService;
  * this host and keep their files below the data directory of the store.
  */
 public final class Monitoring {
+  private static final Duration RESTART_STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final String PROMETHEUS_MISSING =
       "not installed; Debian: apt-get install prometheus; others: https://prometheus.io/download";
   private static final String GRAFANA_MISSING =
@@ -58,10 +60,9 @@ public final class Monitoring {
       throws InterruptedException {
     MonitoringFiles files = new MonitoringFiles(config, home, MonitoringData.directory(data));
     Optional<Path> installed = DetachedProcess.find("prometheus", path);
+    boolean restart;
     try {
-      if (installed.isPresent() && files.isOutdated()) {
-        var _ = stop(deadline);
-      }
+      restart = installed.isPresent() && files.isOutdated();
     } catch (IOException e) {
       return List.of(
           new MonitoringService(MonitoringData.PROMETHEUS, null, FailureText.reasonWithPath(e)));
@@ -72,6 +73,7 @@ public final class Monitoring {
             MonitoringData.PROMETHEUS,
             installed,
             PROMETHEUS_MISSING,
+            restart,
             program -> {
               MonitoringData.rotateLogs(data, config.logs());
               Path settings = files.writePrometheusConfig();
@@ -98,6 +100,7 @@ public final class Monitoring {
             DetachedProcess.find("grafana", path)
                 .or(() -> DetachedProcess.find("grafana-server", path)),
             GRAFANA_MISSING,
+            restart,
             program -> {
               MonitoringData.rotateLogs(data, config.logs());
               files.writeGrafanaProvisioning(prometheusUrl);
@@ -117,17 +120,21 @@ public final class Monitoring {
       String name,
       Optional<Path> program,
       String missing,
+      boolean restart,
       Preparation preparation,
       Deadline deadline)
       throws InterruptedException {
     Optional<String> running = process.url();
-    if (running.isPresent()) {
+    if (running.isPresent() && (!restart || program.isEmpty())) {
       return new MonitoringService(name, running.get(), null);
     }
     if (program.isEmpty()) {
       return new MonitoringService(name, null, missing);
     }
     try {
+      if (running.isPresent()) {
+        boolean _ = process.stop(Deadline.in(RESTART_STOP_TIMEOUT));
+      }
       String url = process.start(preparation.prepare(program.get()), deadline);
       return new MonitoringService(name, url, null);
     } catch (IOException e) {

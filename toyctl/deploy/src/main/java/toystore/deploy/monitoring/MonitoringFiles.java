@@ -34,8 +34,8 @@ final class MonitoringFiles {
    */
   MonitoringFiles(StoreConfig config, Path home, Path directory) {
     this.config = config;
-    this.home = home.toAbsolutePath();
-    this.directory = directory.toAbsolutePath();
+    this.home = home.toAbsolutePath().normalize();
+    this.directory = directory.toAbsolutePath().normalize();
   }
 
   Path prometheusData() {

@@ -110,9 +110,10 @@ class MonitoringTest {
       assertThat(monitoring.start(config, data, upgraded, "", Deadline.in(LIMIT)))
           .isEqualTo(before);
 
-      for (int i = 0; i < 2; i++) {
+      for (Path spelling : List.of(data, data.resolve("."))) {
         assertThat(
-                monitoring.start(config, data, upgraded, programs.toString(), Deadline.in(LIMIT)))
+                monitoring.start(
+                    config, spelling, upgraded, programs.toString(), Deadline.in(LIMIT)))
             .extracting(MonitoringService::problem)
             .containsOnlyNulls();
       }
@@ -125,6 +126,10 @@ class MonitoringTest {
       assertThat(data.resolve("monitoring/provisioning/dashboards/toystore.yml"))
           .content()
           .contains(upgraded + "/grafana/dashboards");
+
+      Files.delete(programs.resolve("grafana"));
+      assertThat(start()).extracting(MonitoringService::problem).containsOnlyNulls();
+      assertThat(Files.readAllLines(starts)).hasSize(5).endsWith("prometheus");
     } finally {
       var _ = monitoring.stop(Deadline.in(LIMIT));
       Files.delete(upgraded);
