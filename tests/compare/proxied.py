@@ -2,6 +2,9 @@
 
 Each rush lasts 10 s, and begins with a new proxy, which has no connections to the store. A door
 scans and a shop confirms beside it. Every second round reverses the order of the rushes.
+
+The proxies' public side has no TLS, so buyers' handshakes would cost a real proxy more. The
+handshakes of the direct connections count.
 """
 
 import contextlib
