@@ -34,12 +34,9 @@ import toystore.toyctl.cluster.RowProgress;
  * Turns a moment into a plain backup, which is all that the nodes can read. It is temporary, and
  * has links to the large files of the base. The same moment always gives the same rows.
  *
- * <p>A time between two moments cuts the later one after a whole entry of the order log, so an
- * exchange stays whole.
- *
- * <p>A join copies the temporary backup into files of the usual size. Meanwhile the old backup gets
- * further pieces, and the first piece of the new one repeats their rows. So the two overlap, and
- * each can be deleted alone.
+ * <p>{@link #intoBase} copies the temporary backup into files of the usual size. Meanwhile the old
+ * backup gets further pieces, and the first piece of the new one repeats their rows. So the two
+ * overlap, and each can be deleted alone.
  */
 final class PieceJoin implements PieceFile.Sink {
   private final Map<String, Stock> products = new LinkedHashMap<>();

@@ -17,8 +17,8 @@ import toystore.settings.Role;
  * Notices the requests to which a rehearsal yields (docs/internals/design/opening.md). Those who
  * only watch a store never stop asking, so they do not count. Thread-safe.
  *
- * <p>A page that polls products once a second takes a third of the time, and buyers who poll all
- * the time end the rehearsal.
+ * <p>A page that polls products once a second takes a third of the rehearsal's time, and buyers who
+ * poll all the time end the rehearsal.
  */
 public final class RealRequests implements Filter {
   /** Longer than the interval at which a rehearsal asks, so that it misses no request. */

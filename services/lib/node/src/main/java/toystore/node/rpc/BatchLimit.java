@@ -10,12 +10,11 @@ import toystore.internal.time.Deadline;
 /**
  * The largest batch that is answered in time. On a starved machine, a full batch can take longer
  * than its clients wait. They would all repeat their requests, and fill the next batch, so that
- * nobody ever got an answer. Not thread-safe.
- *
- * <p>So batches shrink, down to 32 requests, when one takes over half of the deadline. Until they
- * are quick again, the requests with the most time left go first. That alone would starve a buyer
- * who has already paid. So in batches of confirms, releases, cancellations and admissions, the
- * oldest requests get half of the room.
+ * nobody ever got an answer. So batches shrink, down to 32 requests, when one takes over half of
+ * the deadline. Until they are quick again, the requests with the most time left go first. That
+ * alone would starve a buyer who has already paid. So in batches of confirms, releases,
+ * cancellations and admissions, the oldest requests get half of the room ({@link
+ * Batcher.Send#servesOldest}). Not thread-safe.
  */
 final class BatchLimit<I> {
   /** Most of the time of a smaller batch is its fixed cost. */

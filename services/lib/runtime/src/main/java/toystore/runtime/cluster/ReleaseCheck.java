@@ -20,9 +20,8 @@ import toystore.settings.Topology.Node;
 
 /**
  * Finds running nodes with which this release cannot work: those that are older than the release
- * before. A node that does not answer counts as stopped.
- *
- * <p>So a store still starts after the loss of a host.
+ * before. A node that does not answer counts as stopped, so a store still starts after the loss of
+ * a host.
  */
 public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
   public static final String RELEASE = "2.0.0";

@@ -18,11 +18,9 @@ import toystore.db.storage.Database;
  * about 25 for each order if no product repeats. A report reads single rows where a block is
  * incomplete, partly archived, or damaged.
  *
- * <p>Quarters of an hour fit the days of every time zone. Reading every row instead is too slow
- * while the store sells. The front end adds the blocks up, because it has the larger heap.
- *
- * <p>A block has the sold units by product, price and quarter of an hour. Sums for each day would
- * fix the time zone.
+ * <p>A block has the sold units by product, price and quarter of an hour, which fits the days of
+ * every time zone. Reading every row instead is too slow while the store sells. The front end adds
+ * the blocks up, because it has the larger heap.
  */
 public final class TableSums {
   public static final int BLOCK_ROWS = 4_096;
