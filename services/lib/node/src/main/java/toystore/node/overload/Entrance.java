@@ -14,6 +14,9 @@ import toystore.internal.time.Deadline;
  * Lets a bounded number of new checkouts be in progress. The others wait in the order of their
  * arrival, before anything is parsed, so that they cost neither time nor memory. All other requests
  * pass, and so never wait behind more than the checkouts in progress.
+ *
+ * <p>A request that is refused after its wait is still parsed. So a new JVM sells nothing for a
+ * moment when thousands of waits end together.
  */
 public final class Entrance {
   /** For a listener that sells nothing. */
