@@ -213,15 +213,17 @@ class RollingUpgradeTest {
       String secret = store.createToken(1, previous, "shop");
       String leaked = store.createToken(1, previous, "leaked");
       store.start(previous);
-      for (int host = 1; host <= 3; host++) {
-        // That release can refuse a valid token while its first request reads the file.
-        try (ToyStore first = store.client(secret, host)) {
-          assertThat(first.product("Tux")).isPresent();
-        }
-      }
       long first;
-      try (ToyStore client = store.client(secret, 1)) {
-        first = client.buy("Tux", 1, "before the upgrade").orderNumber();
+      // The present client needs fields that this release lacks.
+      try (HttpClient http = HostFrontEnd.trusting(store.authority())) {
+        for (int host = 1; host <= 3; host++) {
+          // That release can refuse a valid token while its first request reads the file.
+          var frontEnd = new HostFrontEnd(http, store.frontEnd(host), Map.of()).withToken(secret);
+          assertThat(frontEnd.get("/products/Tux").get("name").asText()).isEqualTo("Tux");
+        }
+        var frontEnd = new HostFrontEnd(http, store.frontEnd(1), Map.of()).withToken(secret);
+        var purchase = new Call("/orders", "{'name':'Tux','quantity':1}", "before the upgrade");
+        first = frontEnd.data(purchase).required("order_number").asLong();
       }
       List<Integer> hosts = List.of(1, 2, 3);
       hosts.forEach(host -> store.on(host, previous, "down").succeeded());
