@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -379,7 +378,7 @@ public final class ThrowingStoreClient {
         ? ""
         : RefusalHints.addition(
             refusal,
-            requireNonNullElse(ifKnown(limit, store -> zone(store.sales())), ZoneOffset.UTC));
+            requireNonNullElse(ifKnown(limit, store -> store.sales().zone()), ZoneOffset.UTC));
   }
 
   /** Reads an order that must exist. */
@@ -395,11 +394,6 @@ public final class ThrowingStoreClient {
   private static ToyctlException missing(String kind, Object which) {
     return new ToyctlException(
         ExitCode.FAILED, kind + " " + which, kind + " not found", "toyctl " + kind + " list");
-  }
-
-  /** The time zone of the store. */
-  public static ZoneId zone(Sales sales) throws InterruptedException {
-    return ZoneId.of(requireNonNullElse(sales.seller().zone(), "UTC"));
   }
 
   /** Reads what only adds to the output of a command. Null if the store cannot tell. */

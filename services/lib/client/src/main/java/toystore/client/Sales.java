@@ -240,7 +240,7 @@ public final class Sales {
   /** As {@link #report(SalesQuery)}, for the days of the store's zone. */
   public List<SalesRow> report(SalesQuery.By by, @Nullable LocalDate from, @Nullable LocalDate to)
       throws InterruptedException {
-    return report(new SalesQuery(by, from, to, storeZone()));
+    return report(new SalesQuery(by, from, to, zone()));
   }
 
   /**
@@ -270,7 +270,7 @@ public final class Sales {
 
   /** As {@link #takings(LocalDate, ZoneId)}, for a day of the store's zone. */
   public List<Takings> takings(LocalDate day) throws InterruptedException {
-    return takings(day, storeZone());
+    return takings(day, zone());
   }
 
   /**
@@ -283,7 +283,8 @@ public final class Sales {
     return calls.report(query("/reports/takings", "day", day, "zone", name), Takings.class);
   }
 
-  private ZoneId storeZone() throws InterruptedException {
+  /** The time zone of the store, in which its days begin and end. */
+  public ZoneId zone() throws InterruptedException {
     return ZoneId.of(requireNonNullElse(seller().zone(), "UTC"));
   }
 }

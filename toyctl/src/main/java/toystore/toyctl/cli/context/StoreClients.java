@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Sales;
 import toystore.client.internal.ApiHttpClient;
 import toystore.internal.http.ShortProduct;
 import toystore.runtime.cluster.ProbeResult;
@@ -136,7 +137,7 @@ public final class StoreClients {
     try {
       if (zone == null) {
         ThrowingStoreClient store = lastStore == null ? store() : lastStore;
-        zone = store.sales("time zone", null, options.timeout, ThrowingStoreClient::zone);
+        zone = store.sales("time zone", null, options.timeout, Sales::zone);
       }
       return zone;
     } catch (InterruptedException e) {
