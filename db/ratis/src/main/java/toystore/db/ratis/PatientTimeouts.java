@@ -26,12 +26,13 @@ record PatientTimeouts(DivisionProperties usual, Patience patience) implements D
   }
 
   /**
-   * Notes how long a vote took. Until a member has seen a leader, Ratis uses the first election
-   * timeout, which has no extra time. A slow vote on a slow machine ends that period.
+   * Makes a candidate patient after a slow vote, for example of a member with a slow disk. Until a
+   * member has seen a leader, Ratis uses the first election timeout, which has no extra time. A
+   * slow vote also ends that period.
    */
   static void afterVote(RaftServer.Division candidate, long tookMs) {
-    if (tookMs > candidate.properties().minRpcTimeoutMs()
-        && RatisTransport.of(candidate).patience().extraNanos() > 0) {
+    if (tookMs > candidate.properties().minRpcTimeoutMs()) {
+      RatisTransport.of(candidate).patience().observeDelay(TimeUnit.MILLISECONDS.toNanos(tookMs));
       ((AtomicBoolean) RatisInternals.field(candidate, "firstElectionSinceStartup")).set(false);
     }
   }

@@ -41,6 +41,24 @@ class SlowVotersTest {
   }
 
   @Test
+  @DisplayName("A group on a quiet machine learns that votes take longer than its election timeout")
+  void slowVotesMakePatient(@TempDir Path directory) {
+    try (TestGroup group =
+        TestGroup.withElectionTimeout(new RatisLogEngine(), directory, 3, Duration.ofMillis(50))
+            .adaptingTimeouts(Patience.LONGEST)) {
+      delayVotes(RatisProperties.REQUEST_TIMEOUT.minusMillis(120));
+
+      var first = group.startAll().awaitLeader();
+      group.submit(1);
+      group.stop(first.id());
+      var second = group.awaitLeader();
+      group.submit(2);
+
+      await().untilAsserted(() -> assertThat(second.ledger().ids()).containsExactly(1L, 2L));
+    }
+  }
+
+  @Test
   @DisplayName("A steady group of the tests elects its leader although each vote takes 300 ms")
   void steadyGroupWaitsForVotes(@TempDir Path directory) {
     try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).steady()) {
