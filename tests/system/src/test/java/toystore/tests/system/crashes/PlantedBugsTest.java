@@ -91,12 +91,16 @@ class PlantedBugsTest {
   @DisplayName("The checkers find an order log that forgets order ids")
   void findsForgottenOrderIds() throws Exception {
     Path classes = PlantedBug.FORGOTTEN_ORDER_IDS.plant(temp);
+    // The clients go on during a check, so the duplicate must exist before the check reads the log.
     PromiseReport report =
         check(
             plan().withOverridingClasses(List.of(classes)),
             WorkloadProfile.BUYERS,
-            3,
-            experiment -> {});
+            1,
+            experiment ->
+                await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> experiment.monitor().violations().count() > 0));
 
     assertThat(report.ledger().duplicated()).isPositive();
     assertThat(report.findings())
