@@ -26,9 +26,9 @@ record PatientTimeouts(DivisionProperties usual, Patience patience) implements D
   }
 
   /**
-   * Makes a candidate patient after a slow vote, for example of a member with a slow disk. Until a
-   * member has seen a leader, Ratis uses the first election timeout, which has no extra time. A
-   * slow vote also ends that period.
+   * Makes a candidate patient when a vote arrives late, for example because the voter's disk is
+   * slow. Ratis then also stops using the first election timeout, which has no extra time. A vote
+   * whose request has timed out never gets here, because its voter may be unreachable.
    */
   static void afterVote(RaftServer.Division candidate, long tookMs) {
     if (tookMs > candidate.properties().minRpcTimeoutMs()) {

@@ -46,7 +46,9 @@ class SlowVotersTest {
     try (TestGroup group =
         TestGroup.withElectionTimeout(new RatisLogEngine(), directory, 3, Duration.ofMillis(50))
             .adaptingTimeouts(Patience.LONGEST)) {
-      delayVotes(RatisProperties.REQUEST_TIMEOUT.minusMillis(120));
+      Duration delay = RatisProperties.REQUEST_TIMEOUT.minusMillis(120);
+      assertThat(delay).isGreaterThan(group.settings(1).electionTimeoutMax());
+      delayVotes(delay);
 
       var first = group.startAll().awaitLeader();
       group.submit(1);

@@ -91,7 +91,7 @@ class PlantedBugsTest {
   @DisplayName("The checkers find an order log that forgets order ids")
   void findsForgottenOrderIds() throws Exception {
     Path classes = PlantedBug.FORGOTTEN_ORDER_IDS.plant(temp);
-    // The clients go on during a check, so the duplicate must exist before the check reads the log.
+    // Waits until a client has seen a duplicate, because the check reads the log only once.
     PromiseReport report =
         check(
             plan().withOverridingClasses(List.of(classes)),
