@@ -4,7 +4,7 @@
 
   <groupId>toystore</groupId>
   <artifactId>toystore</artifactId>
-  <version>2.0.0</version>
+  <version>2.1.0</version>
   <packaging>pom</packaging>
   <name>toy store</name>
   <description>A replicated order store that loses nothing. Versions and checks, nothing else.</description>

@@ -5,7 +5,7 @@
 openapi: "3.1.0"
 info:
   title: toy store
-  version: "2.0.0"
+  version: "2.1.0"
   summary: The products, checkouts, orders and tickets of a replicated store.
   description: |
     Every front end of a store serves this API, and all front ends give the same answers.

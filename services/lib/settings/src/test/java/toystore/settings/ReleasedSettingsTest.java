@@ -34,7 +34,8 @@ class ReleasedSettingsTest {
     "1.2.0, 1, 3000",
     "1.3.0, 1, 3000",
     "1.4.0, 1, 3000",
-    "1.5.0, 1, 3000"
+    "1.5.0, 1, 3000",
+    "2.0.0, 0, 3000"
   })
   @DisplayName("The whole settings file of a release is accepted, and its values apply")
   void releasedFileIsAccepted(String commit, int warnings, int flushRows) {

@@ -28,8 +28,8 @@ class OlderReleaseTest {
             config.httpPort(config.node("order-2")),
             request -> request.path().equals("/status") ? status : Reply.problem(404, "no path"))) {
       assertThat(cli.run(command.split(" ")).exitedWith(ExitCode.FAILED).err())
-          .contains("no node was stopped", "order-2 runs a release before 1.5.0")
-          .contains("to release 1.5.0 first", "toyctl down");
+          .contains("no node was stopped", "order-2 runs a release before 2.0.0")
+          .contains("to release 2.0.0 first", "toyctl down");
     }
   }
 }

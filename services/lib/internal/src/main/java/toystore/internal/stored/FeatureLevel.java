@@ -42,11 +42,14 @@ public final class FeatureLevel {
    */
   public static final int SAFE_DEFAULTS = 7;
 
-  /** The highest level of the release before, which every running node therefore knows. */
+  /** The rules that release 2.1.0 adds. */
+  public static final int SAFE_RESCUES = 8;
+
+  /** The highest level that every running node knows. */
   public static final int BASE = PAYMENTS;
 
   /** The highest level that this version knows. */
-  public static final int NEWEST = SAFE_DEFAULTS;
+  public static final int NEWEST = SAFE_RESCUES;
 
   private FeatureLevel() {}
 

@@ -24,8 +24,8 @@ import toystore.settings.Topology.Node;
  * a host.
  */
 public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
-  public static final String RELEASE = "2.0.0";
-  public static final String RELEASE_BEFORE = "1.5.0";
+  public static final String RELEASE = "2.1.0";
+  public static final String RELEASE_BEFORE = "2.0.0";
 
   /** With this parameter, {@code GET /status} returns a {@link Told}. */
   public static final String PARAMETER = "release";

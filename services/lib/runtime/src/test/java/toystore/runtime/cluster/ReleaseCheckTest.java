@@ -48,11 +48,11 @@ class ReleaseCheckTest {
   void refusesNodesWithoutARelease(String name) throws InterruptedException {
     var status = Map.of("node", name, "cluster", config.cluster());
 
-    assertThat(obstacle(name, status)).startsWith(name + " runs a release before 1.5.0");
+    assertThat(obstacle(name, status)).startsWith(name + " runs a release before 2.0.0");
   }
 
   @ParameterizedTest
-  @CsvSource({"1.4.0, true", "1.4.9, true", "1.5.0, false", "1.10.0, false", "2.0.0, false"})
+  @CsvSource({"1.5.0, true", "1.10.0, true", "2.0.0, false", "2.1.0, false", "10.0.0, false"})
   @DisplayName("One request tells whether a node is older than the release before")
   void comparesToldReleases(String release, boolean tooOld) throws InterruptedException {
     var told = new ReleaseCheck.Told("catalog", config.cluster(), release);

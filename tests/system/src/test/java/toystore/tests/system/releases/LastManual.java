@@ -23,17 +23,7 @@ public final class LastManual {
   private record Step(String words, String regex, String replacement) {}
 
   /** Empty after each release. */
-  private static final List<Step> STEPS =
-      List.of(
-          new Step(
-              "or give `--allow-oversell`",
-              "product set .* --uses \\S+\\+Run",
-              "$0 --allow-oversell"),
-          new Step("`GET /refund-options` is gone", "curl .*/refund-options", ""),
-          new Step(
-              "always list pools",
-              "/product-changes\\?limit=1",
-              "/product-changes?after=0&limit=1"));
+  private static final List<Step> STEPS = List.of();
 
   private LastManual() {}
 

@@ -12,10 +12,10 @@ import toystore.tests.system.SourceTree;
 /** The releases from which tests upgrade a store, newest first, built from git's history. */
 enum PreviousRelease {
   /** After each release, move this commit to {@link #BEFORE_LAST}, and name the released one. */
-  LAST("af5e747b45af", "toyctl/distribution"),
+  LAST("9b42bc227522", "toyctl/distribution"),
 
   /** The newest release that is too old for a rolling upgrade. Only long tests build it. */
-  BEFORE_LAST("eb5faa38af35", "toyctl/distribution"),
+  BEFORE_LAST("af5e747b45af", "toyctl/distribution"),
 
   /** Its stores have level 4. Only long tests build it. */
   WITHOUT_SEASONS("e30670a1bdb8", "toyctl/distribution"),

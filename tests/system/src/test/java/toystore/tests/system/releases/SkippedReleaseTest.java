@@ -63,7 +63,7 @@ class SkippedReleaseTest {
       List<String> pids = old.run("status", "-o", "json").json().findValuesAsText("pid");
 
       assertThat(store.toyctl().run("restart", "--rolling").exitedWith(1).err())
-          .contains("catalog", "order-1", "frontend", "a release before 1.5.0", "toyctl down");
+          .contains("catalog", "order-1", "frontend", "a release before 2.0.0", "toyctl down");
       assertThat(old.run("status", "-o", "json").json().findValuesAsText("pid"))
           .isNotEmpty()
           .isEqualTo(pids);
@@ -72,7 +72,7 @@ class SkippedReleaseTest {
       Map<Path, String> files = sizesAndTimes(store.data().resolve("order-1"));
 
       assertThat(store.toyctl().run("start", "order-1").exitedWith(2).err())
-          .contains("order-1 cannot join", "before 1.5.0", "toyctl down");
+          .contains("order-1 cannot join", "before 2.0.0", "toyctl down");
       assertThat(sizesAndTimes(store.data().resolve("order-1"))).isEqualTo(files);
       old.run("start", "order-1", WAIT).succeeded();
 
