@@ -10,21 +10,30 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.product.ProductRow;
 import toystore.internal.codec.Json;
+import toystore.internal.codec.RunningHash;
 import toystore.internal.message.MessageCodec;
 import toystore.tests.support.releases.Recording;
 
 /**
  * The classes of release c94a95a4 wrote {@code released.hex}, those of 1.1.0 {@code
- * released-pools.hex}, and those of 1.3.0 {@code released-seasons.hex}.
+ * released-pools.hex}, those of 1.3.0 {@code released-seasons.hex}, and those of 2.0.0 {@code
+ * released-fence.hex}.
  */
 class ReleasedCatalogBytesTest {
   private static List<CatalogCommand> commands(Recording released) throws IOException {
@@ -51,6 +60,25 @@ class ReleasedCatalogBytesTest {
     var fence = new StockFences.Fence(1, time, rows.products(), rows.openHolds());
     assertThat(Json.toJson(fence.comparable())).isEqualTo(released.nextBytes());
     assertThat(released.rest()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A fence with all fields hashes the same bytes as release 2.0.0 does")
+  void fenceHashesReleasedBytes() throws IOException {
+    Recording released = new Recording(getClass(), "released-seasons.hex");
+    commands(released);
+    CatalogPage page = MessageCodec.fromCbor(released.nextBytes(), CatalogPage.class);
+    List<ProductRow> products = new ArrayList<>(requireNonNull(page.whole()).products());
+    products.add(
+        new ProductRow("Tux", 2, 1599, 1L << 33, 0, 0, 1L << 33, 7, null, 3L, null, null, null));
+    List<HoldRow> holds = new ArrayList<>(requireNonNull(page.whole()).openHolds());
+    holds.add(new HoldRow(new UUID(-1, 1), "Tux", 1, 1599, 7, 8, null));
+    var time = new CatalogRowChange.Time(page.nowMs(), 2, 3, 4L, 300L);
+    Path file = Path.of("src/test/resources/toystore/catalog/state/released-fence.hex");
+    ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(Files.readString(file).strip()));
+
+    assertThat(new StockFences.Fence(1, time, products, holds).comparable().hash())
+        .isEqualTo(RunningHash.hex(new RunningHash().next(RunningHash.initial(), bytes)));
   }
 
   @Test

@@ -53,12 +53,15 @@ class StoredDataTest {
           "sale-builtin-1.3.0.zip",
           "sale-ratis-1.3.0.zip",
           "sale-one-server-builtin-1.3.0.zip",
+          "sale-builtin-1.4.0.zip",
           "sale-ratis-1.4.0.zip",
           "sale-one-server-builtin-1.4.0.zip",
           "sale-builtin-1.5.0.zip",
-          "sale-one-server-builtin-1.5.0.zip");
+          "sale-one-server-builtin-1.5.0.zip",
+          "sale-ratis-2.0.0.zip",
+          "sale-one-server-builtin-2.0.0.zip");
 
-  /** Only long tests restore these. CI restores format 2, and format 6 with pieces. */
+  /** Only long tests restore these. CI restores format 2, and format 7 with pieces. */
   static final List<String> FURTHER_BACKUPS =
       List.of(
           "sale-builtin-1.1.0.zip",
@@ -69,7 +72,9 @@ class StoredDataTest {
           "sale-builtin-1.4.0.zip",
           "sale-one-server-builtin-1.4.0.zip",
           "sale-builtin-1.5.0.zip",
-          "sale-one-server-builtin-1.5.0.zip");
+          "sale-one-server-builtin-1.5.0.zip",
+          "sale-builtin-2.0.0.zip",
+          "sale-one-server-builtin-2.0.0.zip");
 
   /** Only long tests restore the pieces of these. */
   static final List<String> FURTHER_PIECES =
@@ -81,7 +86,10 @@ class StoredDataTest {
           "sale-ratis-1.4.0.zip",
           "sale-one-server-builtin-1.4.0.zip",
           "sale-builtin-1.5.0.zip",
-          "sale-ratis-1.5.0.zip");
+          "sale-ratis-1.5.0.zip",
+          "sale-one-server-builtin-1.5.0.zip",
+          "sale-builtin-2.0.0.zip",
+          "sale-ratis-2.0.0.zip");
 
   @TempDir private static Path shared = Path.of("");
 
