@@ -413,7 +413,8 @@ final class CatalogService {
   }
 
   /**
-   * Restocks the products that are sold out. A product is not sold out while a hold of it is open.
+   * Restocks the products that are sold out. A product is not sold out while some of its units are
+   * held or reserved, because they may return.
    *
    * @param wanted the quantity on hand afterwards; 0 restocks nothing
    * @param patience how long to wait for such holds, so that a product whose last units were just
@@ -430,7 +431,9 @@ final class CatalogService {
     boolean any = false;
     List<ProductRow> empty;
     do {
-      empty = state.products().outOfStock(false, MAX_RESTOCKED);
+      var command =
+          CatalogCommand.Restock.atLevel(toldLevel.get(), proposer.timeMs(), wanted, MAX_RESTOCKED);
+      empty = state.products().outOfStock(command::refills, MAX_RESTOCKED);
       if (!empty.isEmpty()) {
         editing.writeLock().lockInterruptibly();
         try {
@@ -438,7 +441,7 @@ final class CatalogService {
           if (!endDefaultRefills() && !DefaultRefills.of(state).isEmpty()) {
             return any;
           }
-          any |= restock(wanted, empty);
+          any |= restock(command, empty);
         } finally {
           editing.writeLock().unlock();
         }
@@ -487,7 +490,7 @@ final class CatalogService {
   }
 
   private void awaitLastHolds(Deadline deadline) throws InterruptedException {
-    for (ProductRow product : state.products().outOfStock(true, MAX_RESTOCKED)) {
+    for (ProductRow product : state.products().outOfStock(row -> row.held() > 0, MAX_RESTOCKED)) {
       ProductRow now = product;
       while (now != null && now.onHand() == 0 && now.held() > 0 && !deadline.passed()) {
         deadline.pause(Duration.ofMillis(10));
@@ -496,11 +499,10 @@ final class CatalogService {
     }
   }
 
-  private boolean restock(long wanted, List<ProductRow> empty) throws Exception {
+  private boolean restock(CatalogCommand.Restock command, List<ProductRow> empty) throws Exception {
+    long wanted = command.wanted();
     Set<String> names = empty.stream().map(ProductRow::name).collect(Collectors.toSet());
-    Map<String, ProductRow> restocked =
-        commit(new CatalogCommand.Restock(proposer.timeMs(), wanted, MAX_RESTOCKED, true), names)
-            .visible();
+    Map<String, ProductRow> restocked = commit(command, names).visible();
     if (restocked.size() > MAX_NAMED) {
       LOG.log(Level.INFO, "restocked {0} products to {1}", restocked.size(), wanted);
     } else {

@@ -419,7 +419,7 @@ class CatalogServiceTest {
   void basketWaitsForCommittedEntries() throws Exception {
     sellOut("Tux");
     gated.shut();
-    var _ = log.submit(new CatalogCommand.Restock(1, 7, 10, null).encode());
+    var _ = log.submit(new CatalogCommand.Restock(1, 7, 10).encode());
     soon().until(gated::isReached);
 
     CompletableFuture<BasketHold.Answer> answer = Background.call(() -> basket(1));
@@ -720,6 +720,25 @@ class CatalogServiceTest {
     assertThat(service.restock(7, Duration.ZERO)).isTrue();
     assertThat(onHand()).isZero();
     assertThat(Objects.requireNonNull(publisher.product("Fox")).product().quantity()).isEqualTo(7);
+  }
+
+  @Test
+  @DisplayName("A product is refilled only when its last reserved units are sold")
+  void restockSkipsReservedProducts() throws Exception {
+    BasketHold all = wants("Tux", 100, null);
+    var _ = baskets(noMoves(0), List.of(), all);
+    List<CheckoutRow.Line> lines = List.of(new CheckoutRow.Line("Tux", 100, 1599, 2));
+    int from = 0;
+    for (StockMove.Way way :
+        List.of(StockMove.Way.HELD_TO_RESERVED, StockMove.Way.RESERVED_TO_SOLD)) {
+      var move = new StockMove(way, all.holdId(), 0, lines, null, null);
+      var _ =
+          baskets(new StockMove.Page(from, List.of(move), ++from, FeatureLevel.NEWEST), List.of());
+
+      boolean isSold = way == StockMove.Way.RESERVED_TO_SOLD;
+      assertThat(service.restock(7, Duration.ZERO)).as("%s", way).isEqualTo(isSold);
+      assertThat(onHand()).isEqualTo(isSold ? 7 : 0);
+    }
   }
 
   @Test

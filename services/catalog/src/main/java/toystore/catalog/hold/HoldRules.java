@@ -20,7 +20,7 @@ import toystore.protocol.api.RestockPolicy;
  * requested before that time, and the catalog treats an unknown hold of that age as ended.
  *
  * <p>A hold keeps its price, and stays open if its product is retired. An automatic restock skips
- * products with open holds, because their units may return.
+ * products with open holds or reservations, because their units may return.
  */
 public final class HoldRules {
   private HoldRules() {}

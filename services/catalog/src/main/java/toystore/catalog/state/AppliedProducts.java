@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.pool.SetupRules;
@@ -105,14 +106,10 @@ public final class AppliedProducts {
     }
   }
 
-  /**
-   * The products that refill and have nothing on hand, in listing order, at most {@code limit}.
-   *
-   * @param held whether to return those with open holds, or those without
-   */
-  public List<ProductRow> outOfStock(boolean held, int limit) {
+  /** Returns at most {@code limit} matching products that refill and have nothing on hand. */
+  public List<ProductRow> outOfStock(Predicate<ProductRow> wanted, int limit) {
     synchronized (lock) {
-      return table.outOfStock(product -> (product.held() > 0) == held, limit);
+      return table.outOfStock(wanted, limit);
     }
   }
 

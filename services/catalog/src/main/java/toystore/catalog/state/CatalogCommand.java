@@ -218,12 +218,30 @@ public sealed interface CatalogCommand extends CborRecord {
    *     too many products
    * @param skipsHeld true if products with open holds are left alone. Otherwise null, as older
    *     replicas expect
+   * @param skipsReserved likewise for products with reserved units; it needs feature level 8
    */
   @CborTag(10)
-  record Restock(long timeMs, long wanted, int limit, @Added @Nullable Boolean skipsHeld)
+  record Restock(
+      long timeMs,
+      long wanted,
+      int limit,
+      @Added @Nullable Boolean skipsHeld,
+      @Added @Nullable Boolean skipsReserved)
       implements CatalogCommand {
     public Restock(long timeMs, long wanted, int limit) {
-      this(timeMs, wanted, limit, null);
+      this(timeMs, wanted, limit, null, null);
+    }
+
+    /** The restock that a leader proposes at this feature level. */
+    public static Restock atLevel(int level, long timeMs, long wanted, int limit) {
+      return new Restock(
+          timeMs, wanted, limit, true, level >= FeatureLevel.SAFE_RESCUES ? true : null);
+    }
+
+    /** Whether this command refills a product that has nothing on hand. */
+    public boolean refills(ProductRow product) {
+      return (skipsHeld == null || product.held() == 0)
+          && (skipsReserved == null || product.reservedUnits() == 0);
     }
 
     /** Reads a restock in the format of older versions, which always restocked all products. */

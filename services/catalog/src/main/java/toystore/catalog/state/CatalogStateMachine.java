@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.hold.BasketRules;
 import toystore.catalog.hold.EndedHolds;
@@ -440,8 +439,7 @@ public final class CatalogStateMachine {
   private CatalogCommand.Result restock(
       CatalogCommand.Restock restock, LogPosition position, List<CatalogRowChange> changes) {
     Map<String, ProductRow> visible = new HashMap<>();
-    Predicate<ProductRow> soldOut = product -> restock.skipsHeld() == null || product.held() == 0;
-    for (ProductRow product : products.outOfStock(soldOut, restock.limit())) {
+    for (ProductRow product : products.outOfStock(restock::refills, restock.limit())) {
       ProductRow full = product.restockTo(restock.wanted());
       products.put(full);
       visible.put(full.name(), full);

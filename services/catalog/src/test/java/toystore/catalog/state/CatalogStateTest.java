@@ -40,6 +40,7 @@ import toystore.internal.http.ApiProblem;
 import toystore.internal.message.CatalogEdits;
 import toystore.internal.message.HoldStatus;
 import toystore.internal.message.MessageCodec;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.BackupManifest;
 import toystore.internal.stored.backup.ChangesFile;
@@ -450,19 +451,29 @@ class CatalogStateTest {
     catalog.apply(products(5));
     catalog.hold(id(1), "Tux", 5);
     catalog.hold(id(2), "Fox", 4);
-    assertThat(catalog.state.products().outOfStock(true, 9))
+    assertThat(catalog.state.products().outOfStock(row -> row.held() > 0, 9))
         .extracting(ProductRow::name)
         .containsExactly("Tux");
-    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9, true)).visible()).isEmpty();
+    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9, true, null)).visible()).isEmpty();
     // The command of older versions also refills a product whose units are only held.
     CatalogCommand.Result result = catalog.apply(new CatalogCommand.Restock(NOW, 100, 9));
 
     assertThat(result.visible()).containsOnlyKeys("Tux");
     assertThat(catalog.stock("Tux")).isEqualTo(plainStock("Tux", 1599, 105, 100, 5, 0, 3));
     assertThat(catalog.stock("Fox").onHand()).isEqualTo(1);
-    assertThat(catalog.state.products().outOfStock(true, 9)).isEmpty();
-    assertThat(catalog.state.products().outOfStock(false, 9)).isEmpty();
+    assertThat(catalog.state.products().outOfStock(row -> row.held() > 0, 9)).isEmpty();
+    assertThat(catalog.state.products().outOfStock(row -> row.held() == 0, 9)).isEmpty();
     assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9)).visible()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("Below feature level 8, a restock is the command that release 2.0.0 knows")
+  void restockOfTheReleaseBefore() {
+    var reserved = new ProductRow("Tux", 0, 1, 5, 0, 0, 0, 1, 5L, null, null, null, null);
+    var before = CatalogCommand.Restock.atLevel(FeatureLevel.SAFE_DEFAULTS, NOW, 100, 9);
+
+    assertThat(before).isEqualTo(new CatalogCommand.Restock(NOW, 100, 9, true, null));
+    assertThat(before.refills(reserved)).isTrue();
   }
 
   @Test

@@ -42,7 +42,7 @@ public final class FeatureLevel {
    */
   public static final int SAFE_DEFAULTS = 7;
 
-  /** The rules that release 2.1.0 adds. */
+  /** A refill skips the products that have reserved units. */
   public static final int SAFE_RESCUES = 8;
 
   /** The highest level that every running node knows. */
