@@ -48,7 +48,7 @@ import toystore.settings.Topology;
 
 @Execution(ExecutionMode.SAME_THREAD)
 public class NodeServerTest {
-  private static final StoreConfig CONFIG = FreePorts.config();
+  private static final StoreConfig CONFIG = FreePorts.config("http: {host-names: [my.example]}");
   private static final Topology.Node NODE = CONFIG.node("frontend");
   private static final String URL = CONFIG.url(NODE);
   private static final int MAX_BODY = 64 << 10;
@@ -245,6 +245,35 @@ public class NodeServerTest {
       assertThat(answer).startsWith("HTTP/1.1 " + status);
       assertThat(answer.contains("http.host-names")).isEqualTo(status == 403);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          127.0.0.1:80  | X-Forwarded-Host: shop.example                   | 403
+          127.0.0.1:80  | x-forwarded-host: MY.example:443                 | 200
+          127.0.0.1:80  | X-Forwarded-Host: shop.example, my.example       | 403
+          127.0.0.1:80  | X-Forwarded-Host: 203.0.113.7                    | 403
+          127.0.0.1:80  | X-Forwarded-Host: localhost                      | 403
+          my.example    | X-Forwarded-Host: shop.example                   | 403
+          pages.example | X-Forwarded-Host: my.example                     | 403
+          127.0.0.1:80  | Forwarded: for=203.0.113.7;host=shop.example     | 403
+          127.0.0.1:80  | Forwarded: for=203.0.113.7;Host="my.example:443" | 200
+          127.0.0.1:80  | Forwarded: for=203.0.113.7                       | 403
+          127.0.0.1:80  | X-Forwarded-For: 203.0.113.7                     | 403
+          localhost     | X-Real-IP: 203.0.113.7                           | 403
+          [::1]:80      | Via: 1.1 proxy                                   | 403
+          my.example    | X-Forwarded-For: 203.0.113.7                     | 200
+          """)
+  @DisplayName("Without certificates, a forwarded request needs a name that the operator has listed")
+  void forwardedRequest(String host, String field, int status) throws IOException {
+    String head = "GET /status HTTP/1.1\r\n" + field + "\r\nHost: " + host;
+    String answer = raw(CONFIG.httpPort(NODE), head + "\r\nConnection: close\r\n\r\n");
+
+    assertThat(answer).startsWith("HTTP/1.1 " + status);
+    assertThat(answer.contains("http.host-names")).isEqualTo(status == 403);
   }
 
   @Test

@@ -1,15 +1,31 @@
 package toystore.node.http.request;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * What the header fields of a request say about its body and its connection. Of the other fields,
- * this class checks only the form.
+ * What the header fields of a request say about its body, its connection and its host. Of the other
+ * fields, this class checks only the form.
  */
 final class HeaderFields {
   private static final int MAX_DIGITS = 18;
 
+  /** A proxy adds at least one of these fields to a request that it forwards. */
+  private static final List<String> OF_PROXY =
+      List.of("via", "forwarded", "x-real-ip", "x-forwarded-for", "x-forwarded-host");
+
+  private static final Pattern FORWARDED_HOST = Pattern.compile("(?i)\\bhost=\"?([^\",;]*)");
+
   private final KnownHosts known;
+
+  /** The hosts that the clients of proxies have asked for, as far as the proxies say. */
+  private final List<String> forwardedHosts = new ArrayList<>();
+
+  private boolean isForwarded;
+  private String host = "";
   private int hosts;
   private long contentLength = -1;
   private boolean transferEncoding;
@@ -69,6 +85,28 @@ final class HeaderFields {
         // Other fields do not concern the body or the connection.
       }
     }
+    for (String name : OF_PROXY) {
+      if (name.length() == colon - from && isNamed(name, bytes, from)) {
+        addOfProxy(name, text(bytes, begin, end));
+      }
+    }
+  }
+
+  private void addOfProxy(String name, String value) {
+    isForwarded = true;
+    if (name.equals("x-forwarded-host")) {
+      forwardedHosts.addAll(List.of(value.split(",", -1)));
+    } else if (name.equals("forwarded")) {
+      FORWARDED_HOST.matcher(value).results().forEach(found -> forwardedHosts.add(found.group(1)));
+    }
+  }
+
+  /** Checks, after the last field, that the store answers under the name that the client used. */
+  void checkHost() throws InvalidRequestException {
+    known.check(host);
+    if (isForwarded) {
+      known.checkForwarded(forwardedHosts.isEmpty() ? List.of(host) : forwardedHosts);
+    }
   }
 
   private static boolean isBlank(byte c) {
@@ -100,7 +138,7 @@ final class HeaderFields {
       throw InvalidRequestException.malformed(
           "Host must be a host name or an IP address, with or without a port");
     }
-    known.check(bytes, from, to);
+    host = text(bytes, from, to);
   }
 
   private void addConnection(String options) {

@@ -62,6 +62,7 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
       at = next + 2;
     }
     long bodyLength = fields.bodyLength(http10);
+    fields.checkHost();
     int query = target.indexOf('?');
     String path = query < 0 ? target : target.substring(0, query);
     String postedTo = method.equals("POST") ? asRouted(path) : null;
