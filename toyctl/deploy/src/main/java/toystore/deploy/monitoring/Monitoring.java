@@ -177,6 +177,12 @@ public final class Monitoring {
     if (!complete) {
       environment.put("GF_PLUGINS_DISABLE_PLUGINS", NEEDLESS_PLUGINS);
     }
+    // Grafana's administrator has a password that everybody knows, so nobody may log in. A web page
+    // that points its own name at this computer gets only a redirect.
+    environment.put("GF_AUTH_BASIC_ENABLED", "false");
+    environment.put("GF_AUTH_DISABLE_LOGIN_FORM", "true");
+    environment.put("GF_SERVER_DOMAIN", "127.0.0.1");
+    environment.put("GF_SERVER_ENFORCE_DOMAIN", "true");
     environment.putAll(
         Map.of(
             "GF_SERVER_HTTP_ADDR",

@@ -10,6 +10,7 @@ import java.util.Map;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.internal.codec.Json;
+import toystore.runtime.cluster.ReleaseCheck;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
@@ -106,7 +107,11 @@ final class MonitoringFiles {
         + encryption()
         + "    file_sd_configs:\n      - files: ["
         + quoted(targetsFile())
-        + "]\n";
+        + "]\n"
+        // The release makes the file outdated at each upgrade, so that Grafana restarts too.
+        + "# Written by release "
+        + ReleaseCheck.RELEASE
+        + ".\n";
   }
 
   /** The settings with which Prometheus reads the metrics of nodes that have certificates. */

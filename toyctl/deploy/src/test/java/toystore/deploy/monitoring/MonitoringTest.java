@@ -177,7 +177,10 @@ class MonitoringTest {
         .contains(
             "GF_PLUGINS_PREINSTALL_DISABLED=true",
             "GF_PATHS_PLUGINS=" + data,
-            "GF_PATHS_LOGS=" + data);
+            "GF_PATHS_LOGS=" + data)
+        .as("nobody can log in, and no other name reaches it")
+        .contains("GF_AUTH_BASIC_ENABLED=false", "GF_AUTH_DISABLE_LOGIN_FORM=true")
+        .contains("GF_SERVER_DOMAIN=127.0.0.1", "GF_SERVER_ENFORCE_DOMAIN=true");
   }
 
   @Test
