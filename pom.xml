@@ -301,6 +301,8 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- The end of a test run that hangs where no test's own limit reaches. -->
           <forkedProcessTimeoutInSeconds>${test.limit.seconds}</forkedProcessTimeoutInSeconds>
+          <!-- A new store takes the zone of its host. -->
+          <environmentVariables><TZ>UTC</TZ></environmentVariables>
           <systemPropertyVariables>
             <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/config/logging-test.properties</java.util.logging.config.file>
             <toyctl.home>${maven.multiModuleProjectDirectory}</toyctl.home>

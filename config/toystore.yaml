@@ -38,7 +38,9 @@ currency: ''
 
 # The store's time zone, by its IANA name, such as Europe/Berlin. It decides the days of reports, and
 # each time without an offset in commands, files and pages. GET /seller tells it to shops. Timestamps
-# of the API and of exports are always in UTC. With '', the store's zone is UTC too.
+# of the API and of exports are always in UTC. With '', a new store on one host takes the zone of
+# that host and keeps it, and a restored store keeps that of its backup. Any other store then uses UTC,
+# and refuses a time without an offset that was typed on a computer in another zone.
 zone: ''
 
 security:
@@ -80,8 +82,9 @@ http:
   # needs security.anonymous: read.
   cors-origins: []
   # Further names under which a store without certificates answers, such as ["my-tunnel.example"].
-  # It always answers under IP addresses, localhost and the hosts of its nodes. Whoever reaches such
-  # a store through a tunnel may do everything.
+  # It also answers under IP addresses, localhost and the hosts of its nodes, unless a header such as
+  # X-Forwarded-For shows that a proxy has forwarded the request. Whoever reaches such a store through
+  # a tunnel or a proxy may do everything.
   host-names: []
 
 batch:

@@ -3,10 +3,9 @@ package toystore.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,14 +131,9 @@ public final class BackupSettings {
    * directory has the history of its original, but needs other addresses to run beside it.
    */
   static boolean sharesAddress(BackupFiles backup, StoreConfig config) {
-    try {
-      Path saved = backup.settings();
-      return saved != null
-          && !Collections.disjoint(addresses(StoreConfig.loadOnly(saved)), addresses(config));
-    } catch (IOException | ConfigException _) {
-      // A damaged backup proves nothing.
-      return false;
-    }
+    // A damaged backup proves nothing.
+    StoreConfig saved = saved(backup);
+    return saved != null && !Collections.disjoint(addresses(saved), addresses(config));
   }
 
   private static List<String> addresses(StoreConfig config) {
@@ -168,21 +162,65 @@ public final class BackupSettings {
     }
   }
 
-  /** The zone of the store, by a given settings file or the newest backup, or else UTC. */
-  public static ZoneId zone(BackupDirectory directory, @Nullable Path given) throws IOException {
-    ZoneId zone = given == null ? null : StoreConfig.load(given).zoneId();
-    for (Iterator<BackupFiles> all = directory.all(_ -> {}).reversed().iterator();
-        zone == null && all.hasNext(); ) {
-      BackupFiles backup = all.next();
+  /**
+   * Returns the settings of the restored store with the backup's zone, unless they name a zone.
+   *
+   * @param mayChange whether the user has asked for the zone and the currency of these settings
+   * @throws ToyctlException if the settings would give the backup's times or amounts another
+   *     meaning. {@code config init} writes the zone of its host, so a file is no such request.
+   */
+  public static StoreConfig keepingMeaning(
+      BackupFiles backup, StoreConfig wanted, boolean mayChange) {
+    StoreConfig old = saved(backup);
+    if (old == null) {
+      return wanted;
+    }
+    StoreConfig config = wanted.zone().isEmpty() ? wanted.withZone(old.zone()) : wanted;
+    List<String> lines = new ArrayList<>();
+    if (!config.zoneId().getRules().equals(old.zoneId().getRules())) {
+      lines.add("'zone: " + old.zoneId() + "'");
+    }
+    if (!old.currency().isEmpty() && !config.currency().equals(old.currency())) {
+      lines.add("'currency: " + old.currency() + "'");
+    }
+    if (!lines.isEmpty() && !mayChange) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "nothing was restored",
+          "your settings would change what the times or amounts of the backup mean; set "
+              + String.join(" and ", lines)
+              + " in them, or give --new-zone-or-currency",
+          "toyctl backup restore --help");
+    }
+    return config;
+  }
+
+  /** The settings in a backup, or null if it has none or they are damaged. */
+  private static @Nullable StoreConfig saved(BackupFiles backup) {
+    try {
+      Path file = backup.settings();
+      return file == null ? null : StoreConfig.loadOnly(file);
+    } catch (IOException | ConfigException _) {
+      return null;
+    }
+  }
+
+  /** The setting {@code zone} of a given settings file or of the newest backup. It may be empty. */
+  public static String zone(BackupDirectory directory, @Nullable Path given) throws IOException {
+    String zone = StoreConfig.load(given).zone();
+    if (!zone.isEmpty()) {
+      return zone;
+    }
+    for (BackupFiles backup : directory.all(_ -> {}).reversed()) {
       try {
         directory.target().fetch(backup.directory().resolve("settings.yaml"));
         Path saved = backup.settings();
-        zone = saved == null ? ZoneId.of("UTC") : StoreConfig.load(saved).zoneId();
+        return saved == null ? "" : StoreConfig.loadOnly(saved).zone();
       } catch (IOException | ConfigException _) {
         // An older backup most likely has the same zone.
       }
     }
-    return zone == null ? ZoneId.of("UTC") : zone;
+    return "";
   }
 
   /** Whether a file is a part of a backup, which may be deleted while the store needs the file. */

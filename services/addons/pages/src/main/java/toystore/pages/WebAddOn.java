@@ -52,7 +52,7 @@ public final class WebAddOn implements PagesAddOn {
         streams::openStreams);
     streams.start();
     return new WebRoutes(
-        streams, new PageRoutes(config.currency(), config.zoneId().getId(), WebAddOn::isStaff));
+        streams, new PageRoutes(config.currency(), config.zone(), WebAddOn::isStaff));
   }
 
   /** A store without certificates identifies nobody, so it has no staff. */

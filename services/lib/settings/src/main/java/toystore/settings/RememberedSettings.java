@@ -102,7 +102,8 @@ public final class RememberedSettings {
   public static StoreConfig load(
       Path data, @Nullable Path given, @Nullable RecordedSettings recorded) {
     Path file = given == null ? file(data) : null;
-    return file == null ? StoreConfig.load(given, recorded) : load(file, recorded);
+    StoreConfig config = file == null ? StoreConfig.load(given, recorded) : load(file, recorded);
+    return RecordedZone.complete(config, data);
   }
 
   /** Reads the settings of this process with a remembered file. */

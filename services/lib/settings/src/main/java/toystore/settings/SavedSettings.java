@@ -82,7 +82,8 @@ public final class SavedSettings {
 
   /**
    * The saved values that would fall back to their defaults, because neither another file nor the
-   * environment of this process sets them. Nodes and ports are left out.
+   * environment of this process sets them. Nodes and ports are left out, and so are the zone and
+   * the currency, for which a restore has rules of its own.
    */
   public static Map<String, String> omittedBy(Path given, Path saved) {
     Map<String, String> alone = values(StoreConfig.load(given));
@@ -95,7 +96,7 @@ public final class SavedSettings {
                 .overriddenBy(System.getProperties())
                 .config());
     together.entrySet().removeAll(alone.entrySet());
-    together.keySet().removeAll(List.of("port-base", "frontends", "catalog.replicas"));
+    together.keySet().removeAll(List.of("port-base", "frontends", "catalog.replicas", "zone", "currency"));
     return together;
   }
 }

@@ -183,7 +183,12 @@ public record StoreConfig(
 
   /** Returns the same settings with another engine of the replicated logs. */
   public StoreConfig withEngine(ReplicationSettings.Engine engine) {
-    return with(topology, frontends, security, catalog, new ReplicationSettings(engine));
+    return with(topology, frontends, zone, security, catalog, new ReplicationSettings(engine));
+  }
+
+  /** Returns the same settings with another time zone. */
+  public StoreConfig withZone(String name) {
+    return with(topology, frontends, name, security, catalog, replication);
   }
 
   /** Returns the same settings for a store that does not encrypt its connections. */
@@ -193,7 +198,8 @@ public record StoreConfig(
 
   /** Returns the same settings with the certificates of this directory, and no proxy. */
   public StoreConfig withCertificates(String directory) {
-    return with(topology, frontends, security.withCertificates(directory), catalog, replication);
+    return with(
+        topology, frontends, zone, security.withCertificates(directory), catalog, replication);
   }
 
   /**
@@ -239,12 +245,13 @@ public record StoreConfig(
   }
 
   private StoreConfig with(Topology topology, int frontends, CatalogSettings catalog) {
-    return with(topology, frontends, security, catalog, replication);
+    return with(topology, frontends, zone, security, catalog, replication);
   }
 
   private StoreConfig with(
       Topology topology,
       int frontends,
+      String zone,
       SecuritySettings security,
       CatalogSettings catalog,
       ReplicationSettings replication) {

@@ -160,6 +160,10 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
             .orElse(0);
   }
 
+  public boolean isOnOneHost() {
+    return hostsOf(Set.of(Role.values())) == 1;
+  }
+
   /** Whether one host has all catalog replicas, and another one has an order replica. */
   public boolean hasCatalogOnOneOfSeveralHosts() {
     return hostsOf(Set.of(Role.CATALOG)) == 1 && hostsOf(Set.of(Role.CATALOG, Role.ORDER)) > 1;

@@ -14,6 +14,7 @@ import toystore.backup.BackupSettings;
 import toystore.backup.MomentChoice;
 import toystore.productfile.TimeText;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.HostZone;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -75,7 +76,7 @@ final class MomentOption {
       throws IOException {
     ZoneId zone =
         text.matches(".*:[0-9.]*") && !text.matches(".*:.*[-+].*")
-            ? BackupSettings.zone(place, context.configFile())
+            ? HostZone.forTypedTime(BackupSettings.zone(place, context.configFile()))
             : ZoneOffset.UTC;
     TimeText time;
     try {

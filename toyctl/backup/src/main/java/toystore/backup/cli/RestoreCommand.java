@@ -55,6 +55,13 @@ public final class RestoreCommand extends ToyctlCommand {
               + " lost. The catalog then corrects its stock by the orders.")
   private boolean catalogOnly;
 
+  @Option(
+      names = "--new-zone-or-currency",
+      description =
+          "Take the zone and the currency of --config, although the backup has others. The store"
+              + " converts no amount and moves no evening.")
+  private boolean newZoneOrCurrency;
+
   @Mixin private final BackupPlace directory = new BackupPlace();
 
   /** The JSON output. A restore of the catalog closes no checkouts and changes no tokens. */
@@ -96,7 +103,9 @@ public final class RestoreCommand extends ToyctlCommand {
       List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
       dropped = DroppedSales.byRestoring(files, place, ends);
       Path settings = BackupSettings.forRestore(files, context.configFile(), output::warn);
-      StoreConfig config = context.settings().newStore(settings);
+      StoreConfig config =
+          BackupSettings.keepingMeaning(
+              files, context.settings().newStore(settings), newZoneOrCurrency);
       TokenHistory tokens = new TokenHistory(files, place);
       replicas =
           new BackupRestorer(config, settings, context.distribution())

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.backup.BackupDirectory;
 import toystore.backup.TokenHistory;
 import toystore.db.log.files.DurableFiles;
@@ -394,6 +396,48 @@ class BackupRestoreTest {
     backup("far", 3, "");
     assertRefused(ExitCode.USAGE, "name the hosts 192.0.2.1", "backup", "restore", "far");
     assertThat(cli.data).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          zone: America/New_York;currency: USD | zone: UTC                    | 'zone: America/New_York'' and ''currency: USD'
+          zone: America/New_York;currency: USD | currency: EUR                | 'set ''currency: USD'' in'
+          currency: USD                        | zone: Asia/Tokyo;currency: USD | 'set ''zone: UTC'' in'
+          """)
+  @DisplayName("A restore changes what times and amounts mean only if the operator asks for that")
+  void refusesOtherMeanings(String saved, String given, String advice) throws Exception {
+    String file = ownSettings(saved, given);
+
+    assertRefused(ExitCode.USAGE, advice, "backup", "restore", file);
+    assertThat(cli.data).doesNotExist();
+
+    cli.succeeds("backup", "restore", file, "--new-zone-or-currency");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "zone: America/New_York, currency: USD, America/New_York",
+    "zone: UTC, zone: Etc/UTC, Etc/UTC",
+    "'', '', ''"
+  })
+  @DisplayName("A restored store keeps the backup's zone if the given settings name none")
+  void keepsTheZone(String saved, String given, String zone) throws Exception {
+    String err = cli.succeeds("backup", "restore", ownSettings(saved, given)).err();
+
+    assertThat(err).doesNotContain("lacks settings");
+    assertThat(RememberedSettings.load(cli.data, null, RecordedSettings.read(cli.data)).zone())
+        .isEqualTo(zone);
+  }
+
+  /** Makes a backup with some settings, and returns the option for a file with others. */
+  private String ownSettings(String saved, String given) throws Exception {
+    settings += saved.replace(';', '\n');
+    backup("only", 1, "a");
+    return "--config="
+        + Files.writeString(directory.resolve("own.yaml"), ONE_OF_EACH + given.replace(';', '\n'));
   }
 
   @Test

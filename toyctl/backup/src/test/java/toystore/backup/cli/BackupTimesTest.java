@@ -23,7 +23,7 @@ class BackupTimesTest extends FakeFollowedStore {
     int records = journal.size();
     sell(updater, 1);
 
-    assertThat(backup("restore", early, config).succeeded().err())
+    assertThat(backup("restore", early, config, "--new-zone-or-currency").succeeded().err())
         .containsPattern("no sales after " + IN_TOKYO)
         .containsPattern("the list ends at " + IN_TOKYO);
 

@@ -4,8 +4,10 @@ import static toystore.toyctl.cli.usage.ListedCommand.Task.RUN;
 import static toystore.toyctl.cli.usage.ListedCommand.Task.SELL;
 
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import toystore.productfile.ProductCsv;
 import toystore.sell.cli.calloff.PayoutCommand;
 import toystore.sell.cli.checkout.CancelCommand;
@@ -19,8 +21,10 @@ import toystore.sell.cli.productfile.ProductFileReader;
 import toystore.sell.cli.report.ReportCommand;
 import toystore.sell.cli.report.TakingsCommand;
 import toystore.sell.cli.ticket.TicketCommand;
+import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.ColumnsOption;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.HostZone;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.usage.ListedCommand;
 
@@ -56,9 +60,13 @@ public final class SellAddOn implements AddOn {
   @Override
   public Optional<String> firstProducts(
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {
+    StoreConfig config = context.settings().load();
+    // A store that is not new ignores the file, so no doubt about its times may stop the start.
+    Supplier<ZoneId> zone =
+        isNewStore ? () -> HostZone.forTypedTime(config.zone()) : config::zoneId;
     return Optional.of(
         ProductCsv.text(
-            new ProductFileReader(columns, () -> context.settings().load().zoneId())
-                .firstProducts(file, isNewStore, context.output())));
+            new ProductFileReader(columns, zone)
+                .firstProducts(file, isNewStore, config.zoneId(), context.output())));
   }
 }

@@ -13,6 +13,7 @@ import toystore.runtime.call.OwnCertificate;
 import toystore.runtime.notes.Rescues;
 import toystore.settings.ConfigException;
 import toystore.settings.RecordedSettings;
+import toystore.settings.RecordedZone;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.RememberedSettings;
 import toystore.settings.StoreConfig;
@@ -56,6 +57,9 @@ public final class CommandSettings {
             : withRemembered(recorded, needsFile);
     if (starts && !recordedReplicas) {
       warnAboutOverriddenFile(recorded, config);
+      if (config.zone().isEmpty() && !HostZone.isUtc()) {
+        output.warnOnce("the store has no time zone, so it uses UTC; " + HostZone.ADVICE);
+      }
     }
     if (ownDirectory || ownPorts || checks.contains(SettingsCheck.CERTIFICATE)) {
       useCertificate(config);
@@ -90,7 +94,24 @@ public final class CommandSettings {
     if (starts) {
       new StartObstacles(options.data).checkNewStore(config, running.nodes(), output::warnOnce);
     }
-    return config;
+    return recorded == null && config.zone().isEmpty() ? withHostZone(config, starts) : config;
+  }
+
+  /**
+   * Gives a new store the zone of its host. A store on several hosts gets none, because an empty
+   * data directory there may belong to an old store, and the hosts may be in different zones.
+   */
+  private StoreConfig withHostZone(StoreConfig config, boolean starts) {
+    Optional<String> zone = HostZone.name();
+    if (zone.isEmpty()
+        || !config.topology().isOnOneHost()
+        || new StartObstacles(options.data).hasMembers()) {
+      return config;
+    }
+    if (starts && !output.isQuiet()) {
+      output.warnOnce("the new store takes the time zone of this host, " + zone.get());
+    }
+    return config.withZone(zone.get());
   }
 
   private StoreConfig withRemembered(@Nullable RecordedSettings recorded, boolean needsFile) {
@@ -183,7 +204,8 @@ public final class CommandSettings {
 
   /** All settings of {@link #load}, and where each value comes from. */
   public List<StoreConfig.Setting> explain() {
-    String portBase = Integer.toString(load().portBase());
+    StoreConfig config = load();
+    String portBase = Integer.toString(config.portBase());
     return StoreConfig.explain(options.data, options.config, ClusterFile.read(options.data))
         .stream()
         .map(setting ->
@@ -192,6 +214,13 @@ public final class CommandSettings {
                     setting.key(),
                     portBase,
                     options.portBase == null ? "data directory" : "--port-base")
+                : setting)
+        .map(setting ->
+            setting.key().equals("zone") && !config.zone().equals(setting.value())
+                ? new StoreConfig.Setting(
+                    setting.key(),
+                    config.zone(),
+                    Files.exists(RecordedZone.file(options.data)) ? "data directory" : "this host")
                 : setting)
         .toList();
   }

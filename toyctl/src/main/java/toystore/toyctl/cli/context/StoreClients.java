@@ -146,6 +146,14 @@ public final class StoreClients {
     }
   }
 
+  /** The zone of a time that the user has typed without an offset; see {@link HostZone}. */
+  public ZoneId typedZone() {
+    // A store without a zone also answers UTC. Only its settings tell the two cases apart.
+    boolean lacksZone =
+        zone().getId().equals(HostZone.UTC) && !settings.load().zone().equals(HostZone.UTC);
+    return lacksZone ? HostZone.forTypedTime("") : zone();
+  }
+
   /** Like {@link #zone}, but UTC if the store does not answer. For times with their offset. */
   public ZoneId shownZone() {
     try {

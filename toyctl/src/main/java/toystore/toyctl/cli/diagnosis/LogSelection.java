@@ -8,12 +8,14 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import toystore.settings.Durations;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.HostZone;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.logs.LogLine;
 import toystore.toyctl.cluster.logs.MergedLog;
@@ -40,12 +42,12 @@ final class LogSelection {
   static final class BeginForm implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-      var _ = begin(text, ZoneOffset.UTC);
+      var _ = begin(text, () -> ZoneOffset.UTC);
       return text;
     }
   }
 
-  private static Instant begin(String text, ZoneId zone) {
+  private static Instant begin(String text, Supplier<ZoneId> zone) {
     OffsetDateTime time = LogLine.parseTime(text, zone);
     Duration ago = Durations.parse(text);
     if (time != null) {
@@ -93,7 +95,8 @@ final class LogSelection {
       Selector<T> selector,
       Function<T, String> text)
       throws IOException, InterruptedException {
-    Instant begin = since == null ? Instant.MIN : begin(since, context.settings().load().zoneId());
+    Supplier<ZoneId> zone = () -> HostZone.forTypedTime(context.settings().load().zone());
+    Instant begin = since == null ? Instant.MIN : begin(since, zone);
     MergedLog log = new MergedLog(context.dataDirectory(), nodes, follow, begin);
     boolean first = true;
     boolean isRead = true;

@@ -15,6 +15,7 @@ import toystore.runtime.notes.Rescues;
 import toystore.settings.ConfigException;
 import toystore.settings.EngineChange;
 import toystore.settings.RecordedSettings;
+import toystore.settings.RecordedZone;
 import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -270,6 +271,9 @@ public final class ClusterFile {
     if (found != null && found.changedMembers()) {
       checkMembers(data, found, config);
       settings = settings.withChangedMembers();
+    }
+    if (found == null) {
+      RecordedZone.record(data, config);
     }
     // A new store skips equals, because the generated equals of a record is slow at its first call.
     if (found == null || !settings.equals(found)) {

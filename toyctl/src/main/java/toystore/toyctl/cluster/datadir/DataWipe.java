@@ -16,6 +16,7 @@ import toystore.runtime.notes.BackupState;
 import toystore.settings.EngineChange;
 import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
+import toystore.settings.RecordedZone;
 import toystore.settings.RecoveryFiles;
 import toystore.settings.RememberedSettings;
 import toystore.settings.StoreConfig;
@@ -90,6 +91,7 @@ public final class DataWipe {
     Files.deleteIfExists(RememberedSettings.pointer(data));
     Files.deleteIfExists(RememberedSettings.sparePointer(data));
     Files.deleteIfExists(RememberedSettings.restored(data));
+    Files.deleteIfExists(RecordedZone.file(data));
     RestoreDirectory.deleteAbandoned(RestoreDirectory.wholeStore(data));
     // The cluster file is deleted after the data. If the deletion is interrupted, this file still
     // shows to which cluster the remaining files belong.

@@ -46,6 +46,11 @@ public final class StartObstacles {
         : Optional.empty();
   }
 
+  /** Whether a replica has ever run in this directory, even if {@code cluster.json} is lost. */
+  public boolean hasMembers() {
+    return Files.exists(MembershipMarkers.directory(data));
+  }
+
   /** Lets the service create a store in this directory. The next start of nodes uses this up. */
   public void permitNewStore() throws IOException {
     DurableFiles.replaceShared(newStorePermit, new byte[0]);

@@ -8,8 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.ZoneId;
-import java.time.zone.ZoneRulesProvider;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import toystore.internal.text.FailureText;
@@ -61,16 +60,7 @@ public final class HostChecks {
         syncLatency(),
         openFiles(),
         memory,
-        timeZones());
-  }
-
-  /** A JDK has its own copy of the rules, which an update of the system's copy does not change. */
-  private static Finding timeZones() {
-    return new Finding(
-        "time zones",
-        Result.OK,
-        "the JDK's zone data have version %s, and the local zone is %s; a later change of a zone's law needs a newer JDK"
-            .formatted(ZoneRulesProvider.getVersions("UTC").lastKey(), ZoneId.systemDefault()));
+        ZoneCheck.of(config.zoneId(), ZoneCheck.SYSTEM_DATA, Instant.now()));
   }
 
   static Finding java(Runtime.Version version) {

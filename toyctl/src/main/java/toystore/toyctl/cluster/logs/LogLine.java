@@ -8,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,16 +35,16 @@ public record LogLine(
   /** The time at the beginning of a line, or null if it has none. */
   static @Nullable OffsetDateTime ownTime(String text) {
     Matcher time = TIME.matcher(text);
-    return time.lookingAt() ? parseTime(time.group().strip(), ZoneId.systemDefault()) : null;
+    return time.lookingAt() ? parseTime(time.group().strip(), ZoneId::systemDefault) : null;
   }
 
   /** Reads a time as logs show it, or in the form of ISO 8601. Null if the text is neither. */
-  public static @Nullable OffsetDateTime parseTime(String text, ZoneId zone) {
+  public static @Nullable OffsetDateTime parseTime(String text, Supplier<ZoneId> zone) {
     String iso = text.replace(' ', 'T');
     try {
       return iso.endsWith("Z") || iso.contains("+") || iso.lastIndexOf('-') > iso.indexOf('T')
           ? OffsetDateTime.parse(iso)
-          : LocalDateTime.parse(iso).atZone(zone).toOffsetDateTime();
+          : LocalDateTime.parse(iso).atZone(zone.get()).toOffsetDateTime();
     } catch (DateTimeParseException _) {
       return null;
     }

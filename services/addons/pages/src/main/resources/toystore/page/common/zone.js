@@ -35,6 +35,13 @@ const sellerZone = globalThis.document?.querySelector('meta[name=zone]')?.getAtt
 
 export const ZONE = isZone(sellerZone) ? sellerZone : 'UTC';
 
+/**
+ * Without the store's zone the pages use UTC, but somebody on a computer in another zone would type their own time.
+ *
+ * @param {number} ms
+ */
+export const isZoneInDoubt = (ms) => !isZone(sellerZone) && new Date(ms).getTimezoneOffset() !== 0;
+
 /** The end of a sentence such as "Times are in …". */
 export const ZONE_PHRASE = `the time zone ${ZONE}`;
 

@@ -1,7 +1,7 @@
 // The settings of a product or pool: as the store has them, as a form has them, and in words.
 
 import {listed, quantity, saleTime} from '../common/format.js';
-import {momentsAt, wallClock} from '../common/zone.js';
+import {isZoneInDoubt, momentsAt, wallClock} from '../common/zone.js';
 import {cents, decimal, money} from './money.js';
 
 /**
@@ -85,6 +85,9 @@ export function timeIn(values, field, first = 'none') {
   // The field has no fractions of a second.
   if (ms / 1000 === Math.floor(Date.parse(first) / 1000)) {
     return first;
+  }
+  if (isZoneInDoubt(ms)) {
+    throw new Mistake(field, 'This time would be in UTC, because the page does not know the time zone of the store. Please ask the operator to set “zone”.');
   }
   if (values[field] < '1971') {
     throw new Mistake(field, 'Please check the year.');

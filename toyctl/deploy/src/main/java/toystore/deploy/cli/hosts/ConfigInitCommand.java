@@ -6,7 +6,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,7 @@ import toystore.settings.EngineChange;
 import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.toyctl.cli.context.HostZone;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -133,6 +133,9 @@ public final class ConfigInitCommand extends ToyctlCommand {
       Files.delete(path);
       throw e;
     }
+    if (config.zone().isEmpty()) {
+      output.warn("the time zone of this host has no name that Java knows; " + HostZone.ADVICE);
+    }
     ProxyChecks.obstacles(config.security()).forEach(output::warn);
     NewSettings written =
         new NewSettings(path.toString(), config.nodes().stream().map(Node::name).toList());
@@ -165,7 +168,6 @@ public final class ConfigInitCommand extends ToyctlCommand {
   }
 
   private String text(Path path, Engine chosen) {
-    String zone = ZoneId.systemDefault().getId();
     int catalogs = hosts == null || hosts.size() < MAX_CATALOG_REPLICAS ? 1 : MAX_CATALOG_REPLICAS;
     return """
     # The settings of a store. Each setting that this file does not contain has the default value in
@@ -189,7 +191,7 @@ public final class ConfigInitCommand extends ToyctlCommand {
     %s\
     """
         .formatted(
-            StoreConfig.isZone(zone) ? zone : "UTC",
+            HostZone.name().orElse("''"),
             catalogs,
             restock == Restock.NEVER ? "" : "# ",
             EngineChange.name(chosen),

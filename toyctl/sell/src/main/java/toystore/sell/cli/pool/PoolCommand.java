@@ -164,8 +164,8 @@ public final class PoolCommand {
             "toyctl pool set --help");
       }
       return times
-          .setup(null, (queue || noQueue) ? queue : null, pace, context.clients()::zone)
-          .with(described.change(context.clients()::zone));
+          .setup(null, (queue || noQueue) ? queue : null, pace, context.clients()::typedZone)
+          .with(described.change(context.clients()::typedZone));
     }
   }
 

@@ -236,7 +236,7 @@ public final class ProductChangeCommands {
 
     @Override
     protected SetupChange setup() {
-      return rules.setup(context.clients()::zone);
+      return rules.setup(context.clients()::typedZone);
     }
   }
 

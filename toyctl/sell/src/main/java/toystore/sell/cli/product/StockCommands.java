@@ -120,7 +120,7 @@ public final class StockCommands {
 
     @Override
     protected SetupChange setup() {
-      return rules.setup(context.clients()::zone);
+      return rules.setup(context.clients()::typedZone);
     }
 
     @Override

@@ -132,7 +132,7 @@ public final class ProductFileCommands {
         throw usage("--set-totals", "cannot be combined with --set-quantities");
       }
       ProductCsv.Content content =
-          new ProductFileReader(options, context.clients()::zone).imported(file, output);
+          new ProductFileReader(options, context.clients()::typedZone).imported(file, output);
       context.interruption().interruptThisThread();
       StoreConfig config = context.settings().load(OWN_PORTS);
       ImportPlan plan = plan(content, config);

@@ -36,8 +36,10 @@ public final class ProductFileReader {
    * Reads the file of {@code up}.
    *
    * @param isNewStore if not, the store ignores the file, and may have its names already
+   * @param shownZone the zone in which warnings show times
    */
-  public List<ProductCsv.Item> firstProducts(Path file, boolean isNewStore, CommandOutput output) {
+  public List<ProductCsv.Item> firstProducts(
+      Path file, boolean isNewStore, ZoneId shownZone, CommandOutput output) {
     try {
       ProductCsv.Content content = read(file, ProductCsv.MAX_QUANTITY, output);
       if (!isNewStore && !content.items().isEmpty()) {
@@ -48,7 +50,7 @@ public final class ProductFileReader {
       content = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
       warnings.lines().forEach(output::warn);
       List<ProductCsv.Item> items = requireRoom(file, content.firstProducts(file.toString()));
-      Unbuyable.inNewStore(items, zone.get()).forEach(output::warn);
+      Unbuyable.inNewStore(items, shownZone).forEach(output::warn);
       return items;
     } catch (ConfigException e) {
       throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
