@@ -1,7 +1,6 @@
 package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.hosts.DeployedStore.BASKET;
 import static toystore.tests.system.hosts.DeployedStore.PAUSE;
 import static toystore.tests.system.hosts.DeployedStore.TUX;
@@ -89,7 +88,7 @@ class RollingUpgradeTest {
         var last = new HostFrontEnd(http, store.frontEnd(3), Map.of()).withToken(operator);
         store.finishStep(buyers, "first purchases");
         JsonNode order = first.data(PURCHASE).get("order_number");
-        String[] oldRefund = useOldDefaults(store, previous);
+        String[] oldRefund = refundBeforeTheUpgrade(store, previous);
         work(first, last);
         for (int host = 1; host <= 3; host++) {
           Call cart =
@@ -119,7 +118,7 @@ class RollingUpgradeTest {
           }
           store.awaitRefusal(leaked, host);
         }
-        assertNewDefaults(store, oldRefund);
+        assertKeepsRefundsAndRefills(store, oldRefund);
         // The first purchase, the posters, three carts, two ends of the feed, and the door's
         // ticket.
         int orders = 8 + buyers.finish().size() + rounds.size() * UpgradeWorkload.ORDERS;
@@ -155,8 +154,8 @@ class RollingUpgradeTest {
       rounds.forEach(round -> round.assertRefundsAreIn(feed));
     }
 
-    /** Returns the command of a refund that has paid the price of a ticket, and not its value. */
-    private String[] useOldDefaults(DeployedStore store, Path previous) throws Exception {
+    /** Returns the command of a refund with a key, which has paid the value of one ticket. */
+    private String[] refundBeforeTheUpgrade(DeployedStore store, Path previous) throws Exception {
       store.on(1, previous, "product", "add", "Poster", "--price=10", "--quantity=3").succeeded();
       store.on(1, previous, "product", "add", "Pin", "--price=1", "--restock=auto").succeeded();
       String order = store.on(1, previous, "-q", "buy", "Poster", "3").succeeded().out().strip();
@@ -166,14 +165,15 @@ class RollingUpgradeTest {
       return refund;
     }
 
-    private void assertNewDefaults(DeployedStore store, String[] oldRefund) throws Exception {
+    private void assertKeepsRefundsAndRefills(DeployedStore store, String[] oldRefund)
+        throws Exception {
       String order = oldRefund[2];
       store.on(1, oldRefund).succeeded();
       store.on(1, "order", "cancel", order, "1", "--restock").succeeded();
       JsonNode refunds = store.on(1, "order", "get", order, "--cancellations", "-ojson").json();
-      assertThat(refunds.findValues("amount")).map(JsonNode::asInt).containsExactly(6, 10, 7);
+      assertThat(refunds.findValues("amount")).map(JsonNode::asInt).containsExactly(6, 8, 8);
 
-      await().until(() -> restockOf(store, "Poster"), "never"::equals);
+      assertThat(restockOf(store, "Poster")).isEqualTo("never");
       assertThat(restockOf(store, "Pin")).isEqualTo("auto");
       assertThat(restockOf(store, "Tux")).as("a seller's own Tux is no toy").isEqualTo("never");
     }

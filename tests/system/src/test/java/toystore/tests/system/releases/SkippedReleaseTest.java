@@ -84,7 +84,7 @@ class SkippedReleaseTest {
   }
 
   @Test
-  @DisplayName("A store at level 4 sells under the last release, and a new leader raises it alone")
+  @DisplayName("A store at level 4 sells with nodes of both releases while one replica is down")
   void sellsBelowTheNewestLevel() throws Exception {
     try (TestStore store = TestStore.prepare()) {
       ToyctlProcess old = toyctl(store, PreviousRelease.WITHOUT_SEASONS);
@@ -92,14 +92,14 @@ class SkippedReleaseTest {
       old.run("up", "--skip-cache", WAIT).succeeded();
       assertThat(post(store, "/checkouts", BASKET.formatted("")).status()).isEqualTo(200);
       old.run("down").succeeded();
-      // The last release cannot raise the level while order-1 is down.
+      // While order-1 is down, the last release raises the level only to 6.
       last.run("start", "catalog", "order-2", "order-3", WAIT).succeeded();
       store.startNode("frontend").succeeded();
       assertSellsWithoutDefaults(store);
       store.toyctl().succeeds("stop", "catalog");
       store.startNode("catalog").succeeded();
       assertSellsWithoutDefaults(store);
-      assertThat(post(store, "/checkouts", WITH_LABEL).body()).contains(NOT_UPGRADED);
+      assertThat(post(store, "/checkouts", WITH_LABEL).status()).isEqualTo(200);
 
       store.toyctl().succeeds("stop", "frontend", "order-2", "order-3");
       store.toyctl().succeeds("start", "order-2", "order-3");
