@@ -51,4 +51,10 @@ class ReleasedSalesBytesTest {
         .as("the proof in the file's messages")
         .isEqualTo("574a942f7fd64829");
   }
+
+  @Test
+  @DisplayName("A stop of sales and an accepted loss have the bytes of release 2.0.0")
+  void keepsLosses() throws IOException {
+    assertThat(assertKept("released-losses.txt")).hasSize(2);
+  }
 }
