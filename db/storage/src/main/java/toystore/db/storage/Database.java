@@ -19,8 +19,9 @@ import org.h2.engine.Constants;
  *
  * <p>Every COMMIT, CHECKPOINT and compaction runs on the writer thread. By default, H2 writes one
  * table after another while transactions run, so a crash can leave a part of a commit in the file.
- * With {@code WRITE_DELAY=0} and a single writer, H2 writes only at a commit, so a crash leaves a
- * whole commit or nothing of it ({@code TornCommitTest}).
+ * With {@code WRITE_DELAY=0} and a single writer, H2 writes all tables at the same moment ({@code
+ * TornCommitTest}). That moment can be in the middle of a large transaction, which the next opening
+ * then rolls back ({@link InterruptedCommit}). So a crash leaves a whole commit or nothing of it.
  *
  * <p>Every exception in a transaction is fatal. The database then calls {@code onFatal} once, and
  * this callback must halt the process. A restarted replica is correct, but a replica that continues

@@ -24,6 +24,15 @@ final class H2Channel extends FileBaseDefault {
   private final UninterruptibleFile file;
   private final UnsyncedWrites unsynced;
 
+  /** The thread that opens the file is the only one that writes it. */
+  private final Thread writer = Thread.currentThread();
+
+  /**
+   * If a read fails in the middle of a commit, H2 discards the undo log and then writes the part
+   * that it has committed. No later start could tell that from a whole commit.
+   */
+  private volatile @Nullable IOException failedReadOfWriter;
+
   private H2Channel(UninterruptibleFile file, UnsyncedWrites unsynced) {
     this.file = file;
     this.unsynced = unsynced;
@@ -50,11 +59,21 @@ final class H2Channel extends FileBaseDefault {
   @Override
   @SuppressWarnings("UnsynchronizedOverridesSynchronized") // several threads may read at once
   public int read(ByteBuffer into, long position) throws IOException {
-    return file.read(into, position);
+    try {
+      return file.read(into, position);
+    } catch (IOException e) {
+      if (Thread.currentThread().equals(writer)) {
+        failedReadOfWriter = e;
+      }
+      throw e;
+    }
   }
 
   @Override
   public synchronized int write(ByteBuffer bytes, long position) throws IOException {
+    if (failedReadOfWriter != null) {
+      throw new IOException("nothing is written after a failed read", failedReadOfWriter);
+    }
     int length = bytes.remaining();
     // H2FileRecovery writes the header again.
     if (position >= H2Header.BYTES) {

@@ -89,7 +89,7 @@ final class H2FileRecovery {
     H2Layout layout = H2Layout.read(file, writeAgain(), new OverwrittenBytes(path, file));
     // The next steps can overwrite what only an earlier commit needs.
     makeDurable(layout.newest());
-    if (layout.forgetReusedChunks()) {
+    if (layout.commitCorrections()) {
       makeDurable(layout.newest());
     }
     layout.markAsClosed();

@@ -32,6 +32,8 @@ final class H2Layout extends SingleFileStore {
   /** Dead chunks whose space a later commit has reused. */
   private final List<SFChunk> reused = new ArrayList<>();
 
+  private boolean undoLogsChanged;
+
   /** H2 takes a chunk that it cannot read for a missing one, and hides the reason. */
   private @Nullable IOException readFailure;
 
@@ -59,13 +61,9 @@ final class H2Layout extends SingleFileStore {
     H2Layout layout = new H2Layout(file, listed, overwritten);
     boolean empty;
     try {
-      empty =
-          new MVStore.Builder()
-              .fileStore(layout)
-              .autoCommitDisabled()
-              .open()
-              .getMapNames()
-              .isEmpty();
+      MVStore store = new MVStore.Builder().fileStore(layout).autoCommitDisabled().open();
+      empty = store.getMapNames().isEmpty();
+      layout.undoLogsChanged = InterruptedCommit.end(store);
     } catch (RuntimeException | AssertionError e) {
       layout.throwReadFailure();
       // H2 does not check every number that it reads from the file.
@@ -152,13 +150,14 @@ final class H2Layout extends SingleFileStore {
   }
 
   /**
-   * Commits a layout without the dead chunks whose space was reused. If H2 missed one of them, it
-   * would search the file despite the header. Does not sync the file.
+   * Commits the end of an {@link InterruptedCommit}, and a layout without the dead chunks whose
+   * space was reused. If H2 missed one of them, it would search the file despite the header. Does
+   * not sync the file.
    *
-   * @return whether there were any
+   * @return whether there was anything to correct
    */
-  boolean forgetReusedChunks() {
-    if (reused.isEmpty()) {
+  boolean commitCorrections() {
+    if (reused.isEmpty() && !undoLogsChanged) {
       return false;
     }
     reused.forEach(this::dropDeadChunk);

@@ -33,6 +33,8 @@ class H2PowerLossTest {
   private Random random = new Random();
   private final FatalErrorRecorder fatal = new FatalErrorRecorder();
 
+  private boolean largeCommits;
+
   /** The value in the file at its last completed sync. */
   private long synced;
 
@@ -51,6 +53,13 @@ class H2PowerLossTest {
   @DisplayName(
       "Whenever the power fails, the file has a whole commit that is not older than the sync")
   void fileSurvivesEachPowerLoss() throws IOException {
+    losePowerRepeatedly(Long.getLong("seed", System.nanoTime()));
+  }
+
+  @Test
+  @DisplayName("That also holds for large transactions, in the middle of which H2 writes")
+  void largeTransactionsSurviveEachPowerLoss() throws IOException {
+    largeCommits = true;
     losePowerRepeatedly(Long.getLong("seed", System.nanoTime()));
   }
 
@@ -102,6 +111,10 @@ class H2PowerLossTest {
       // The start has synced what it found.
       synced = found;
       written = found;
+      if (largeCommits) {
+        int bytes = 20_000 << random.nextInt(4);
+        writer.submit(connection -> LargeCommits.beginAt(bytes, connection)).join();
+      }
       for (int step = 0; left == null && step < MAX_STEPS; step++) {
         change(writer, disk);
       }

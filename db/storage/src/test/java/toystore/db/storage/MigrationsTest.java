@@ -1,24 +1,16 @@
 package toystore.db.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static toystore.db.storage.TestSchemas.execute;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.h2.store.fs.FilePath;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,7 +108,6 @@ class MigrationsTest {
     SimulatedDisk disk = new SimulatedDisk();
     onDisk(
         disk,
-        "old",
         TestSchemas.ENTRIES,
         c ->
             execute(
@@ -124,20 +115,15 @@ class MigrationsTest {
                 "CREATE UNIQUE INDEX by_index ON entries(index);"
                     + " ALTER TABLE entries ADD CHECK (index > 0);"
                     + " INSERT INTO entries SELECT x, x FROM SYSTEM_RANGE(1, 300)"));
-    List<Map<String, byte[]>> crashes = new ArrayList<>();
-    disk.beforeEachChange(() -> crashes.add(files(disk)));
-    onDisk(disk, "migrating", TestSchemas.ENTRIES_WITH_NOTE, _ -> true);
+    List<SimulatedDisk> crashes = new ArrayList<>();
+    disk.beforeEachChange(() -> crashes.add(SimulatedDatabase.afterKill(disk)));
+    onDisk(disk, TestSchemas.ENTRIES_WITH_NOTE, _ -> true);
 
     assertThat(crashes).hasSizeGreaterThan(5);
     assertThat(IntStream.range(0, crashes.size()))
         .allSatisfy(crash -> {
-          SimulatedDisk left = new SimulatedDisk();
-          for (var file : crashes.get(crash).entrySet()) {
-            Files.write(left.root().resolve(file.getKey()), file.getValue());
-          }
           onDisk(
-              left,
-              "crash" + crash,
+              crashes.get(crash),
               TestSchemas.ENTRIES_WITH_NOTE,
               c -> {
                 assertThat(Database.queryNumber(c, "SELECT COUNT(note) FROM entries"))
@@ -157,37 +143,9 @@ class MigrationsTest {
         });
   }
 
-  /** What a killed process leaves: all that it has written. */
-  private static Map<String, byte[]> files(SimulatedDisk disk) {
-    Map<String, byte[]> files = new HashMap<>();
-    try (Stream<Path> paths = Files.list(disk.root())) {
-      for (Path path : paths.toList()) {
-        files.put(path.toString(), Files.readAllBytes(path));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return files;
-  }
-
-  private void onDisk(
-      SimulatedDisk disk, String scheme, Migrations migrations, DatabaseWork<Boolean> work) {
-    FilePath root = SimulatedH2Path.register(scheme, disk);
-    H2File file = new H2File(disk.root().resolve("db"), scheme + ":/db", 1_024);
-    try {
-      assertThatCode(
-              () -> {
-                WriterThread writer = WriterThread.open(file, migrations, new FirstFailure(fatal));
-                try {
-                  writer.submit(work).join();
-                } finally {
-                  writer.close();
-                }
-              })
-          .as(scheme)
-          .doesNotThrowAnyException();
-    } finally {
-      FilePath.unregister(root);
+  private void onDisk(SimulatedDisk disk, Migrations migrations, DatabaseWork<Boolean> work) {
+    try (var file = new SimulatedDatabase(disk, migrations, fatal)) {
+      file.write(work);
     }
   }
 

@@ -9,6 +9,8 @@ import static toystore.order.log.OrderFile.NO_OTHER_REPLICA;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
+import toystore.db.storage.InterruptedCommit;
 import toystore.db.storage.Migrations;
+import toystore.db.storage.Sql;
 import toystore.db.storage.StorageException;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.id.Uuids;
@@ -555,6 +559,36 @@ class OrderLogTest {
     var verified = orders.database.read(OrderVerification::verifiedAtStart);
 
     assertThat(verified).isEqualTo(new LogPrefix(3, orders.log.head().hash()));
+  }
+
+  @Test
+  @DisplayName("A start accepts a file in which release 2.0.0 has checked half of a commit")
+  void aStartForgetsTheCheckOfAnInterruptedCommit() throws Exception {
+    orders.placeOne(fresh());
+    orders.write();
+    Entry[] many = Stream.generate(OrderLogTest::fresh).limit(60_000).toArray(Entry[]::new);
+    orders.place(many);
+    orders.write();
+    byte[] file = Files.readAllBytes(directory.resolve("orders" + Database.FILE_SUFFIX));
+    // H2 has appended several chunks for the commit, and a crash loses the last one.
+    Files.write(
+        directory.resolve("crashed" + Database.FILE_SUFFIX),
+        Arrays.copyOf(file, file.length / 10 * 9));
+    String url = "jdbc:h2:" + directory.resolve("crashed") + ";WRITE_DELAY=0";
+    try (Connection old = DriverManager.getConnection(url, "sa", "")) {
+      Sql.update(
+          old,
+          "MERGE INTO verified KEY(id)"
+              + " SELECT 0, number + 1, hash FROM orders ORDER BY number DESC LIMIT 1");
+      assertThat(OrderVerification.verifiedAtStart(old).orders()).isBetween(2L, 60_000L);
+      Sql.update(old, "SHUTDOWN IMMEDIATELY");
+    }
+
+    Open crashed = open("crashed", NEVER, NO_OTHER_REPLICA);
+
+    assertThat(crashed.placeOne(many[0])).isEqualTo(new Numbered(1));
+    crashed.write();
+    assertThat(crashed.database.read(InterruptedCommit::wasUndone)).isFalse();
   }
 
   @Test

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.IdIndex;
+import toystore.db.storage.InterruptedCommit;
 import toystore.db.storage.Sql;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.stored.order.LoggedOrder;
@@ -54,6 +55,11 @@ public final class OrderVerification {
    *     number of the first such row
    */
   public static void verifyNewest(Database database) {
+    if (database.readForLog(InterruptedCommit::wasUndone)) {
+      // Release 2.0.0 may have marked rows of that commit as checked, which would now seem lost.
+      database.write(transaction -> Sql.update(transaction, "DELETE FROM verified")).join();
+      database.write(InterruptedCommit::forget).join();
+    }
     LogPrefix reached =
         database.readForLog(connection ->
             verify(connection, start(connection, MAX_ROWS_AT_START), Integer.MAX_VALUE, null));

@@ -39,6 +39,7 @@ public final class SimulatedDisk {
 
   private Runnable beforeChange = () -> {};
   private int syncsBeforeFailure = NEVER;
+  private int readsBeforeFailure = -1;
   private boolean writesFail;
   private boolean hangs;
 
@@ -69,6 +70,11 @@ public final class SimulatedDisk {
    */
   public synchronized void failSyncsAfter(int successful) {
     syncsBeforeFailure = successful;
+  }
+
+  /** Makes one read fail, after this number of successful ones. */
+  public synchronized void failOneReadAfter(int successful) {
+    readsBeforeFailure = successful;
   }
 
   /** Makes every write fail. */
@@ -179,7 +185,10 @@ public final class SimulatedDisk {
     return file.length();
   }
 
-  synchronized void read(SimulatedFile file, int position, byte[] into) {
+  synchronized void read(SimulatedFile file, int position, byte[] into) throws IOException {
+    if (readsBeforeFailure >= 0 && readsBeforeFailure-- == 0) {
+      throw new IOException("Input/output error");
+    }
     file.read(position, into);
   }
 
