@@ -265,6 +265,11 @@ final class CatalogOpening implements LeadershipListener {
                   lines,
                   (choosesRefills && position == 0) ? true : null));
       end = position;
+      if (end > 0) {
+        // Otherwise the parts would fill the queue of unwritten rows, and the log would apply
+        // nothing during a large transaction. On a busy machine, the leader would seem to hang.
+        var _ = state.persist().join();
+      }
     }
     if (end == 0) {
       // The JDK would load locale data to format a number, which would delay the start.

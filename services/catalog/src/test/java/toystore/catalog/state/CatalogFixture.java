@@ -61,7 +61,7 @@ public class CatalogFixture implements AutoCloseable {
   private static final WriteBehind.FlushPolicy RARELY =
       new WriteBehind.FlushPolicy(Duration.ofSeconds(1), 50_000, 200_000);
 
-  final Database database;
+  public final Database database;
   private boolean closed;
   public final CatalogState state;
 
