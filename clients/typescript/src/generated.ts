@@ -460,7 +460,7 @@ export interface paths {
         };
         /**
          * Returns one page of the tickets of an order.
-         * @description Needs the role `sell`.
+         * @description The reason of a refusal is `wrong_order`. Needs the role `sell`.
          */
         get: operations["listOrderTickets"];
         put?: never;
@@ -1498,6 +1498,37 @@ export interface components {
         Ticket: {
             /** @description Whoever knows it can get in. The answer to a code never shows another one. */
             code: string;
+            order_number: components["schemas"]["OrderNumber"];
+            unit: components["schemas"]["Unit"];
+            name: components["schemas"]["Name"];
+            /** @description Only in a list. Its price less its part of the order's refunds, or 0 once it is cancelled. */
+            value?: components["schemas"]["Amount"];
+            /** @description Only in a list. The part of `value` that the shop has taken, also through exchanges. */
+            shop_took?: components["schemas"]["Amount"];
+            /** @description Only in a list. The part of `value` that staff have taken. Nobody has paid the rest. */
+            staff_took?: components["schemas"]["Amount"];
+            /** @description Only in a list. The label of its checkout. */
+            paid_by?: components["schemas"]["PaidBy"];
+            /**
+             * @description A ticket stays `valid` when it is admitted.
+             * @enum {string}
+             */
+            state: "valid" | "cancelled";
+            /** @description Those that are not undone, oldest first. */
+            admissions: {
+                at: components["schemas"]["Place"];
+                time: components["schemas"]["LeaderTime"];
+                by?: components["schemas"]["By"];
+            }[];
+            places?: components["schemas"]["Places"];
+        };
+        /**
+         * @description A ticket in the list of an order. It has no `code` if the request has no proof, and a lost
+         *     order may have had the same number.
+         */
+        OrderTicket: {
+            /** @description Whoever knows it can get in. The answer to a code never shows another one. */
+            code?: string;
             order_number: components["schemas"]["OrderNumber"];
             unit: components["schemas"]["Unit"];
             name: components["schemas"]["Name"];
@@ -3607,7 +3638,14 @@ export interface operations {
                 /** @description The largest number of tickets in the page. */
                 limit?: components["parameters"]["TicketLimit"];
             };
-            header?: never;
+            header?: {
+                /**
+                 * @description The proof of the order that is meant. If the number names another order or none, the read
+                 *     is refused. From the first number that a restore or an accepted loss gives again, the
+                 *     tickets have their codes only with the proof.
+                 */
+                "Order-Proof"?: components["schemas"]["Proof"];
+            };
             path: {
                 /** @example 0 */
                 number: components["parameters"]["OrderNumber"];
@@ -3616,9 +3654,26 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["Tickets"];
+            /**
+             * @description A page of tickets. Only a page without `Link` is the last one. Nobody has seen a newer
+             *     state before this request began.
+             */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    Link: components["headers"]["NextPage"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["OrderTicket"][];
+                    };
+                };
+            };
             400: components["responses"]["Invalid"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
             410: components["responses"]["Archived"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Error"];

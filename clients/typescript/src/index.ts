@@ -28,6 +28,8 @@ export type {
   FeedEvent,
   GroupOptions,
   Order,
+  OrderReadOptions,
+  OrderTicket,
   OrderWriteOptions,
   Payout,
   Payouts,

@@ -50,7 +50,11 @@ export function read(route: string, parts: Parts, headers: Record<string, string
     method: 'GET',
     target: target(route, { path: parts.path, query }),
     name: `GET ${route}`,
-    headers: { Accept: 'application/json', ...headers },
+    headers: {
+      Accept: 'application/json',
+      ...(route === '/orders/{number}/tickets' && proofHeader(parts)),
+      ...headers,
+    },
     isSlow: ['/reports/sales', '/reports/days', '/reports/takings'].includes(route),
   };
 }
@@ -61,7 +65,6 @@ export function write(route: string, parts: Parts): Request & { key: string } {
     throw new TypeError('this call has no option idempotencyKey; its name is key');
   }
   const key = headerText('a key', parts.key === undefined ? randomUUID() : parts.key);
-  const proof = route.startsWith('/orders/') ? parts.proof : undefined;
   const buysAtOnce = (parts.body as { confirm?: unknown } | undefined)?.confirm === true;
   return {
     method: 'POST',
@@ -70,7 +73,7 @@ export function write(route: string, parts: Parts): Request & { key: string } {
     headers: {
       'Content-Type': 'application/json',
       'Idempotency-Key': key,
-      ...(proof !== undefined && { 'Order-Proof': headerText('a proof', proof) }),
+      ...(route.startsWith('/orders/') && proofHeader(parts)),
     },
     body: stringify(fields('body', parts.body as object | undefined)),
     key,
@@ -81,6 +84,10 @@ export function write(route: string, parts: Parts): Request & { key: string } {
       buysAtOnce,
     isSlow: route.endsWith('/call-off'),
   };
+}
+
+function proofHeader({ proof }: Parts): Record<string, string> {
+  return proof === undefined ? {} : { 'Order-Proof': headerText('a proof', proof) };
 }
 
 /** The message does not contain the text, because it may be a secret. */

@@ -273,7 +273,10 @@ export class ToyStore extends Api {
     return all(this.list('/checkouts/{id}/tickets', { ...callOptions(options), path: { id } }));
   }
 
-  async orderTickets(number: number, options?: T.CallOptions): Promise<T.Ticket[]> {
+  /** Only with the order's proof do its tickets always have their codes. */
+  orderTickets(number: number, options: T.CallOptions & { proof: string }): Promise<T.Ticket[]>;
+  orderTickets(number: number, options?: T.OrderReadOptions): Promise<T.OrderTicket[]>;
+  async orderTickets(number: number, options?: T.OrderReadOptions): Promise<T.OrderTicket[]> {
     return all(
       this.list('/orders/{number}/tickets', { ...callOptions(options), path: { number } }),
     );

@@ -12,6 +12,7 @@ export type CallOff = Schemas['CallOff'];
 export type Checkout = Schemas['Checkout'];
 export type FeedEvent = Schemas['FeedEvent'];
 export type Order = Schemas['Order'];
+export type OrderTicket = Schemas['OrderTicket'];
 export type Payout = Schemas['Payout'];
 export type Payouts = Schemas['Payouts'];
 export type Pool = Schemas['Pool'];
@@ -141,13 +142,24 @@ export interface OrderWriteOptions extends WriteOptions {
   proof?: string | undefined;
 }
 
+export interface OrderReadOptions extends CallOptions {
+  /**
+   * The `proof` that came with the order's number. After a restore, the number can name another
+   * buyer's order, which then refuses the read with the reason `wrong_order`. Without a proof, the
+   * tickets of such a number have no codes.
+   */
+  proof?: string | undefined;
+}
+
 /** A new order. */
 export interface Purchase {
   order_number: number;
   proof: string;
 }
 
-export type GetOptions<P extends GetPath | StreamPath> = CallOptions &
+export type GetOptions<P extends GetPath | StreamPath> = (P extends '/orders/{number}/tickets'
+  ? OrderReadOptions
+  : CallOptions) &
   Pick<paths[P]['get']['parameters'], 'path' | 'query'>;
 export type PostOptions<P extends PostPath> = (P extends `/orders/${string}`
   ? OrderWriteOptions

@@ -71,6 +71,20 @@ suite('retries', { concurrency: true }, () => {
     assert.deepEqual(sent, [undefined, proof, proof]);
   });
 
+  test('each page of the tickets of an order is read with its proof', async (t) => {
+    const proof = '0123456789abcdef';
+    const first = ok([{ unit: 1 }], { Link: '</orders/7/tickets?after=7-1>; rel="next"' });
+    const wrong = error(409, { reason: 'wrong_order' });
+    const front = await frontEnd(t, first, ok([{ unit: 2 }]), wrong, ok([]));
+    const store = new ToyStore(front.url, patient);
+    assert.deepEqual(await store.orderTickets(7, { proof }), [{ unit: 1 }, { unit: 2 }]);
+    const refused = await failure(RefusedError, store.orderTickets(7, { proof }));
+    assert.equal(refused.refusal.reason, 'wrong_order');
+    await store.orderTickets(7);
+    const sent = front.requests.map((request) => request.proof);
+    assert.deepEqual(sent, [proof, proof, proof, undefined]);
+  });
+
   test('an order has its cancelled units, also if the first answer lacks them', async (t) => {
     const order = { number: 7, ...tux };
     const units = ok([{ order_number: 7, quantity: 1 }]);

@@ -1220,14 +1220,39 @@ paths:
       operationId: listOrderTickets
       tags: [tickets]
       summary: Returns one page of the tickets of an order.
-      description: Needs the role `sell`.
+      description: The reason of a refusal is `wrong_order`. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/AfterTicket"}
         - {$ref: "#/components/parameters/TicketLimit"}
+        - name: Order-Proof
+          in: header
+          description: |
+            The proof of the order that is meant. If the number names another order or none, the read
+            is refused. From the first number that a restore or an accepted loss gives again, the
+            tickets have their codes only with the proof.
+          schema: {$ref: "#/components/schemas/Proof"}
       responses:
-        "200": {$ref: "#/components/responses/Tickets"}
+        "200":
+          description: |
+            A page of tickets. Only a page without `Link` is the last one. Nobody has seen a newer
+            state before this request began.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            Link: {$ref: "#/components/headers/NextPage"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                title: OrderTicketListResponse
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/OrderTicket"}
         "400": {$ref: "#/components/responses/Invalid"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
         "410": {$ref: "#/components/responses/Archived"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
@@ -2898,7 +2923,7 @@ components:
       description: One unit of an order. Only the answer to an admission or an undo has `places`.
       type: object
       required: [code, order_number, unit, name, state, admissions]
-      properties:
+      properties: &ticketFields
         code:
           description: Whoever knows it can get in. The answer to a code never shows another one.
           type: string
@@ -2931,6 +2956,13 @@ components:
               time: {$ref: "#/components/schemas/LeaderTime"}
               by: {$ref: "#/components/schemas/By"}
         places: {$ref: "#/components/schemas/Places"}
+    OrderTicket:
+      description: |
+        A ticket in the list of an order. It has no `code` if the request has no proof, and a lost
+        order may have had the same number.
+      type: object
+      required: [order_number, unit, name, state, admissions]
+      properties: *ticketFields
     AdmissionCount:
       type: object
       required: [at, tickets, places]

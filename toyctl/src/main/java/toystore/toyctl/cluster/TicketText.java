@@ -14,7 +14,7 @@ public final class TicketText {
 
   /** The code in groups of four, which are easier to read out and to type. */
   public static String code(Ticket ticket) {
-    return ticket.code().replaceAll(".{4}(?=.)", "$0-");
+    return ticket.code().isEmpty() ? "-" : ticket.code().replaceAll(".{4}(?=.)", "$0-");
   }
 
   /** Names a ticket without its code. */

@@ -36,8 +36,12 @@ record Calls(Transport transport, Duration timeLimit, boolean waitForStart) {
   private static final Pattern NEXT = Pattern.compile("[?&]after=([^&>]+)");
 
   <T> T get(String path, Decode<T> content) throws InterruptedException {
+    return get(path, null, content);
+  }
+
+  <T> T get(String path, @Nullable String proof, Decode<T> content) throws InterruptedException {
     Transport.Attempt<T> read =
-        limit -> transport.attempt(frontEnd -> http().get(frontEnd + path, limit), content);
+        limit -> transport.attempt(frontEnd -> http().get(frontEnd + path, proof, limit), content);
     return value(
         path,
         waitForStart
@@ -47,10 +51,14 @@ record Calls(Transport transport, Duration timeLimit, boolean waitForStart) {
 
   /** Reads all pages of a list. */
   <T> List<T> all(String path, Class<T> type) throws InterruptedException {
+    return all(path, null, type);
+  }
+
+  <T> List<T> all(String path, @Nullable String proof, Class<T> type) throws InterruptedException {
     List<T> all = new ArrayList<>();
     String after = null;
     do {
-      Page<T> page = get(query(path, "after", after), page(type));
+      Page<T> page = get(query(path, "after", after), proof, page(type));
       all.addAll(page.items());
       after = page.next();
     } while (after != null);

@@ -22,9 +22,10 @@ import toystore.protocol.api.Ticket;
  * Tickets, the door and refunds; see {@link Sales#tickets}. The methods repeat and fail like those
  * of {@link Sales}. A refusal at the door has the ticket in {@link Refusal#ticket}. Thread-safe.
  *
- * <p>After a restore, a number can name another buyer's order. So give a write the proof from the
- * answer to the sale. Another order then refuses it with {@link Refusal.Reason#WRONG_ORDER}. A
- * write to such a number with the proof null fails with status 428.
+ * <p>After a restore, a number can name another buyer's order. So give a write, and the list of an
+ * order's tickets, the proof from the answer to the sale. Another order then refuses the call with
+ * {@link Refusal.Reason#WRONG_ORDER}. With the proof null, a write to such a number fails with
+ * status 428, and the list has empty codes.
  */
 public final class Tickets {
   private final Calls calls;
@@ -41,23 +42,28 @@ public final class Tickets {
   /** One page of the tickets of a checkout. */
   public Page<Ticket> ofCheckout(String id, @Nullable String after, int limit)
       throws InterruptedException {
-    return pageOf(Sales.checkoutPath(id), after, limit);
+    return pageOf(Sales.checkoutPath(id), null, after, limit);
   }
 
-  /** All tickets of an order. */
+  /** All tickets of an order. Their codes are empty if a lost order may have had its number. */
   public List<Ticket> ofOrder(long order) throws InterruptedException {
-    return calls.all(order(order) + "/tickets", Ticket.class);
+    return ofOrder(order, null);
+  }
+
+  /** All tickets of the order that has this number and this proof. */
+  public List<Ticket> ofOrder(long order, @Nullable String proof) throws InterruptedException {
+    return calls.all(order(order) + "/tickets", proof, Ticket.class);
   }
 
   /** One page of the tickets of an order, which can have a million. */
-  public Page<Ticket> ofOrder(long order, @Nullable String after, int limit)
+  public Page<Ticket> ofOrder(long order, @Nullable String proof, @Nullable String after, int limit)
       throws InterruptedException {
-    return pageOf(order(order), after, limit);
+    return pageOf(order(order), proof, after, limit);
   }
 
-  private Page<Ticket> pageOf(String owner, @Nullable String after, int limit)
+  private Page<Ticket> pageOf(String owner, @Nullable String proof, @Nullable String after, int limit)
       throws InterruptedException {
-    return calls.get(query(owner + "/tickets", "after", after, "limit", limit), page(Ticket.class));
+    return calls.get(query(owner + "/tickets", "after", after, "limit", limit), proof, page(Ticket.class));
   }
 
   /** Reads a ticket without using it. */

@@ -76,7 +76,7 @@ final class TicketChecker implements AutoCloseable {
       proofs.put(order, proof);
     }
     long began = System.nanoTime();
-    List<Ticket> tickets = sales.tickets().ofOrder(order);
+    List<Ticket> tickets = sales.tickets().ofOrder(order, proofs.get(order));
     for (Ticket ticket : tickets) {
       List<String> known =
           codes.computeIfAbsent(
@@ -171,7 +171,7 @@ final class TicketChecker implements AutoCloseable {
         }
         case ExpectedOrder.Cancel(RefundRequest terms) ->
             new ExpectedOrder.Refunded(store.refund(order, proofs.get(order), terms, key));
-        case ExpectedOrder.Read(int unit) -> view(store.ofOrder(order).get(unit - 1));
+        case ExpectedOrder.Read(int unit) -> view(store.ofOrder(order, proofs.get(order)).get(unit - 1));
       };
     } catch (StoreException e) {
       Refusal refusal = e.refusal();

@@ -91,15 +91,19 @@ export async function request(path, options = {}) {
 /**
  * @param {string} path
  * @param {Query} query
+ * @param {string} [proof] that of the order in the path, whose number a restore can give to another one
  */
-export const readPage = (path, query = {}) =>
-  request(path + queryOf(query), ['/reports/sales', '/reports/days', '/reports/takings'].includes(path) ? {signal: AbortSignal.timeout(MAX_WAIT_MS)} : {});
+export const readPage = (path, query = {}, proof = undefined) => request(path + queryOf(query), {
+  ...proof && {headers: {'Order-Proof': proof}},
+  ...['/reports/sales', '/reports/days', '/reports/takings'].includes(path) && {signal: AbortSignal.timeout(MAX_WAIT_MS)},
+});
 
 /**
  * @param {string} path
  * @param {Query} [query]
+ * @param {string} [proof]
  */
-export const read = async (path, query) => (await readPage(path, query)).data;
+export const read = async (path, query, proof) => (await readPage(path, query, proof)).data;
 
 /**
  * @param {string} path

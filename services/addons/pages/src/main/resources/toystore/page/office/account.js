@@ -75,7 +75,7 @@ async function readPayments(checkout, number, credit = 0n) {
 export async function readAccount(number) {
   const [order] = await readOrders(`/orders/${number}`);
   // If a refund comes between these reads, the next one has an outdated label, and not an outdated value.
-  const [refunds, tickets] = [await readRefunds(number), await read(`/orders/${number}/tickets`, {limit: MAX_NAMED})];
+  const [refunds, tickets] = [await readRefunds(number), await read(`/orders/${number}/tickets`, {limit: MAX_NAMED}, order.proof)];
   const label = tickets[0]?.paid_by ?? paymentOf(order);
   const checkout = order.checkout && (label || takenFor(tickets, 'staff_took') > 0n) ? await read(`/checkouts/${order.checkout}`) : {};
   const past = checkout.exchange_of === undefined ? undefined : await readPayments(checkout, number).catch(ignoring(410)) ?? {payments: [], ways: NEITHER};
@@ -85,12 +85,13 @@ export async function readAccount(number) {
   };
 }
 
-/** @type {(number: number, units: number[]) => Promise<Ticket[]>} those of these ascending units that the order has */
-export async function readTickets(number, units) {
+/** @type {(order: Order, units: number[]) => Promise<Ticket[]>} those of these ascending units that the order has */
+export async function readTickets(order, units) {
+  const {number, proof} = order;
   const [first, ...rest] = units;
   /** @type {Ticket[]} */
-  const page = first ? await read(`/orders/${number}/tickets`, {after: `${number}-${first - 1}`, limit: MAX_NAMED}) : [];
-  return page.length === 0 ? [] : [...page.filter(({unit}) => units.includes(unit)), ...await readTickets(number, rest.filter((unit) => unit >= first + MAX_NAMED))];
+  const page = first ? await read(`/orders/${number}/tickets`, {after: `${number}-${first - 1}`, limit: MAX_NAMED}, proof) : [];
+  return page.length === 0 ? [] : [...page.filter(({unit}) => units.includes(unit)), ...await readTickets(order, rest.filter((unit) => unit >= first + MAX_NAMED))];
 }
 
 /** @type {(order: {unit_price: string}, tickets: number) => bigint} */

@@ -60,7 +60,10 @@ export function NewExchange({query: {number = '', units: ranges = ''}, user}) {
   if (!/^\d{1,15}$/.test(number) || units.length === 0) {
     return [h(Title, {title: 'Exchange'}), empty(missing)];
   }
-  const old = live(`exchange ${number} ${ranges}`, async () => ({...await readAccount(Number(number)), tickets: await readTickets(Number(number), units)}));
+  const old = live(`exchange ${number} ${ranges}`, async () => {
+    const account = await readAccount(Number(number));
+    return {...account, tickets: await readTickets(account.order, units)};
+  });
   const noun = nounOf(old.data ? [old.data.order.name] : []);
   return [
     h(Title, {title: `Exchange ${unitsNamed(units, noun)} of order ${number}`, note: old.data && ['Choose what the buyer gets instead of ', productLabel(old.data.order.name), '.']},

@@ -14,9 +14,13 @@ import {kept, linkTo} from './view.js';
 
 /** The front end draws at most so many codes for one request. */
 const PAGE = 100;
-const MISSING = {404: 'There is no order with this number.', 410: 'This order is archived, so nothing can be printed.'};
+const MISSING = {
+  404: 'There is no order with this number.',
+  409: 'The store has lost this order, so nothing can be printed. Its number may now belong to somebody else.',
+  410: 'This order is archived, so nothing can be printed.',
+};
 
-/** @typedef {{paid_by?: string, reference?: string, lines: import('../common/api.js').Line[]}} Sold */
+/** @typedef {{paid_by?: string, reference?: string, proof?: string, lines: import('../common/api.js').Line[]}} Sold only an order has a proof */
 /** @typedef {{size: number, path: string}} Drawing the side of a white square, and the SVG path of its dark modules */
 
 /** @type {(codes: string) => import('./live.js').Live<Record<string, Drawing>>} */
@@ -42,7 +46,7 @@ function paperTicket({code, name, order_number: order, unit, paid_by: paidBy}, s
 export function paperTickets(owner, sold, part = {}) {
   const cursors = kept('paper', () => /** @type {string[]} */ ([]));
   const after = cursors.at(-1);
-  const page = live(`paper ${after} ${location.hash}`, () => readPage(`${owner}/tickets`, {after, limit: PAGE, ...part}));
+  const page = live(`paper ${after} ${sold.proof} ${location.hash}`, () => readPage(`${owner}/tickets`, {after, limit: PAGE, ...part}, sold.proof));
   /** @type {import('../common/api.js').Ticket[]} */
   const valid = page.data?.data.filter((/** @type {import('../common/api.js').Ticket} */ {state}) => state === 'valid') ?? [];
   const found = valid.map(({name}) => described(name));
@@ -61,12 +65,16 @@ export function paperTickets(owner, sold, part = {}) {
     pager);
 }
 
-/** @param {import('./office.js').ViewProps} props */
-export const Reprint = ({query: {number = '', unit = ''}}) => [
+/**
+ * The address has the proof of the order whose page has led here, so an old page prints no other buyer's tickets.
+ *
+ * @param {import('./office.js').ViewProps} props
+ */
+export const Reprint = ({query: {number = '', unit = '', proof = ''}}) => [
   h(Title, {title: `Print ${unit ? `number ${unit} of ` : ''}order ${number}`, note: 'A second print has the same code, so only one of them gets in.'},
     actionLink(linkTo('order', {number}), 'Back to the order')),
-  /^\d{1,15}$/.test(number) && /^([1-9]\d{0,6})?$/.test(unit)
+  /^\d{1,15}$/.test(number) && /^([1-9]\d{0,6})?$/.test(unit) && /^([0-9a-f]{16})?$/.test(proof)
     ? loaded(liveAt(`/orders/${number}`, {view: 'full'}), (order) =>
-      paperTickets(`/orders/${number}`, {...order, lines: [{...order, order_number: order.number}]}, unit ? {after: `${number}-${Number(unit) - 1}`, limit: 1} : {}), MISSING)
+      paperTickets(`/orders/${number}`, {...order, proof: proof || order.proof, lines: [{...order, order_number: order.number}]}, unit ? {after: `${number}-${Number(unit) - 1}`, limit: 1} : {}), MISSING)
     : empty('There is nothing to print at this address.'),
 ];

@@ -51,20 +51,20 @@ function tick(ticked, unit) {
 /** @param {{account: Account, user: import('../common/api.js').Access}} props */
 export function Tickets({account, user}) {
   const {order} = account;
-  const {number} = order;
+  const {number, proof} = order;
   const ticked = tickedOf(account);
   const noun = nounOf([order.name]);
   const title = capital(noun);
   const cursors = kept('tickets', () => /** @type {string[]} */ ([]));
   const after = cursors.at(-1);
-  const page = live(`tickets ${number} ${after}`, () => readPage(`/orders/${number}/tickets`, {after, limit: PAGE}));
+  const page = live(`tickets ${number} ${proof} ${after}`, () => readPage(`/orders/${number}/tickets`, {after, limit: PAGE}, proof));
   const {ask, question} = asking('replacement');
   /** @param {Ticket} ticket */
   const replace = ({unit, code}) => ask({
     title: `Replace the code of ${noun} ${unit}?`, yes: 'Replace the code',
     effects: [`The code ${grouped(code)} stops working at once, on paper and in the buyer’s mail.`, `The ${noun} keeps its admissions.`, 'This cannot be undone.'],
     onYes: () => write({
-      path: `/orders/${number}/tickets/${unit}/replace`, body: {}, proof: order.proof, order: {number, placedAt: order.placed_at}, then: linkTo('tickets', {number, unit}),
+      path: `/orders/${number}/tickets/${unit}/replace`, body: {}, proof, order: {number, placedAt: order.placed_at}, then: linkTo('tickets', {number, unit, proof}),
       what: `the new code for ${noun} ${unit} of order ${number}`, done: `${title} ${unit} of order ${number} has a new code. Print it for its holder.`,
     }, user),
   });
@@ -72,7 +72,7 @@ export function Tickets({account, user}) {
     : location.assign(linkTo('new-exchange', {number, units: packed([...ticked])})));
   return h('section', {class: 'card tickets', 'aria-labelledby': 'tickets'},
     h('div', {class: 'panel-head'}, h('h2', {id: 'tickets'}, `${title}s`), unitsLeft(order) > 0 && h('div', {class: 'actions'},
-      h(Button, {class: 'quiet', onPress: exchange}, `Exchange ticked ${noun}s`), actionLink(linkTo('tickets', {number}), 'Print all'))),
+      h(Button, {class: 'quiet', onPress: exchange}, `Exchange ticked ${noun}s`), actionLink(linkTo('tickets', {number, proof}), 'Print all'))),
     loaded(page, ({data}) => table(`${title}s`, [
       {title, cell: (/** @type {Ticket} */ {unit, state}) =>
         h(Choice, {label: `${title} ${unit}`, disabled: state !== 'valid', checked: state === 'valid' && ticked.has(unit), onChange: () => tick(ticked, unit)})},
@@ -81,7 +81,7 @@ export function Tickets({account, user}) {
       {title: 'Code', cell: ({code}) => h('span', {class: 'code'}, grouped(code))},
       {title: 'Admissions', cell: admissionsOf},
       {title: 'Actions', cell: (ticket) => ticket.state === 'valid' && h('div', {class: 'actions'},
-        h('a', {class: 'action', href: linkTo('tickets', {number, unit: ticket.unit}), 'aria-label': `Print ${noun} ${ticket.unit}`}, 'Print'),
+        h('a', {class: 'action', href: linkTo('tickets', {number, unit: ticket.unit, proof}), 'aria-label': `Print ${noun} ${ticket.unit}`}, 'Print'),
         h(Button, {class: 'quiet', 'aria-label': `New code for ${noun} ${ticket.unit}`, disabled: isWriting(), onPress: () => replace(ticket)}, 'New code'))},
     ], data, ({unit}) => unit)),
     storePager('tickets', cursors, page.data?.next),

@@ -123,7 +123,13 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   public Response get(String url, Duration limit) throws IOException, InterruptedException {
-    return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit, false, RequestCopy.READ);
+    return get(url, null, limit);
+  }
+
+  /** Also sends the proof of an order, unless it is null. */
+  public Response get(String url, @Nullable String proof, Duration limit)
+      throws IOException, InterruptedException {
+    return send(request(url, proof).GET(), limit, false, RequestCopy.READ);
   }
 
   /** Like {@link #get}, for a request that may wait for long. It avoids a dropped connection. */
@@ -147,16 +153,20 @@ public final class ApiHttpClient implements AutoCloseable {
       String url, byte[] json, @Nullable String key, @Nullable String proof, Duration limit)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url))
+        request(url, proof)
             .POST(HttpRequest.BodyPublishers.ofByteArray(json))
             .header("Content-Type", "application/json");
     if (key != null) {
       request.header("Idempotency-Key", HeaderText.exact("an Idempotency-Key", key));
     }
-    if (proof != null) {
-      request.header(ORDER_PROOF, HeaderText.exact("the proof of an order", proof));
-    }
     return send(request, limit, false, expectsDrops ? RequestCopy.ofPost(url, json) : null);
+  }
+
+  private static HttpRequest.Builder request(String url, @Nullable String proof) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
+    return proof == null
+        ? request
+        : request.header(ORDER_PROOF, HeaderText.exact("the proof of an order", proof));
   }
 
   private synchronized HttpClient client(boolean encrypt) throws IOException {

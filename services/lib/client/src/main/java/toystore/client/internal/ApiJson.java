@@ -1,5 +1,6 @@
 package toystore.client.internal;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -77,7 +78,7 @@ public final class ApiJson {
     /** A missing field is an error, so that a short view never passes for a whole one. */
     @Override
     public Boolean hasRequiredMarker(AnnotatedMember member) {
-      return !member.hasAnnotation(Added.class);
+      return !member.hasAnnotation(Added.class) && !member.hasAnnotation(JsonInclude.class);
     }
 
     /** Jackson 2.14 applies no naming strategy to the constructor of a record. */

@@ -10,7 +10,7 @@ import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 
 /**
- * Says which order a write means, because a restore gives the numbers of lost orders to new ones.
+ * Says which order a request means, because a restore gives the numbers of lost orders to new ones.
  *
  * <p>The text is a digest of the order's hold. Each sale has a new hold with random bits, also one
  * that repeats a lost sale with the same key. An archived order keeps this digest, and it tells
@@ -19,6 +19,9 @@ import toystore.internal.http.ApiPaths;
 public record OrderProof(long order, String text) implements CborRecord {
   /** Comes before the path of a payout with a proof, which must stay out of the logged message. */
   public static final String PREFIX = "/proven";
+
+  /** The query parameter with which a front end passes on the proof of a read. */
+  public static final String PARAMETER = "proof";
 
   /** The status of a write that lacks its proof, although a lost order may have had its number. */
   public static final int MISSING = 428;

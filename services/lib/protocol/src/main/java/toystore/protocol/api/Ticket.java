@@ -1,5 +1,8 @@
 package toystore.protocol.api;
 
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One unit of an order.
  *
- * @param code what the holder shows at the door
+ * @param code what the holder shows at the door. It is empty, and JSON leaves it out, in the list of
+ *     an order that was read without its proof although a lost order may have had its number
  * @param unit the number of the unit in its order, from 1
  * @param name the product
  * @param admissions those that are not undone, oldest first
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param staffTook only in a list: the part that staff have taken. Nobody has paid the rest
  */
 public record Ticket(
-    String code,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String code,
     long orderNumber,
     int unit,
     String name,
@@ -37,7 +41,14 @@ public record Ticket(
   public static final int MAX_CHANGES = 2_000;
 
   public Ticket {
+    code = requireNonNullElse(code, "");
     admissions = List.copyOf(admissions);
+  }
+
+  /** This ticket for somebody who may mean another order. */
+  public Ticket withoutCode() {
+    return new Ticket(
+        "", orderNumber, unit, name, state, admissions, places, value, paidBy, shopTook, staffTook);
   }
 
   /** This ticket of a list, with who has taken its value. */

@@ -366,6 +366,8 @@ class ApiContractTest {
       GET /orders/{number}/tickets 200 | /orders/$ORDER/tickets?after=$ORDER-1&limit=1
       GET /orders/{number}/tickets 400 | /orders/$ORDER/tickets?limit=0
       GET /orders/{number}/tickets 404 | /orders/987654321/tickets
+      GET /orders/{number}/tickets 409 wrong_order | /orders/$ORDER/tickets | \
+      Order-Proof: 0123456789abcdef
       POST /admissions 409 cancelled | /admissions | | {"code":"$CODE","at":"Pond"}
       POST /orders/{number}/tickets/{unit}/replace 409 cancelled | /orders/$ORDER/tickets/2/replace
       POST /orders/{number}/exchanges 409 already_admitted | /orders/$ORDER/exchanges | | \

@@ -12,6 +12,7 @@ import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -57,6 +58,9 @@ class PaperTicketTest {
       }
       """;
 
+  private static final String PROOF = "0123456789abcdef";
+
+  private final List<String> sentProofs = new CopyOnWriteArrayList<>();
   private final PageFiles files = new PageFiles("EUR", "Europe/Berlin");
   @AutoClose private final TestBrowser browser = TestBrowser.launch();
 
@@ -83,6 +87,17 @@ class PaperTicketTest {
     assertThat(pages(longest, 148, 105)).isEqualTo(2);
   }
 
+  @Test
+  @DisplayName("A print sends the proof of the order whose page has led to it, or else the order's")
+  void printSendsProof() {
+    String earlier = "f".repeat(16);
+    Page page = open("Hamlet", "Adult", codes(1, 16));
+    assertThat(sentProofs).containsOnly(PROOF);
+
+    page.navigate("http://localhost/office#/tickets?number=7&proof=" + earlier);
+    page.waitForCondition(() -> sentProofs.contains(earlier));
+  }
+
   private static List<String> codes(int count, int length) {
     return IntStream.range(10, 10 + count)
         .mapToObj(i -> (i + "3YFFQCHJEHK7BYFDP1HQ5TRE").substring(0, length))
@@ -101,6 +116,9 @@ class PaperTicketTest {
         "**",
         route -> {
           String path = URI.create(route.request().url()).getPath();
+          if (path.equals("/orders/7/tickets")) {
+            sentProofs.add(String.valueOf(route.request().headerValue("Order-Proof")));
+          }
           PageFiles.Response file = files.find(path, null);
           Route.FulfillOptions answer = new Route.FulfillOptions();
           route.fulfill(
@@ -124,7 +142,7 @@ class PaperTicketTest {
               .toString();
       case "/lost-periods" -> "[]";
       case "/access" -> "{'role':'sell'}";
-      case "/orders/7" -> "{'number':7,'name':'seat','unit_price':'39.50'}";
+      case "/orders/7" -> "{'number':7,'name':'seat','unit_price':'39.50','proof':'" + PROOF + "'}";
       case "/orders/7/tickets" ->
           codes.stream()
               .map(

@@ -66,17 +66,25 @@ final class Transcript implements AutoCloseable {
 
   /**
    * Repeats a request, as a client must, until its outcome is known. A new write gets its proof if
-   * a restored store asks for it, but a stored one must repeat without.
+   * a restored store asks for it, but a stored one must repeat without. So does a list of tickets
+   * that comes without its codes.
    */
   TestStore.Answer send(Request request) {
     TestStore.Answer answer = send(request, null);
     if (answer.status() == OrderProof.MISSING) {
-      String order = answer.json().at("/error/requested").asText();
-      JsonNode account = data(Request.get(request.secret(), "/orders/" + order + "/payouts"));
-      answer = send(request, account.get("proof").asText());
+      answer = sendProven(request, answer.json().at("/error/requested").asText());
       assertThat(answer.header("Idempotent-Replayed")).as("%s", request).isNotEqualTo("true");
+    } else if (request.path().matches("/orders/\\d+/tickets")
+        && answer.status() == 200
+        && !answer.json().at("/data/0").has("code")) {
+      answer = sendProven(request, answer.json().at("/data/0/order_number").asText());
     }
     return answer;
+  }
+
+  private TestStore.Answer sendProven(Request request, String order) {
+    JsonNode account = data(Request.get(request.secret(), "/orders/" + order + "/payouts"));
+    return send(request, account.get("proof").asText());
   }
 
   private TestStore.Answer send(Request request, @Nullable String proof) {

@@ -97,6 +97,9 @@ class ReusedNumbersTest {
     assertThat(List.of(tickets.ofOrder(1).getFirst(), tickets.ofOrder(2).getFirst()))
         .extracting(Ticket::state)
         .containsOnly(Ticket.State.VALID);
+    assertWrongOrder(() -> tickets.ofOrder(1, ada));
+    assertThat(tickets.ofOrder(1).getFirst().code()).isEmpty();
+    assertThat(tickets.ofOrder(1, stranger).getFirst().code()).isNotEmpty();
 
     // The shop repeats a lost sale with its key, and goes on with the new number and proof.
     Checkout.Line again = sell("ada");

@@ -203,6 +203,22 @@ class TicketApiTest {
   }
 
   @Test
+  @DisplayName("Each page of an order's tickets is refused with the proof of another order")
+  void readChecksProof() throws InterruptedException {
+    var meant = client.buy(poster, 101);
+    long number = meant.orderNumber();
+    String other = client.buy(poster, 1).proof();
+
+    assertThat(tickets.ofOrder(number, meant.proof()))
+        .hasSize(101)
+        .isEqualTo(tickets.ofOrder(number));
+    expect("409 wrong_order", () -> tickets.ofOrder(number, other));
+    expect("409 wrong_order", () -> tickets.ofOrder(number, other, number + "-100", 1));
+    expect("409 wrong_order", () -> tickets.ofOrder(987_654_321, other));
+    expect("400", () -> tickets.ofOrder(number, "null"));
+  }
+
+  @Test
   @DisplayName("A checkout has tickets once it is confirmed, and links lead through all its lines")
   void linksLeadThroughAllTickets() throws InterruptedException {
     String id =

@@ -71,10 +71,21 @@ public final class TicketCommand {
         description = "List the tickets of this checkout instead. Only a confirmed one has any.")
     private @Nullable String checkout;
 
+    @Option(
+        names = "--proof",
+        paramLabel = "PROOF",
+        description =
+            "Refuse unless the order has this proof, which its sale has returned. If a lost order may"
+                + " have had the same number, the list otherwise has no codes.")
+    private @Nullable String proof;
+
     @Override
     public Integer call() throws InterruptedException {
       if ((order == null) == (checkout == null)) {
         throw usage("ticket list", "give either the number of an order or --checkout");
+      }
+      if (checkout != null && proof != null) {
+        throw usage("ticket list", "--proof belongs to an order; the id of a checkout needs none");
       }
       return sales(WHAT, null, sales -> print(sales.tickets()));
     }
@@ -82,6 +93,9 @@ public final class TicketCommand {
     /** Prints page by page, because an order can have a million tickets. */
     private int print(Tickets tickets) throws InterruptedException {
       Page<Ticket> page = read(tickets, null);
+      if (page.items().stream().anyMatch(ticket -> ticket.code().isEmpty())) {
+        explainMissingCodes();
+      }
       if (page.items().isEmpty() && !(output.isQuiet() && output.isForPeople())) {
         output.rows(Ticket.class, List.of(), () -> table(List.of(), context.clients().shownZone()));
       }
@@ -93,9 +107,21 @@ public final class TicketCommand {
       return ExitCode.OK;
     }
 
+    /** A script that has asked only for the codes must not go on without them. */
+    private void explainMissingCodes() {
+      String why =
+          "a lost order may have had this number, so the codes are not shown. Give the --proof that"
+              + " the sale has returned, or find the buyer's order and its proof with"
+              + " 'toyctl order export'";
+      if (output.isQuiet() && output.isForPeople()) {
+        throw usage("order " + order, why);
+      }
+      output.warn(why);
+    }
+
     private Page<Ticket> read(Tickets tickets, @Nullable String after) throws InterruptedException {
       return order != null
-          ? tickets.ofOrder(order, after, Ticket.MAX_PAGE)
+          ? tickets.ofOrder(order, proof, after, Ticket.MAX_PAGE)
           : tickets.ofCheckout(String.valueOf(checkout), after, Ticket.MAX_PAGE);
     }
 

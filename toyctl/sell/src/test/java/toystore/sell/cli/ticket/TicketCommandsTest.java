@@ -125,6 +125,26 @@ class TicketCommandsTest {
   }
 
   @Test
+  @DisplayName("A list sends its proof for each page, and explains codes that the store holds back")
+  void listTakesProof() throws IOException {
+    String proof = "0123456789abcdef";
+    FakeServer.Handler store =
+        request ->
+            request.headers().containsKey("Order-Proof")
+                ? twoPages(request)
+                : Reply.data(List.of(UNUSED.withoutCode()));
+
+    assertThat(run("ticket list 41 -q --proof " + proof, store).out().lines())
+        .containsExactly(UNUSED.code(), ADMITTED.code());
+    CliHarness.Result table = run("ticket list 41", store).exitedWith(ExitCode.OK);
+    assertThat(table.out()).containsPattern("41 +1 +Family +- +valid");
+    assertThat(table.err()).contains("a lost order may have had this number", "--proof");
+    assertThat(run("ticket list 41 -q", store).exitedWith(ExitCode.USAGE).out()).isEmpty();
+    assertThat(run("ticket list --checkout c --proof " + proof, store).exitCode())
+        .isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
   @DisplayName("A list needs exactly one of an order and a checkout")
   void listNeedsOneOwner() throws IOException {
     for (String command : List.of("ticket list", "ticket list 41 --checkout c")) {

@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.PathPrefix;
+import toystore.frontend.http.ProofHeader;
 import toystore.frontend.leader.OrderReader;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
+import toystore.internal.id.OrderProof;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 
@@ -36,6 +38,22 @@ public record JournalQueries(OrderReader replicas) {
       ServerRequest request, ServerResponse response, String path, String... parameters)
       throws Exception {
     relay(query -> ApiPaths.withQuery(path, query), request, response, path, parameters);
+  }
+
+  /** Like {@link #relay}, for a read of one order. The replica checks the client's proof. */
+  public void relayWithProof(
+      ServerRequest request, ServerResponse response, String path, String... parameters)
+      throws Exception {
+    OrderProof proof = ProofHeader.of(request);
+    Function<Map<String, String>, String> atReplica =
+        query -> {
+          Map<String, String> proven = new LinkedHashMap<>(query);
+          if (proof != null) {
+            proven.put(OrderProof.PARAMETER, proof.text());
+          }
+          return ApiPaths.withQuery(path, proven);
+        };
+    relay(atReplica, request, response, path, parameters);
   }
 
   /**

@@ -15,15 +15,13 @@ import toystore.sales.message.TicketCode;
 public record TicketQueries(JournalQueries journal) {
   public void ofCheckout(ServerRequest request, ServerResponse response) throws Exception {
     UUID id = InputLimits.checkoutId(request.path().pathParameters().get("id"));
-    list(request, response, ApiPaths.CHECKOUTS + "/" + id);
+    String path = ApiPaths.CHECKOUTS + "/" + id + ApiPaths.TICKETS;
+    journal.relay(request, response, path, "after", "limit");
   }
 
   public void ofOrder(ServerRequest request, ServerResponse response) throws Exception {
-    list(request, response, ApiPaths.ORDERS + "/" + RequestParameters.orderNumber(request));
-  }
-
-  private void list(ServerRequest request, ServerResponse response, String owner) throws Exception {
-    journal.relay(request, response, owner + ApiPaths.TICKETS, "after", "limit");
+    String path = ApiPaths.ORDERS + "/" + RequestParameters.orderNumber(request) + ApiPaths.TICKETS;
+    journal.relayWithProof(request, response, path, "after", "limit");
   }
 
   public void ticket(ServerRequest request, ServerResponse response) throws Exception {

@@ -117,22 +117,39 @@ public record ProofCheck(
         proposer.awaitEarlierEntries(timeout);
         order = orders.keptOrArchived(proof.order());
       }
-      if (order == null) {
-        throw wrongOrder(proof, "the store has no order " + proof.order());
-      }
-      if (!order.proof().equals(proof.text())) {
-        throw wrongOrder(
-            proof, "order " + proof.order() + " is not the order of this " + ApiPaths.ORDER_PROOF);
-      }
+      requireMeant(proof, order, "nothing was changed");
     }
   }
 
-  private static ApiException wrongOrder(OrderProof proof, String what) {
+  /**
+   * Whether the codes of an order may be shown to a client. Any replica can tell once it has
+   * applied all committed entries.
+   *
+   * @throws ApiException with status 409 if the client's proof is that of another order
+   */
+  public boolean showsCodes(long order, @Nullable String proof) {
+    if (proof == null) {
+      return order < journal.firstReusedOrder();
+    }
+    requireMeant(new OrderProof(order, proof), orders.keptOrArchived(order), "no ticket is shown");
+    return true;
+  }
+
+  private static void requireMeant(OrderProof proof, @Nullable PlacedOrder order, String outcome) {
+    if (order != null && order.proof().equals(proof.text())) {
+      return;
+    }
+    String what =
+        order == null
+            ? "the store has no order " + proof.order()
+            : "order " + proof.order() + " is not the order of this " + ApiPaths.ORDER_PROOF;
     String message =
         what
-            + ", so nothing was changed; the number is wrong, or a restore has lost the order."
+            + ", so "
+            + outcome
+            + "; the number is wrong, or a restore has lost the order."
             + " Look for the sale by its customer or reference";
-    return ApiException.refused(
+    throw ApiException.refused(
         new ApiProblem(409, message, Long.toString(proof.order()), null),
         Refusal.of(Refusal.Reason.WRONG_ORDER));
   }

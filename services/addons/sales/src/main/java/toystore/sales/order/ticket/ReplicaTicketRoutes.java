@@ -15,6 +15,7 @@ import toystore.db.log.tls.PeerRole;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
+import toystore.internal.id.OrderProof;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.CheckoutRow;
@@ -147,23 +148,25 @@ public final class ReplicaTicketRoutes {
     }
     int orders = checkout.state() == Checkout.State.CONFIRMED ? checkout.lines().size() : 0;
     long units = checkout.lines().stream().mapToLong(CheckoutRow.Line::quantity).sum();
-    return page(request, checkout.firstOrder(), orders, units);
+    return page(request, checkout.firstOrder(), orders, units, true);
   }
 
   private Found ofOrder(ServerRequest request) {
     long number = RequestParameters.orderNumber(request);
+    boolean withCodes =
+        proofs.showsCodes(number, RequestParameters.text(request, OrderProof.PARAMETER));
     LoggedOrder order = log.lookup().kept(number);
-    return page(request, number, 1, order == null ? 0 : order.quantity());
+    return page(request, number, 1, order == null ? 0 : order.quantity(), withCodes);
   }
 
-  private Found page(ServerRequest request, long firstOrder, int orders, long units) {
+  private Found page(ServerRequest request, long firstOrder, int orders, long units, boolean withCodes) {
     int limit = RequestParameters.limit(request, Ticket.MAX_PAGE);
     if (orders == 0) {
       return new Found(List.of(), null);
     }
     CheapRead.check(request, () -> ByteBudget.FIXED * (int) Math.min(limit, units));
     return new TicketReader(log)
-        .page(firstOrder, orders, RequestParameters.text(request, "after"), limit);
+        .page(firstOrder, orders, RequestParameters.text(request, "after"), limit, withCodes);
   }
 
   private Found ticket(ServerRequest request) {

@@ -58,7 +58,7 @@ final class TicketReader {
    *
    * @param after the place at which the previous page ended, or null
    */
-  Found page(long firstOrder, int orders, @Nullable String after, int limit) {
+  Found page(long firstOrder, int orders, @Nullable String after, int limit, boolean withCodes) {
     long number = firstOrder;
     int unit = 0;
     if (after != null) {
@@ -96,7 +96,8 @@ final class TicketReader {
                 .view(codes.current(order, unit, state), order, null)
                 .listed(new Price(values.of(unit)), bought.paidBy());
         Paid paid = payments.of(unit);
-        page.add(ticket.takenBy(new Price(paid.shop()), new Price(paid.staff())));
+        ticket = ticket.takenBy(new Price(paid.shop()), new Price(paid.staff()));
+        page.add(withCodes ? ticket : ticket.withoutCode());
       }
     }
     return new Found(page, null);

@@ -135,10 +135,14 @@ class GoneBackTest {
     assertThat(journal().stopsSales()).isFalse();
   }
 
+  private ProofCheck proofCheck() {
+    return new ProofCheck(log.state().lookup(), journal(), log.proposer(), Duration.ofMinutes(1));
+  }
+
   /** The status with which the check refuses each request, or 200. */
   private List<Integer> check(List<OrderProof> proofs, CheckoutRequest.Cancel... requests)
       throws Exception {
-    return new ProofCheck(log.state().lookup(), journal(), log.proposer(), Duration.ofMinutes(1))
+    return proofCheck()
         .decide(
             List.of(requests),
             proofs,
@@ -149,7 +153,7 @@ class GoneBackTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("From the first number that is given again, only a repetition needs no proof")
+  @DisplayName("From the first number that is given again, a new write and the codes need a proof")
   void needsProofs(boolean restored) throws Exception {
     if (restored) {
       log.state().markRestored(log.state().applied());
@@ -171,5 +175,15 @@ class GoneBackTest {
         .as("one proof for two writes")
         .isThrownBy(() -> check(proof, cancel(1), cancel(1)))
         .returns(409, ApiException::status);
+
+    String own = proof.getFirst().text();
+    assertThat(proofCheck().showsCodes(0, null)).isTrue();
+    assertThat(proofCheck().showsCodes(1, null)).isFalse();
+    assertThat(proofCheck().showsCodes(1, own)).isTrue();
+    for (long other : List.of(0L, 2L)) {
+      assertThatExceptionOfType(ApiException.class)
+          .isThrownBy(() -> proofCheck().showsCodes(other, own))
+          .returns(409, ApiException::status);
+    }
   }
 }

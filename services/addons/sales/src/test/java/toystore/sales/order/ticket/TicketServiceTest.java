@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,7 +113,7 @@ class TicketServiceTest {
 
   private TicketCode code(long order, int unit) {
     return TicketCode.parse(
-        tickets(new TicketReader(log.state()).page(order, 1, null, 10)).get(unit - 1).code());
+        tickets(new TicketReader(log.state()).page(order, 1, null, 10, true)).get(unit - 1).code());
   }
 
   private static TicketRequest admit(TicketCode code, String at) {
@@ -356,7 +357,7 @@ class TicketServiceTest {
       List<String> all = new ArrayList<>();
       String after = null;
       do {
-        JournalReads.Found page = reader.page(0, 2, after, limit);
+        JournalReads.Found page = reader.page(0, 2, after, limit, true);
         assertThat(tickets(page)).hasSizeBetween(1, limit);
         tickets(page).forEach(ticket -> all.add(ticket.name() + " " + ticket.unit()));
         after = page.next();
@@ -364,7 +365,7 @@ class TicketServiceTest {
 
       assertThat(all).containsExactly("Pass 1", "Pass 2", "Poster 1", "Poster 2", "Poster 3");
     }
-    assertThatThrownBy(() -> reader.page(0, 1, "1-1", 5)).hasMessageContaining("after must");
+    assertThatThrownBy(() -> reader.page(0, 1, "1-1", 5, true)).hasMessageContaining("after must");
   }
 
   @Test
@@ -435,17 +436,29 @@ class TicketServiceTest {
   }
 
   @Test
+  @DisplayName("A list without codes has all other fields")
+  void listsWithoutCodes() throws Exception {
+    TicketReader reader = new TicketReader(log.state());
+    Ticket whole = tickets(reader.page(0, 1, null, 1, true)).getFirst();
+    Ticket shown = tickets(reader.page(0, 1, null, 1, false)).getFirst();
+
+    ObjectNode expected = (ObjectNode) Json.tree(Json.toJson(whole));
+    assertThat(expected.remove("code")).isNotNull();
+    assertThat(Json.tree(Json.toJson(shown))).isEqualTo(expected);
+  }
+
+  @Test
   @DisplayName("A reader shows the tickets of one moment, whatever the log adds meanwhile")
   void readerHasOneMoment() throws Exception {
     var _ = answers(admit(code(0, 1), "Friday"));
     var _ = cancel(refund(1, null));
     TicketReader reader = new TicketReader(log.state());
-    List<Ticket> before = tickets(reader.page(0, 1, null, 5));
+    List<Ticket> before = tickets(reader.page(0, 1, null, 5, true));
 
     var _ = cancel(refund(1, null));
     var _ = answers(undo(code(0, 1), "Friday"));
 
-    assertThat(tickets(reader.page(0, 1, null, 5))).isEqualTo(before);
-    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, 5))).isNotEqualTo(before);
+    assertThat(tickets(reader.page(0, 1, null, 5, true))).isEqualTo(before);
+    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, 5, true))).isNotEqualTo(before);
   }
 }
