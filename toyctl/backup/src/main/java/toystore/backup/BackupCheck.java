@@ -86,7 +86,7 @@ public final class BackupCheck {
     progress = () -> "restoring, " + RowProgress.written(data);
     // A refilled product would differ from the backup.
     Path file = Files.writeString(directory.resolve("check.yaml"), "catalog: {restock-to: 0}");
-    var _ = new BackupRestorer(config, file, distribution).restore(backup, data, () -> {});
+    var _ = new BackupRestorer(config, file, distribution).restore(backup, data, _ -> {});
     StoreConfig closed =
         config.withCertificates(directory.resolve("certificates").toAbsolutePath().toString());
     try (ThrowawayCertificates _ = new ThrowawayCertificates(closed);

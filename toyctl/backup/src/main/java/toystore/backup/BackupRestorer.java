@@ -73,7 +73,7 @@ public final class BackupRestorer {
    * @return the names of the restored replicas
    * @throws ToyctlException if the directory is not empty, or if the backup cannot be restored
    */
-  public List<String> restore(BackupFiles backup, Path data, Step meanwhile)
+  public List<String> restore(BackupFiles backup, Path data, Addition meanwhile)
       throws IOException, InterruptedException {
     requireEmpty(data, backup);
     List<Node> replicas = NodePorts.local(config.replicas());
@@ -160,7 +160,7 @@ public final class BackupRestorer {
     requireSameStore(backup, client, timeout);
     requireNoSurvivor(catalogs.getFirst(), client, timeout);
     requireLost(catalogs, data);
-    Path work = prepare(backup, data.resolve(catalogs.getFirst().name()), catalogs, () -> {});
+    Path work = prepare(backup, data.resolve(catalogs.getFirst().name()), catalogs, _ -> {});
     moveIn(
         work,
         data,
@@ -259,7 +259,7 @@ public final class BackupRestorer {
   }
 
   /** Restores replicas to a temporary directory beside the target, and returns this directory. */
-  private Path prepare(BackupFiles backup, Path target, List<Node> replicas, Step meanwhile)
+  private Path prepare(BackupFiles backup, Path target, List<Node> replicas, Addition meanwhile)
       throws IOException, InterruptedException {
     RestoreDirectory.deleteAbandoned(target);
     Path work = RestoreDirectory.of(target);
@@ -275,7 +275,7 @@ public final class BackupRestorer {
       Map<Role, Node> first = new EnumMap<>(Role.class);
       replicas.forEach(replica -> first.putIfAbsent(replica.role(), replica));
       List<Node> others = replicas.stream().filter(node -> !first.containsValue(node)).toList();
-      restoreReplicas(backup, work, first.values(), Map.of(), meanwhile);
+      restoreReplicas(backup, work, first.values(), Map.of(), () -> meanwhile.writeTo(work));
       restoreReplicas(backup, work, others, first, () -> {});
       DurableFiles.syncAll(work);
       complete = true;
@@ -292,8 +292,14 @@ public final class BackupRestorer {
 
   /** A part of a restore. */
   @FunctionalInterface
-  public interface Step {
+  private interface Step {
     void run() throws IOException;
+  }
+
+  /** Writes further files, which appear in the data directory together with the replicas. */
+  @FunctionalInterface
+  public interface Addition {
+    void writeTo(Path directory) throws IOException;
   }
 
   /**

@@ -19,7 +19,7 @@ import toystore.backup.DroppedSales;
 import toystore.backup.LeftBehind;
 import toystore.backup.Moment;
 import toystore.backup.MoneyRows;
-import toystore.backup.TokenHistory;
+import toystore.backup.OtherHistories;
 import toystore.backup.cli.BackupCommand.Backup;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.journal.RestoreEffects;
@@ -39,8 +39,8 @@ import toystore.toyctl.cluster.nodes.NodeClient;
       "Creates the files of a store from the newest moment of its backups, or from an earlier one.",
       "The data directory must be empty or not exist. The store gets the settings of the backup,"
           + " unless --config names others. The command starts no nodes.",
-      "Admissions, replacements of tickets and cancellations after the backup are lost, so such"
-          + " codes work again. A backup from before the store's secret changes all codes."
+      "The store keeps the admissions and replaced codes that any backup in the place has for its"
+          + " orders. Others are lost, as are later cancellations, so such codes work again. A backup from before the store's secret changes all codes."
     })
 public final class RestoreCommand extends ToyctlCommand {
   private static final String CHANGES_LOST =
@@ -106,14 +106,11 @@ public final class RestoreCommand extends ToyctlCommand {
       StoreConfig config =
           BackupSettings.keepingMeaning(
               files, context.settings().newStore(settings), newZoneOrCurrency);
-      TokenHistory tokens = new TokenHistory(files, place);
+      OtherHistories later = new OtherHistories(files, place);
       replicas =
           new BackupRestorer(config, settings, context.distribution())
-              .restore(files, data, tokens::read);
-      report =
-          RestoreReport.of(
-              tokens.effects(), files.manifest().orders().count(), config, "after the backup");
-      tokens.save(data);
+              .restore(files, data, later::saveChanges);
+      report = RestoreReport.of(later, files.manifest().orders().count(), config);
       BackupCommand.notes(context).succeeded(place, files);
       Instant lastSale = BackupHistory.lastSale(files);
       output.warn(

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import toystore.backup.OtherHistories;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.internal.stored.journal.RestoreEffects;
 import toystore.runtime.authority.TokenFile;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.TextTable;
 
 /**
@@ -32,6 +34,28 @@ public record RestoreReport(
    */
   public static RestoreReport of(
       RestoreEffects effects, long orders, StoreConfig config, String when) throws IOException {
+    String codes = "admissions, replacements of tickets and cancellations " + when + " are lost";
+    return of(effects, orders, config, when, List.of(codes + ", so such codes work again"));
+  }
+
+  /** Describes the effects of a restore, which has read the other backups. */
+  static RestoreReport of(OtherHistories later, long orders, StoreConfig config)
+      throws IOException {
+    List<String> codes = new ArrayList<>();
+    codes.add(
+        "cancellations after the backup are lost, as are admissions and replacements of tickets"
+            + " that reached no backup, so such codes work again");
+    if (later.changedTickets() > 0) {
+      codes.add(
+          "the store keeps the later admissions and replaced codes that the backups have for "
+              + Plural.of(later.changedTickets(), "ticket", "tickets"));
+    }
+    return of(later.effects(), orders, config, "after the backup", codes);
+  }
+
+  private static RestoreReport of(
+      RestoreEffects effects, long orders, StoreConfig config, String when, List<String> codes)
+      throws IOException {
     List<String> tokens = config.security().encrypted() ? tokens(effects, config) : List.of();
     int closed = effects.closed().size();
     List<String> warnings = new ArrayList<>();
@@ -41,10 +65,7 @@ public record RestoreReport(
             + " are lost, and order numbers from "
             + orders
             + " on may be given again");
-    warnings.add(
-        "admissions, replacements of tickets and cancellations "
-            + when
-            + " are lost, so such codes work again");
+    warnings.addAll(codes);
     if (effects.keepsCodes() == null) {
       warnings.add(
           "these data are from before the store had its secret, so the codes of all tickets change;"

@@ -1,5 +1,6 @@
 package toystore.backup.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,9 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.backup.BackupDirectory;
-import toystore.backup.TokenHistory;
+import toystore.backup.OtherHistories;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.tls.CertificateFiles;
+import toystore.internal.codec.Json;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.BackupManifest;
@@ -38,6 +42,7 @@ import toystore.internal.stored.journal.TicketEntry;
 import toystore.internal.stored.journal.TicketSecret;
 import toystore.internal.stored.journal.TokensChanged;
 import toystore.internal.stored.order.LoggedOrder;
+import toystore.internal.stored.ticket.DroppedTicket;
 import toystore.internal.stored.token.EndedTokens;
 import toystore.internal.stored.token.StoredToken;
 import toystore.internal.stored.token.TokenChange;
@@ -247,20 +252,20 @@ class BackupRestoreTest {
     RequestKey key = new RequestKey(new UUID(1, 1), new UUID(1, 2));
     backup("before", 1, "a");
     journal.add(new TicketSecret(half, half));
-    journal.add(new TicketEntry.TicketAdmitted(key, 0, 1, "Hall", 4, "north"));
-    journal.add(new TicketEntry.TicketUndone(key, 0, 1, "Hall", 4, null));
-    journal.add(new TicketEntry.TicketReplaced(key, 0, 1, null));
+    journal.add(new TicketEntry.TicketAdmitted(key, 0, 1, "Hall", 4, "north", null));
+    journal.add(new TicketEntry.TicketUndone(key, 0, 1, "Hall", 4, null, null));
+    journal.add(new TicketEntry.TicketReplaced(key, 0, 1, null, null));
     backup("after", 2, "a");
 
     CliHarness.Result before = cli.run("backup", "restore", "before");
     cli.succeeds("down", "--wipe", "--yes");
     CliHarness.Result after = cli.run("backup", "restore", "after", "-o", "json");
 
-    assertThat(before.err()).contains("the codes of all tickets change");
+    assertThat(before.err()).contains("the codes of all tickets change", "have for 1 ticket");
     assertThat(after.exitCode()).as(after.err()).isZero();
     assertThat(after.out() + after.err())
-        .contains("after the backup are lost, so such codes work again")
-        .doesNotContain("all tickets change", "5ec2e75e");
+        .contains("that reached no backup, so such codes work again")
+        .doesNotContain("all tickets change", "have for", "5ec2e75e");
   }
 
   private CheckoutRow enterQueue() {
@@ -360,14 +365,8 @@ class BackupRestoreTest {
     changeToken("forked", true, "other");
     changeToken("stranger", false, "stranger");
     backup("last", 3, "");
-    Files.createDirectories(cli.data);
 
-    TokenHistory history =
-        new TokenHistory(BackupFiles.open(early), new BackupDirectory(backups, _ -> {}));
-    history.read();
-    history.save(cli.data);
-
-    assertThat(history.revoked()).containsExactly("revoked", "forked");
+    assertThat(saveChanges(early).effects().tokens()).containsExactly("kept", "replaced");
     var ended = EndedTokens.read(cli.data.resolve(EndedTokens.FILE)).byHash();
     assertThat(ended).containsOnlyKeys("revoked", "replaced", "forked");
     assertThat(ended.values()).allMatch(change -> change.overlapMs() == 0);
@@ -375,6 +374,110 @@ class BackupRestoreTest {
         .flatMap(TokenChange::added)
         .map(StoredToken::hash)
         .containsExactly("new");
+  }
+
+  private OtherHistories saveChanges(Path restored) throws IOException {
+    OtherHistories later =
+        new OtherHistories(BackupFiles.open(restored), new BackupDirectory(backups, _ -> {}));
+    later.saveChanges(Files.createDirectories(cli.data));
+    return later;
+  }
+
+  /** Adds changes of one ticket. The word of each has its kind, and stands for its client. */
+  private void changeTicket(long order, int unit, String changes) {
+    for (String by : changes.split(" ", -1)) {
+      RequestKey key = new RequestKey(UUID.randomUUID(), UUID.randomUUID());
+      journal.add(
+          switch (by.replaceAll("\\d", "")) {
+            case "in" -> new TicketEntry.TicketAdmitted(key, order, unit, "Hall", 1, by, null);
+            case "out" -> new TicketEntry.TicketUndone(key, order, unit, "Hall", 1, by, null);
+            default -> new TicketEntry.TicketReplaced(key, order, unit, by, null);
+          });
+    }
+  }
+
+  private List<DroppedTicket> droppedTickets(Path restored) throws IOException {
+    Path file = cli.data.resolve(DroppedTicket.FILE);
+    Files.deleteIfExists(file);
+    List<DroppedTicket> tickets = new ArrayList<>();
+    if (saveChanges(restored).changedTickets() > 0) {
+      for (String line : Files.readAllLines(file).stream().skip(1).toList()) {
+        tickets.add(Json.fromJson(line.getBytes(UTF_8), DroppedTicket.class));
+      }
+    }
+    return tickets;
+  }
+
+  /** The changes that a restore leaves for its store. A star marks a code that nobody has yet. */
+  private List<String> repeated(Path restored) throws IOException {
+    return droppedTickets(restored).stream()
+        .map(ticket ->
+            ticket.changes().stream()
+                .map(change -> change.entry().by() + (change.original() == null ? "*" : ""))
+                .collect(Collectors.joining(" ")))
+        .toList();
+  }
+
+  @Test
+  @DisplayName("A restore finds the later changes of tickets, but only for the orders that it keeps")
+  void keepsChangesOfItsOwnOrders() throws Exception {
+    changeTicket(0, 1, "in1 code1");
+    Path early = backup("early", 1, "abc");
+    int shared = journal.size();
+    changeTicket(0, 1, "code2 out1 code3 in2");
+    changeTicket(2, 1, "in3");
+    changeTicket(3, 1, "in4");
+    backup("dropped", 2, "abcd");
+    journal.subList(shared, journal.size()).clear();
+    changeTicket(1, 2, "code4");
+    changeTicket(2, 2, "in5");
+    backup("other-buyer", 3, "abx");
+
+    assertThat(repeated(early)).containsExactly("out1 in2 code2 code3", "code4", "in3");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          code1     | code2         | code3 code4   | code3*
+          code1     | in1 out1 in2  | in3 out2      | in1
+          in1       | out1          | out2 in2      |
+          in1       | out1          | code1         | out1 code1
+          """)
+  @DisplayName("If histories contradict each other, no code is trusted, and a ticket stays admitted")
+  void contradictions(String kept, String one, String other, @Nullable String expected)
+      throws Exception {
+    changeTicket(0, 1, kept);
+    Path early = backup("early", 1, "a");
+    changeTicket(0, 1, one);
+    backup("one", 2, "a");
+    journal.subList(2, journal.size()).clear();
+    changeTicket(0, 1, other);
+    backup("other", 3, "a");
+
+    assertThat(repeated(early)).isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @Test
+  @DisplayName("A second restore knows repeated changes, and leaves a code that its history has made")
+  void secondRestore() throws Exception {
+    Path early = backup("early", 1, "a");
+    changeTicket(0, 1, "code1 code2");
+    changeTicket(0, 2, "code3");
+    backup("first", 2, "a");
+    DroppedTicket.Change first = droppedTickets(early).getFirst().changes().getFirst();
+    journal.subList(1, journal.size()).clear();
+    journal.add(new JournalEntry.Restored());
+    journal.add(
+        new TicketEntry.TicketReplaced(first.entry().key(), 0, 1, "code1", first.original()));
+    Path second = backup("second", 3, "a");
+
+    assertThat(repeated(early)).containsExactly("code1 code2", "code3");
+    assertThat(repeated(second)).containsExactly("code2", "code3");
+    changeTicket(0, 2, "code4");
+    assertThat(repeated(backup("third", 4, "a"))).containsExactly("code2");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import toystore.db.log.files.DurableFiles;
 import toystore.internal.message.RehearsalCue;
+import toystore.internal.stored.ticket.DroppedTicket;
 import toystore.internal.stored.token.EndedTokens;
 import toystore.runtime.logs.RotatedLog;
 import toystore.runtime.notes.BackupState;
@@ -84,6 +85,7 @@ public final class DataWipe {
     RestoreDirectory.deleteAbandoned(data);
     Files.deleteIfExists(EngineChange.file(data));
     Files.deleteIfExists(data.resolve(EndedTokens.FILE));
+    Files.deleteIfExists(data.resolve(DroppedTicket.FILE));
     new RecoveryFiles(data).delete();
     Files.deleteIfExists(BackupState.createFile(data));
     Files.deleteIfExists(BackupState.checkFile(data));

@@ -6,7 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.message.ArchivedOrders;
 import toystore.internal.message.checkout.CheckoutAnswer;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.CheckoutRequest;
+import toystore.internal.stored.ticket.DroppedTicket;
 import toystore.internal.time.Deadline;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
@@ -16,6 +18,8 @@ import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
 import toystore.replica.Replica;
+import toystore.sales.message.TicketAnswer;
+import toystore.sales.message.TicketRequest;
 import toystore.sales.order.calloff.CallOffService;
 import toystore.sales.order.calloff.NeededOrders;
 import toystore.sales.order.calloff.Payouts;
@@ -40,6 +44,7 @@ import toystore.sales.order.queue.WaitingRoom;
 import toystore.sales.order.report.RevenuePageRoutes;
 import toystore.sales.order.scan.ScanRoutes;
 import toystore.sales.order.ticket.ReplicaTicketRoutes;
+import toystore.sales.order.ticket.TicketRepetition;
 import toystore.sales.order.ticket.TicketService;
 
 /** The services and routes of the add-on in one order replica. */
@@ -50,6 +55,7 @@ final class OrderSales implements OrderAddOn.Sales {
   private final CheckoutBook book;
   private final WaitingRoom room;
   private final TicketService tickets;
+  private final TicketRepetition repetition;
   private final CheckoutService checkouts;
   private final CallOffService callOffs;
   private final FeedGaps gaps;
@@ -71,6 +77,13 @@ final class OrderSales implements OrderAddOn.Sales {
     QueueMetrics.bind(node.metrics(), log);
     tickets = new TicketService(log, proposer, queues::hasDoor);
     tickets.start(leader.tasks());
+    repetition =
+        new TicketRepetition(
+            log,
+            proposer,
+            node.directory().resolveSibling(DroppedTicket.FILE),
+            () -> leader.upgrade().reaches(FeatureLevel.SAFE_RESCUES));
+    repetition.start(leader.tasks());
     checkouts = new CheckoutService(log, proposer, baskets, queues);
     CheckoutMaintenance maintenance = new CheckoutMaintenance(leader.tasks(), log, proposer);
     maintenance.start(baskets);
@@ -88,7 +101,7 @@ final class OrderSales implements OrderAddOn.Sales {
     Payouts payouts = new Payouts(log, leader.proposer(), timeout);
     new LeaderCheckoutRoutes(replica, sales, room, proofs, reads, timeout).addTo(routes);
     new CancellationRoutes(log, reads).addTo(routes);
-    new ReplicaTicketRoutes(replica, tickets, book::checkout, proofs, timeout).addTo(routes);
+    new ReplicaTicketRoutes(replica, this::changeTickets, book::checkout, proofs, timeout).addTo(routes);
     new ReplicaCallOffRoutes(replica.readGuard(), callOffs, payouts, proofs, reads).addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads).addTo(routes);
     new RevenuePageRoutes(replica, timeout).addTo(routes);
@@ -106,7 +119,15 @@ final class OrderSales implements OrderAddOn.Sales {
   private List<CheckoutAnswer> sell(List<CheckoutRequest> batch, Deadline deadline)
       throws Exception {
     leader.comparison().await(deadline);
+    // A refund or an exchange must know whether its tickets were used.
+    repetition.complete();
     return leader.keys().sell(batch, checkouts::decide, deadline);
+  }
+
+  private List<TicketAnswer> changeTickets(List<TicketRequest> batch, Deadline deadline)
+      throws Exception {
+    repetition.complete();
+    return tickets.decide(batch, deadline);
   }
 
   @Override

@@ -42,7 +42,10 @@ public final class FeatureLevel {
    */
   public static final int SAFE_DEFAULTS = 7;
 
-  /** A refill skips the products that have reserved units. */
+  /**
+   * A refill skips the products that have reserved units. A change of a ticket that a restore has
+   * dropped is repeated with its code and its time.
+   */
   public static final int SAFE_RESCUES = 8;
 
   /** The highest level that every running node knows. */

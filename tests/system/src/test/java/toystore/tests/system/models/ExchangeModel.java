@@ -153,6 +153,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
             2,
             1,
             new TicketStep.Scan(0, ModelStock.POOL, 1, false),
+            null,
             null);
     may.accept(
         "ticket 1 is scanned", next -> new TicketRules(next.log, next.log.writer(0)).decide(scan));

@@ -224,7 +224,7 @@ final class TicketModel extends SaleModel<TicketModel> {
 
   /** Returns the reason of the refusal, or null after a success. */
   private Refusal.@Nullable Reason change(UUID id, int unit, TicketStep.@Nullable Scan scan) {
-    var entry = new TicketStep(new RequestKey(id, id), 0, setup.quantity(), unit, scan, null);
+    var entry = new TicketStep(new RequestKey(id, id), 0, setup.quantity(), unit, scan, null, null);
     return switch (new TicketRules(log, log.writer(0)).decide(entry)) {
       case TicketRules.Changed _ -> null;
       case TicketRules.Denied denied -> denied.reason();

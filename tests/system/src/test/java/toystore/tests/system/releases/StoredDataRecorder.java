@@ -28,7 +28,7 @@ import toystore.tests.system.rescues.LostServerTest;
  * Writes the stores that {@link StoredDataTest} opens; {@link ReleaseFiles} has the command.
  *
  * <p>A store has certificates and three catalog replicas. It was once restored, which dropped an
- * order. It then runs the same sale twice, with every kind of request. The first sale reaches H2,
+ * order and repeated a replacement. It then runs the same sale twice, with every kind of request. The first sale reaches H2,
  * an archive and a backup. One replica of each group stops in order before the second sale, and the
  * others are killed after it; only a leader has then written it to H2. Beside the data lie a backup
  * of the killed store, and one that has the second sale only in its pieces. {@linkplain Transcript
@@ -145,10 +145,15 @@ final class StoredDataRecorder {
     Path directory = store.directory();
     up(settings);
     reserve(operator, "abandoned", "{'lines':[{'name':'Tux','quantity':1}],'expires_in':86400}");
+    JsonNode kept =
+        transcript.data(Request.post(operator, "/orders", "kept", purchase("Tux", 1, "kept")));
     Path earlier = directory.resolve(BACKUPS_BEFORE_RESTORE);
     run("backup", "create", "--dir=" + earlier);
     Path moment = RecordedStore.newestBackup(earlier);
     transcript.data(Request.post(operator, "/orders", "dropped", purchase("Tux", 1, "dropped")));
+    // The restored store repeats this replacement.
+    String replace = "/orders/" + kept.get("order_number") + "/tickets/1/replace";
+    transcript.data(Request.post(operator, replace, "repeated", "{}"));
     run("backup", "create", "--dir=" + earlier);
     restore("--dir=" + earlier, String.valueOf(moment.getFileName()));
 

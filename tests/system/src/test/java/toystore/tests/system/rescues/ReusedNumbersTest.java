@@ -2,6 +2,7 @@ package toystore.tests.system.rescues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +58,30 @@ class ReusedNumbersTest {
         .isThrownBy(write)
         .extracting(StoreException::refusal)
         .isEqualTo(Refusal.of(Refusal.Reason.WRONG_ORDER));
+  }
+
+  @Test
+  @DisplayName("After the restore of an earlier moment, a stolen code and a used ticket stay out")
+  void endedCodesStayEnded() throws Exception {
+    long order = store.buy("Tux", 2);
+    List<Ticket> sold = tickets.ofOrder(order);
+    String moment = store.backUp();
+    String own = tickets.replace(order, null, 1, "stolen").code();
+    tickets.admit(sold.getLast().code(), "Tux", "first");
+    List<Ticket> before = tickets.ofOrder(order);
+    run("backup create");
+
+    for (int restores = 0; restores < 2; restores++) {
+      run("down --wipe --yes");
+      run("backup restore " + moment);
+      run("up --skip-cache");
+      expect("409 replaced", () -> tickets.admit(sold.getFirst().code(), "Tux", "thief"));
+      expect("409 already_admitted", () -> tickets.admit(sold.getLast().code(), "Tux", "copy"));
+      assertThat(tickets.ofOrder(order)).isEqualTo(before);
+      run("backup create");
+    }
+    assertThat(tickets.admit(own, "Tux", "buyer").admissions()).hasSize(1);
+    store.assertExact();
   }
 
   @Test

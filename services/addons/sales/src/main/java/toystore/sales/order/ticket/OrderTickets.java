@@ -83,13 +83,13 @@ public final class OrderTickets {
       JournalRecord record = requireNonNull(journal.record(number));
       switch (record.entry()) {
         case TicketEntry.TicketAdmitted made -> {
-          String time = Instant.ofEpochMilli(record.stamp().wallMs()).toString();
+          String time = Instant.ofEpochMilli(TicketEntry.Original.of(record).wallMs()).toString();
           admissions.add(new Ticket.Admission(made.at(), time, made.by()));
           used = true;
         }
         case TicketEntry.TicketUndone made ->
             admissions.removeIf(each -> each.at().equals(made.at()));
-        case TicketEntry.TicketReplaced _ -> replacements.add(record.hash());
+        case TicketEntry.TicketReplaced _ -> replacements.add(TicketEntry.Original.of(record).hash());
         case OrderCancelled _ -> named = true;
         default -> throw new IllegalStateException("record " + number + " concerns no ticket");
       }

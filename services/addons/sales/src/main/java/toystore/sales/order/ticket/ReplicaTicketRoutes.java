@@ -28,6 +28,7 @@ import toystore.node.rpc.RecentRefusals;
 import toystore.order.log.JournalReads;
 import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
+import toystore.order.log.leader.BatchDecider;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Ticket;
 import toystore.replica.ReadGuard;
@@ -41,7 +42,7 @@ import toystore.sales.order.payment.ProofCheck;
 public final class ReplicaTicketRoutes {
   private final ReadGuard guard;
   private final OrderLog log;
-  private final TicketService service;
+  private final BatchDecider<TicketRequest, TicketAnswer> service;
   private final Function<UUID, @Nullable CheckoutRow> checkouts;
   private final ProofCheck proofs;
   private final JournalReads lists;
@@ -57,7 +58,7 @@ public final class ReplicaTicketRoutes {
    */
   public ReplicaTicketRoutes(
       Replica<OrderLog> replica,
-      TicketService service,
+      BatchDecider<TicketRequest, TicketAnswer> service,
       Function<UUID, @Nullable CheckoutRow> checkouts,
       ProofCheck proofs,
       Duration timeout) {

@@ -18,7 +18,7 @@ import toystore.sales.message.TicketCode;
  * Printed tickets depend on the formula. Not thread-safe.
  *
  * <p>A code depends on the running hash of its order, or of the record that has replaced it. After
- * a restore, a new order or replacement has another hash, so a lost code never returns.
+ * a restore, a new order or replacement has another hash, so no other ticket gets a lost code.
  */
 public final class TicketCodes {
   private static final String ALGORITHM = "HmacSHA256";

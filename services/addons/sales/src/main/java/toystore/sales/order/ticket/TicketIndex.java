@@ -52,6 +52,11 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
         .forEach((name, change) -> values.put(name, journal.value(name) + change));
   }
 
+  /** Whether a ticket has a change, or a cancellation that names it, from a record on. */
+  boolean hasChanged(long order, int unit, long firstRecord) {
+    return !journal.list(ofUnit(ofOrder(order), unit), firstRecord - 1, 1).isEmpty();
+  }
+
   /** How many are admitted at a place. */
   public AdmissionCount admitted(String at) {
     return new AdmissionCount(at, journal.value(ticketsAt(at)), journal.value(placesAt(at)));

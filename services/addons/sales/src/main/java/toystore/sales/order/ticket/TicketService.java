@@ -108,7 +108,8 @@ public final class TicketService {
             step.quantity(),
             step.unit(),
             new TicketStep.Scan(scan.replacements(), scan.at(), 0, false),
-            step.by());
+            step.by(),
+            null);
   }
 
   /** Answers the requests that name no ticket, and returns the others. */
@@ -138,7 +139,8 @@ public final class TicketService {
                     order.quantity(),
                     request.unit(),
                     scan,
-                    request.by())));
+                    request.by(),
+                    null)));
       } catch (ApiException e) {
         if (e.status() >= 500) {
           throw e;

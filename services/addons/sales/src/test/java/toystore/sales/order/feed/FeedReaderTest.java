@@ -129,7 +129,7 @@ class FeedReaderTest {
             1,
             WALL_MS,
             List.of(new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1, 1, 1))));
-    append(new TicketEntry.TicketReplaced(key(), 0, 1, null));
+    append(new TicketEntry.TicketReplaced(key(), 0, 1, null, null));
     log.state().persist().join();
     log.commit(new OrderLogCommand.Archive(1, 0, 2, orders.get(1).hash()));
     log.state().persist().join();

@@ -29,6 +29,12 @@ class ReleasedSalesBytesTest {
   }
 
   @Test
+  @DisplayName("Changes of tickets that are repeated after a restore have the bytes of release 2.1.0")
+  void keepsRepeatedTickets() throws IOException {
+    assertKept("released-repeated-tickets.txt");
+  }
+
+  @Test
   @DisplayName("Exchanges and call-offs have the bytes of release 1.3.0")
   void keepsSeasons() throws IOException {
     CallOffChoices choices = ((PoolCalledOff) assertKept("released-seasons.txt").get(3)).choices();

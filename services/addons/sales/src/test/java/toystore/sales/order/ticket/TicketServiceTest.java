@@ -4,36 +4,49 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.internal.codec.Json;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiException;
 import toystore.internal.id.Uuids;
+import toystore.internal.message.OrderHead;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
+import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.PoolShare;
 import toystore.internal.stored.checkout.RefundDetails;
+import toystore.internal.stored.journal.JournalRecord;
+import toystore.internal.stored.journal.TicketEntry;
 import toystore.internal.stored.journal.TicketSecret;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.stored.step.BasketHold;
 import toystore.internal.stored.step.CheckoutStep;
+import toystore.internal.stored.ticket.DroppedTicket;
 import toystore.internal.stored.ticket.TicketStep;
 import toystore.internal.time.Deadline;
 import toystore.order.log.FullOrders;
@@ -301,9 +314,7 @@ class TicketServiceTest {
     assertThat(answers(replace(2, 1))).containsExactly("done");
   }
 
-  @Test
-  @DisplayName("A restore keeps the codes of its backup, and never issues a lost one again")
-  void restoreLosesCodesForEver() throws Exception {
+  private Path backup() throws IOException {
     Path backup = Files.createDirectory(directory.resolve("backup"));
     OrderLog state = log.state();
     long records = state.journal().count();
@@ -314,15 +325,95 @@ class TicketServiceTest {
         state.head().hash(),
         state.applied().index(),
         TestBackup.journal(backup, state.journal().between(0, records).toList()));
+    return backup;
+  }
+
+  private void restore(Path backup) throws IOException {
+    log.close();
+    log = new InstantLog(Files.createDirectory(directory.resolve("restored")));
+    log.restore(backup);
+  }
+
+  /** The file with all changes of tickets after a moment. */
+  private String droppedAfter(OrderHead moment) {
+    Map<List<Number>, List<DroppedTicket.Change>> byTicket = new LinkedHashMap<>();
+    var journal = log.state().journal();
+    for (JournalRecord record : journal.between(moment.records(), journal.count()).toList()) {
+      TicketEntry entry = (TicketEntry) record.entry();
+      byTicket
+          .computeIfAbsent(List.of(entry.order(), entry.unit()), _ -> new ArrayList<>())
+          .add(new DroppedTicket.Change(entry, TicketEntry.Original.of(record)));
+    }
+    return Stream.concat(Stream.of(moment), byTicket.values().stream().map(DroppedTicket::new))
+        .map(line -> new String(Json.toJson(line), UTF_8))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Lets a leader with this file repeat its changes, and returns the number of new records. */
+  private long repeat(String dropped, boolean withOriginals) throws Exception {
+    Path file = Files.writeString(directory.resolve(DroppedTicket.FILE), dropped);
+    long before = log.state().journal().count();
+    new TicketRepetition(log.state(), log.proposer(), file, () -> withOriginals).complete();
+    assertThat(file).doesNotExist();
+    return log.state().journal().count() - before;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A restored store repeats dropped changes once, and never after a later decision")
+  void repeatsDroppedChanges(boolean withOriginals) throws Exception {
+    var _ = answers(replace(0, 1));
+    Path backup = backup();
+    TicketCode stolen = code(0, 1);
+    TicketCode used = code(0, 2);
+    TicketRequest scan = admit(used, "Friday");
+    var _ = answers(admit(stolen, "Friday"), undo(stolen, "Friday"), replace(0, 1), scan);
+    TicketCode own = code(0, 1);
+    Ticket admitted = new TicketReader(log.state()).ticket(used);
+    long admittedMs = Instant.parse(admitted.admissions().getFirst().time()).toEpochMilli();
+    await().until(() -> System.currentTimeMillis() > admittedMs);
+    String dropped = droppedAfter(BackupFiles.open(backup).manifest().head());
+    restore(backup);
+    log.proposer().beginJournal(TIMEOUT);
+
+    assertThat(repeat(dropped, withOriginals)).isEqualTo(4);
+    log.restart();
+    assertThat(answers(admit(stolen, "Friday"), admit(used, "Friday"), scan, admit(own, "Friday")))
+        .containsExactly("replaced", "already_admitted", "again", withOriginals ? "done" : "404");
+    assertThat(new TicketReader(log.state()).ticket(used).equals(admitted)).isEqualTo(withOriginals);
+
+    // The next leader's host has reached other backups, which know a further admission.
+    assertThat(answers(undo(used, "Friday"))).containsExactly("done");
+    String keyId = scan.keyId().toString();
+    assertThat(dropped).contains(keyId);
+    assertThat(repeat(dropped.replace(keyId, Uuids.fresh().toString()), true)).isZero();
+  }
+
+  @Test
+  @DisplayName("The dropped changes of another restore are not repeated")
+  void ignoresOtherRestore() throws Exception {
+    Path backup = backup();
+    OrderHead own = BackupFiles.open(backup).manifest().head();
+    var _ = answers(replace(0, 1));
+    String moreOrders = droppedAfter(new OrderHead(0, 3, "", own.records(), own.recordHash()));
+    String otherRecords = droppedAfter(new OrderHead(0, 2, "", own.records(), RunningHash.START));
+    restore(backup);
+
+    assertThat(repeat(moreOrders, true)).isZero();
+    assertThat(repeat(otherRecords, true)).isZero();
+  }
+
+  @Test
+  @DisplayName("A restore keeps the codes of its backup, and never issues a lost one again")
+  void restoreLosesCodesForEver() throws Exception {
+    Path backup = backup();
     TicketCode kept = code(0, 1);
     TicketRequest replace = replace(0, 1);
     var _ = answers(replace);
     buyPoster();
     List<TicketCode> lost = List.of(code(0, 1), code(2, 1));
 
-    log.close();
-    log = new InstantLog(Files.createDirectory(directory.resolve("restored")));
-    log.restore(backup);
+    restore(backup);
     log.proposer().beginJournal(TIMEOUT);
     service().chooseSecret();
 

@@ -32,7 +32,7 @@ public record BackupManifest(
    * The version of the format that this program writes. An older release refuses it instead of
    * restoring a part.
    */
-  public static final int FORMAT = 7;
+  public static final int FORMAT = 8;
 
   /** The number of records in the journal. */
   public long records() {

@@ -4,17 +4,43 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.CborTag;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.RequestKey;
+import toystore.protocol.api.Added;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.TicketEvent;
 
 /** A change of one ticket. No entry has a code. */
 public sealed interface TicketEntry extends JournalEntry {
+  @Override
+  RequestKey key();
+
   long order();
 
   int unit();
 
+  /** The place of an admission or its undo. A replacement has none. */
+  default @Nullable String at() {
+    return null;
+  }
+
   /** The name of the client, if it had one. */
   @Nullable String by();
+
+  /** Null unless this entry repeats a change that a restore has dropped. */
+  @Nullable Original original();
+
+  /**
+   * The record that first made a change. A repetition keeps its time and its code.
+   *
+   * @param hash the running hash of that record
+   * @param wallMs the leader's wall clock at that record
+   */
+  record Original(String hash, long wallMs) {
+    /** The record that first made the change in this one, which may be this record itself. */
+    public static Original of(JournalRecord record) {
+      Original earlier = record.entry() instanceof TicketEntry entry ? entry.original() : null;
+      return earlier == null ? new Original(record.hash(), record.stamp().wallMs()) : earlier;
+    }
+  }
 
   @Override
   default int bytes() {
@@ -25,7 +51,7 @@ public sealed interface TicketEntry extends JournalEntry {
   /** The ticket has got in at a pool, of which it took this many places. */
   @CborTag(6)
   record TicketAdmitted(
-      RequestKey key, long order, int unit, String at, int places, @Nullable String by)
+      RequestKey key, long order, int unit, String at, int places, @Nullable String by, @Added @Nullable Original original)
       implements TicketEntry {
     @Override
     public FeedEvent event(String id, JournalRecord.Stamp stamp) {
@@ -37,7 +63,7 @@ public sealed interface TicketEntry extends JournalEntry {
   /** The ticket can be admitted at this place again. */
   @CborTag(7)
   record TicketUndone(
-      RequestKey key, long order, int unit, String at, int places, @Nullable String by)
+      RequestKey key, long order, int unit, String at, int places, @Nullable String by, @Added @Nullable Original original)
       implements TicketEntry {
     @Override
     public FeedEvent event(String id, JournalRecord.Stamp stamp) {
@@ -46,9 +72,9 @@ public sealed interface TicketEntry extends JournalEntry {
     }
   }
 
-  /** The ticket has a new code, which depends on the running hash of this record. */
+  /** The ticket has a new code, which depends on the running hash of this record or its original. */
   @CborTag(8)
-  record TicketReplaced(RequestKey key, long order, int unit, @Nullable String by)
+  record TicketReplaced(RequestKey key, long order, int unit, @Nullable String by, @Added @Nullable Original original)
       implements TicketEntry {
     @Override
     public FeedEvent event(String id, JournalRecord.Stamp stamp) {

@@ -2,6 +2,8 @@ package toystore.internal.stored.ticket;
 
 import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.checkout.RequestKey;
+import toystore.internal.stored.journal.TicketEntry;
+import toystore.protocol.api.Added;
 
 /**
  * A request about a ticket in the order log, with what the leader has found out for it. It has no
@@ -9,9 +11,10 @@ import toystore.internal.stored.checkout.RequestKey;
  *
  * @param quantity the units of the order
  * @param scan null if the request replaces the code
+ * @param original null unless the step repeats a change that a restore has dropped
  */
 public record TicketStep(
-    RequestKey key, long order, int quantity, int unit, @Nullable Scan scan, @Nullable String by) {
+    RequestKey key, long order, int quantity, int unit, @Nullable Scan scan, @Nullable String by, @Added TicketEntry.@Nullable Original original) {
   /**
    * An admission or its undo.
    *

@@ -230,12 +230,12 @@ class BackupFilesTest {
   @DisplayName("A backup in a format of a later version is refused with the reason")
   void refusesAnotherFormat() throws IOException {
     Path manifest = directory.resolve("manifest.json");
-    Files.writeString(manifest, "{\"format\": 8, \"chapters\": []}");
+    Files.writeString(manifest, "{\"format\": 9, \"chapters\": []}");
 
     assertThatThrownBy(() -> BackupFiles.open(directory))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("format 8")
-        .hasMessageContaining("reads only format 1 to 7");
+        .hasMessageContaining("format 9")
+        .hasMessageContaining("reads only format 1 to 8");
   }
 
   @Test

@@ -1,0 +1,150 @@
+package toystore.sales.order.ticket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.ReentrantLock;
+import toystore.internal.codec.Json;
+import toystore.internal.codec.RunningHash;
+import toystore.internal.message.OrderHead;
+import toystore.internal.stored.FeatureLevel;
+import toystore.internal.stored.journal.JournalRecord;
+import toystore.internal.stored.journal.TicketEntry;
+import toystore.internal.stored.order.LoggedOrder;
+import toystore.internal.stored.ticket.DroppedTicket;
+import toystore.internal.stored.ticket.TicketStep;
+import toystore.order.log.OrderLog;
+import toystore.order.log.leader.LeaderTasks;
+import toystore.order.log.leader.OrderProposer;
+
+/**
+ * Lets the leader of a restored store repeat each {@link DroppedTicket} of its host, and then
+ * deletes their file.
+ */
+public final class TicketRepetition {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int STEPS_OF_ENTRY = 500;
+
+  private final OrderLog log;
+  private final OrderProposer proposer;
+  private final Path file;
+  private final Callable<Boolean> logsOriginals;
+  private final ReentrantLock repeating = new ReentrantLock();
+  private volatile boolean done;
+
+  /**
+   * @param logsOriginals tells whether the store has {@link FeatureLevel#SAFE_RESCUES}. Without it,
+   *     a replaced ticket gets yet another code, so that the door need not wait for a missing host
+   */
+  public TicketRepetition(
+      OrderLog log, OrderProposer proposer, Path file, Callable<Boolean> logsOriginals) {
+    this.log = log;
+    this.proposer = proposer;
+    this.file = file;
+    this.logsOriginals = logsOriginals;
+    this.done = Files.notExists(file);
+  }
+
+  /** Repeats the changes as soon as the tickets can keep their new codes. */
+  public void start(LeaderTasks tasks) {
+    tasks.repeat(
+        () -> {
+          if (log.journal().level() >= FeatureLevel.SAFE_RESCUES) {
+            complete();
+          }
+          return false;
+        },
+        () -> {});
+  }
+
+  /** Must precede each decision that depends on the codes or the admissions of a ticket. */
+  public void complete() throws Exception {
+    if (done) {
+      return;
+    }
+    repeating.lockInterruptibly();
+    try (BufferedReader lines = Files.newBufferedReader(file)) {
+      repeat(lines);
+      Files.deleteIfExists(file);
+      done = true;
+    } catch (NoSuchFileException _) {
+      // Another thread, or another replica of this host, has repeated the changes.
+      done = true;
+    } catch (IOException e) {
+      throw new IOException("the changes of tickets in " + file + " cannot be repeated", e);
+    } finally {
+      repeating.unlock();
+    }
+  }
+
+  private void repeat(BufferedReader lines) throws Exception {
+    String head = requireNonNullElse(lines.readLine(), "");
+    OrderHead moment = Json.fromJson(head.getBytes(UTF_8), OrderHead.class);
+    boolean withOriginals = logsOriginals.call();
+    proposer.awaitEarlierEntries(TIMEOUT);
+    if (!continues(moment)) {
+      return;
+    }
+    List<TicketStep> steps = new ArrayList<>();
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      DroppedTicket dropped = Json.fromJson(line.getBytes(UTF_8), DroppedTicket.class);
+      steps.addAll(steps(dropped, moment, withOriginals));
+      if (steps.size() >= STEPS_OF_ENTRY) {
+        var _ = proposer.changeTickets(steps, TIMEOUT);
+        steps = new ArrayList<>();
+      }
+    }
+    if (!steps.isEmpty()) {
+      var _ = proposer.changeTickets(steps, TIMEOUT);
+    }
+  }
+
+  /** A host that has missed a later restore can have a file about other orders. */
+  private boolean continues(OrderHead moment) {
+    JournalRecord restored = log.journal().record(moment.records());
+    return restored != null
+        && restored.orders() == moment.orders()
+        && restored.equals(restored.after(new RunningHash(), moment.recordHash()));
+  }
+
+  /**
+   * A ticket that has changed since the restore gets no steps. Either an earlier leader has
+   * repeated them, or they would overrule a later decision of the staff.
+   */
+  private List<TicketStep> steps(DroppedTicket dropped, OrderHead moment, boolean withOriginals) {
+    TicketEntry first = dropped.changes().getFirst().entry();
+    LoggedOrder order = log.lookup().byNumber(first.order());
+    if (order == null
+        || new TicketIndex(log.journal()).hasChanged(first.order(), first.unit(), moment.records())) {
+      return List.of();
+    }
+    OrderTickets tickets = new OrderTickets(log.journal(), order.number(), order.quantity());
+    int replaced = tickets.ticket(first.unit()).replacements().size();
+    List<TicketStep> steps = new ArrayList<>();
+    for (DroppedTicket.Change change : dropped.changes()) {
+      TicketEntry entry = change.entry();
+      TicketStep.Scan scan =
+          switch (entry) {
+            case TicketEntry.TicketAdmitted made ->
+                new TicketStep.Scan(replaced, made.at(), made.places(), false);
+            case TicketEntry.TicketUndone made ->
+                new TicketStep.Scan(replaced, made.at(), made.places(), true);
+            case TicketEntry.TicketReplaced _ -> null;
+          };
+      TicketEntry.Original original = withOriginals ? change.original() : null;
+      steps.add(
+          new TicketStep(
+              entry.key(), order.number(), order.quantity(), entry.unit(), scan, entry.by(), original));
+    }
+    return steps;
+  }
+}

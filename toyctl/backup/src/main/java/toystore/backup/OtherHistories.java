@@ -1,0 +1,127 @@
+package toystore.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.internal.stored.backup.BackupFiles;
+import toystore.internal.stored.backup.JournalFileReader;
+import toystore.internal.stored.journal.JournalChain;
+import toystore.internal.stored.journal.JournalRecord;
+import toystore.internal.stored.journal.RestoreEffects;
+import toystore.internal.stored.order.LoggedOrder;
+
+/**
+ * Reads each backup whose journal goes beyond a restored one, also if its loss is known. So a
+ * restore learns which secrets and codes have ended, and which tickets have got in.
+ */
+public final class OtherHistories implements PieceFile.Sink {
+  private final BackupFiles restored;
+  private final BackupDirectory directory;
+  private final TokenHistory tokens = new TokenHistory();
+  private final TicketHistory tickets;
+
+  /** The backups whose last record no intact journal has shown yet, the longest last. */
+  private final List<Moment> unread = new ArrayList<>();
+
+  private @Nullable RestoreEffects effects;
+  private int changedTickets;
+  private boolean intact = true;
+
+  public OtherHistories(BackupFiles restored, BackupDirectory directory) {
+    this.restored = restored;
+    this.directory = directory;
+    this.tickets = new TicketHistory(restored);
+  }
+
+  /** Reads the backups, and leaves their changes for the order leader of the restored store. */
+  public void saveChanges(Path data) throws IOException {
+    for (BackupFiles backup : directory.all(_ -> {})) {
+      if (backup.manifest().store().equals(restored.manifest().store())) {
+        unread.add(new Pieces(directory, backup).newest());
+      }
+    }
+    unread.removeIf(end -> end.head().records() == 0);
+    unread.sort(Comparator.comparingLong(end -> end.head().records()));
+    effects =
+        restored.restoreEffects(record -> {
+          markRead(record);
+          tokens.keep(record);
+        });
+    try (tickets) {
+      while (!unread.isEmpty()) {
+        read(unread.removeLast());
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    tokens.save(data);
+    changedTickets = tickets.save(data);
+  }
+
+  /** What the restore does, once the backups are read. */
+  public RestoreEffects effects() {
+    return requireNonNull(effects).without(tokens.revoked());
+  }
+
+  /** The number of tickets whose later changes the store will repeat. */
+  public int changedTickets() {
+    return changedTickets;
+  }
+
+  /** Reads the intact part of a damaged backup. Another backup may contain the remaining rows. */
+  private void read(Moment end) throws IOException {
+    tokens.beginHistory();
+    tickets.beginHistory();
+    intact = true;
+    BackupFiles base = end.backup();
+    try {
+      base = directory.fetch(base);
+      readJournal(base);
+    } catch (IOException _) {
+      intact = false;
+    }
+    Pieces pieces = new Pieces(directory, end.backup());
+    for (Iterator<Long> numbers = pieces.fetching(1, end.piece()); numbers.hasNext(); ) {
+      try {
+        var _ = pieces.read(numbers.next(), null, this);
+      } catch (PieceFile.UnreadableException _) {
+        intact = false;
+      }
+    }
+    tickets.compareOrders(base);
+  }
+
+  private void readJournal(BackupFiles base) throws IOException {
+    try (var records = new JournalFileReader(base.directory(), base.manifest().journalFiles())) {
+      // A damaged record could name somebody else's ticket.
+      JournalChain chain = new JournalChain();
+      for (JournalRecord row = records.next(); row != null; row = records.next()) {
+        chain.add(row);
+        record(row);
+      }
+    }
+  }
+
+  private void markRead(JournalRecord record) {
+    unread.removeIf(end -> intact && end.head().recordHash().equals(record.hash()));
+  }
+
+  @Override
+  public void record(JournalRecord record) {
+    markRead(record);
+    tokens.add(record);
+    tickets.add(record);
+  }
+
+  @Override
+  public void order(LoggedOrder order) {
+    var _ = tickets.compare(order);
+  }
+}

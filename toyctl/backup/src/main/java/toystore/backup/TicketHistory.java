@@ -1,0 +1,188 @@
+package toystore.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import toystore.internal.codec.Json;
+import toystore.internal.stored.backup.BackupFiles;
+import toystore.internal.stored.backup.OrderFileReader;
+import toystore.internal.stored.journal.JournalRecord;
+import toystore.internal.stored.journal.TicketEntry;
+import toystore.internal.stored.order.LoggedOrder;
+import toystore.internal.stored.ticket.DroppedTicket;
+import toystore.internal.stored.ticket.DroppedTicket.Change;
+
+/**
+ * Finds the admissions, undos and replacements that other histories have for the orders of a
+ * restored moment (docs/internals/design/tickets.md#after-a-restore). It keeps only the changes
+ * that this moment lacks in memory.
+ */
+final class TicketHistory implements Closeable {
+  /**
+   * What a sequence of changes concerns.
+   *
+   * @param at the place of admissions and undos, or null for the replacements of the code
+   */
+  private record Subject(long order, int unit, @Nullable String at) {
+    static final Comparator<Subject> CODE_LAST =
+        Comparator.comparingLong(Subject::order)
+            .thenComparingInt(Subject::unit)
+            .thenComparing(Subject::at, Comparator.nullsLast(Comparator.naturalOrder()));
+
+    static Subject of(TicketEntry entry) {
+      return new Subject(entry.order(), entry.unit(), entry.at());
+    }
+  }
+
+  /** Another history, which has its first orders and records in common with the restored one. */
+  private static final class Other {
+    private final Map<Subject, List<Change>> dropped = new HashMap<>();
+    private long sharedOrders;
+    private long sharedRecords;
+
+    /** The changes that follow the last restored one. There are none if this history lacks that. */
+    List<Change> after(Subject subject, @Nullable JournalRecord last) {
+      List<Change> changes = dropped.getOrDefault(subject, List.of());
+      if (subject.order() >= sharedOrders) {
+        return List.of();
+      }
+      if (last == null || last.number() < sharedRecords) {
+        return changes;
+      }
+      int repeated = originals(changes).indexOf(TicketEntry.Original.of(last));
+      return repeated < 0 ? List.of() : changes.subList(repeated + 1, changes.size());
+    }
+  }
+
+  private final BackupFiles restored;
+  private final KeptRows kept;
+  private final List<Other> others = new ArrayList<>();
+
+  TicketHistory(BackupFiles restored) {
+    this.restored = restored;
+    this.kept = KeptRows.of(restored);
+  }
+
+  void beginHistory() {
+    others.add(new Other());
+  }
+
+  void add(JournalRecord record) {
+    Other other = others.getLast();
+    if (kept.hasRecord(record.number(), record.hash())) {
+      other.sharedRecords = record.number() + 1;
+      // The records of a restore can be the same after different orders.
+      other.sharedOrders = record.entry().fromRestore() ? other.sharedOrders : record.ordersAfter();
+    } else if (record.entry() instanceof TicketEntry entry
+        && entry.order() < restored.manifest().orders().count()) {
+      other
+          .dropped
+          .computeIfAbsent(Subject.of(entry), _ -> new ArrayList<>(1))
+          .add(new Change(entry, TicketEntry.Original.of(record)));
+    }
+  }
+
+  /** Whether the restored moment has this order of the other history, and so all earlier ones. */
+  boolean compare(LoggedOrder order) {
+    Other other = others.getLast();
+    boolean shared = kept.hasOrder(order.number(), order.hash());
+    other.sharedOrders = Math.max(other.sharedOrders, shared ? order.number() + 1 : 0);
+    return shared;
+  }
+
+  /** A purchase can lack a record, so only its row shows whether its number names the same order. */
+  void compareOrders(BackupFiles base) {
+    Other other = others.getLast();
+    if (other.dropped.keySet().stream().anyMatch(subject -> subject.order() >= other.sharedOrders)) {
+      try (OrderFileReader orders = base.ordersFrom(other.sharedOrders)) {
+        LoggedOrder order = orders.next();
+        while (order != null && compare(order)) {
+          order = orders.next();
+        }
+      } catch (IOException _) {
+        // The changes of the orders before the damage are still repeated.
+      }
+    }
+  }
+
+  /**
+   * Leaves the changes for the order leader of the restored store.
+   *
+   * @param data a directory that the caller syncs
+   * @return the number of their tickets
+   */
+  int save(Path data) throws IOException {
+    Set<Subject> subjects = new TreeSet<>(Subject.CODE_LAST);
+    others.forEach(other -> subjects.addAll(other.dropped.keySet()));
+    Map<Subject, JournalRecord> lastKept = new HashMap<>();
+    if (!subjects.isEmpty()) {
+      var _ =
+          restored.restoreEffects(record -> {
+            if (record.entry() instanceof TicketEntry made && subjects.contains(Subject.of(made))) {
+              lastKept.put(Subject.of(made), record);
+            }
+          });
+    }
+    Map<Subject, List<Change>> byTicket = new LinkedHashMap<>();
+    for (Subject subject : subjects) {
+      Subject ticket = new Subject(subject.order(), subject.unit(), null);
+      for (Change change : due(subject, lastKept.get(subject))) {
+        byTicket.computeIfAbsent(ticket, _ -> new ArrayList<>(1)).add(change);
+      }
+    }
+    if (!byTicket.isEmpty()) {
+      Path file = data.resolve(DroppedTicket.FILE);
+      try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+        out.write(Json.toJson(restored.manifest().head()));
+        for (List<Change> changes : byTicket.values()) {
+          out.write('\n');
+          out.write(Json.toJson(new DroppedTicket(changes)));
+        }
+      }
+    }
+    return byTicket.size();
+  }
+
+  /**
+   * The changes of the history that has the most. If two histories contradict each other, the
+   * ticket counts as admitted, and none of its codes is trusted.
+   */
+  private List<Change> due(Subject subject, @Nullable JournalRecord lastKept) {
+    List<List<Change>> known =
+        others.stream()
+            .map(other -> other.after(subject, lastKept))
+            .sorted(Comparator.comparingInt(List::size))
+            .toList();
+    List<Change> longest = known.getLast();
+    if (known.stream()
+        .allMatch(one -> originals(one).equals(originals(longest.subList(0, one.size()))))) {
+      return longest;
+    }
+    return switch (longest.getFirst().entry()) {
+      case TicketEntry.TicketAdmitted _ -> List.of(longest.getFirst());
+      case TicketEntry.TicketUndone _ -> List.of();
+      case TicketEntry.TicketReplaced replaced -> List.of(new Change(replaced, null));
+    };
+  }
+
+  private static List<TicketEntry.Original> originals(List<Change> changes) {
+    return changes.stream().map(Change::original).toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    kept.close();
+  }
+}
