@@ -183,7 +183,8 @@ class ShowOfficeTest {
         "add Early 'title':'Adult','price':20,'quantity':99,'uses':[{'name':'Owl1','quantity':1}]",
         "add Late 'title':'Adult','price':25,'quantity':99,'uses':[{'name':'Owl2','quantity':1}]");
     long order = data(shop.order("Early", 1, "ada")).path("order_number").asLong();
-    String code = data(shop.get("/orders/" + order + "/tickets")).at("/0/code").asText();
+    String proof = store.proofOption(order);
+    String code = store.toyctl().succeeds("ticket", "list", "" + order, proof, "-q").out().strip();
     store.toyctl().succeeds("ticket", "admit", code, "--at", "Owl1");
     Page page = open("");
     shop.await("/admissions?at=Owl1", "tickets", "1");

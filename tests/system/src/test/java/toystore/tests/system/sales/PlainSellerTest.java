@@ -240,11 +240,19 @@ class PlainSellerTest {
     return true;
   }
 
+  /** After the restore, the newer orders show their codes only with their proofs. */
+  private JsonNode withCodes(Sale sale) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(store.frontEnd() + path(sale) + "/tickets"))
+            .header("Order-Proof", sale.proof());
+    return finalAnswer(() -> store.send(request)).json().required("data");
+  }
+
   private void admit(Sale sale) {
     any(
         List.copyOf(sale.pools()),
         pool -> {
-          for (JsonNode ticket : get(path(sale) + "/tickets")) {
+          for (JsonNode ticket : withCodes(sale)) {
             String scan = "{'code':'%s','at':'%s'}".formatted(ticket.get("code").asText(), pool);
             if (noted("admit", post("/admissions", scan).status() == 200)) {
               ledger.admit(sale, pool);
