@@ -204,7 +204,7 @@ class TicketApiTest {
 
   @Test
   @DisplayName("Each page of an order's tickets is refused with the proof of another order")
-  void readChecksProof() throws InterruptedException {
+  void readChecksProof() throws Exception {
     var meant = client.buy(poster, 101);
     long number = meant.orderNumber();
     String other = client.buy(poster, 1).proof();
