@@ -102,10 +102,13 @@ final class TicketHistory implements Closeable {
     return shared;
   }
 
-  /** A purchase can lack a record, so only its row shows whether its number names the same order. */
+  /**
+   * A purchase can lack a record, so only its row shows whether its number names the same order.
+   */
   void compareOrders(BackupFiles base) {
     Other other = others.getLast();
-    if (other.dropped.keySet().stream().anyMatch(subject -> subject.order() >= other.sharedOrders)) {
+    if (other.dropped.keySet().stream()
+        .anyMatch(subject -> subject.order() >= other.sharedOrders)) {
       try (OrderFileReader orders = base.ordersFrom(other.sharedOrders)) {
         LoggedOrder order = orders.next();
         while (order != null && compare(order)) {

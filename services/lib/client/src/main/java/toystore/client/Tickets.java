@@ -61,9 +61,11 @@ public final class Tickets {
     return pageOf(order(order), proof, after, limit);
   }
 
-  private Page<Ticket> pageOf(String owner, @Nullable String proof, @Nullable String after, int limit)
+  private Page<Ticket> pageOf(
+      String owner, @Nullable String proof, @Nullable String after, int limit)
       throws InterruptedException {
-    return calls.get(query(owner + "/tickets", "after", after, "limit", limit), proof, page(Ticket.class));
+    return calls.get(
+        query(owner + "/tickets", "after", after, "limit", limit), proof, page(Ticket.class));
   }
 
   /** Reads a ticket without using it. */

@@ -419,7 +419,8 @@ class BackupRestoreTest {
   }
 
   @Test
-  @DisplayName("A restore finds the later changes of tickets, but only for the orders that it keeps")
+  @DisplayName(
+      "A restore finds the later changes of tickets, but only for the orders that it keeps")
   void keepsChangesOfItsOwnOrders() throws Exception {
     changeTicket(0, 1, "in1 code1");
     Path early = backup("early", 1, "abc");
@@ -446,7 +447,8 @@ class BackupRestoreTest {
           in1       | out1          | out2 in2      |
           in1       | out1          | code1         | out1 code1
           """)
-  @DisplayName("If histories contradict each other, no code is trusted, and a ticket stays admitted")
+  @DisplayName(
+      "If histories contradict each other, no code is trusted, and a ticket stays admitted")
   void contradictions(String kept, String one, String other, @Nullable String expected)
       throws Exception {
     changeTicket(0, 1, kept);
@@ -461,7 +463,8 @@ class BackupRestoreTest {
   }
 
   @Test
-  @DisplayName("A second restore knows repeated changes, and leaves a code that its history has made")
+  @DisplayName(
+      "A second restore knows repeated changes, and leaves a code that its history has made")
   void secondRestore() throws Exception {
     Path early = backup("early", 1, "a");
     changeTicket(0, 1, "code1 code2");

@@ -171,7 +171,8 @@ final class TicketChecker implements AutoCloseable {
         }
         case ExpectedOrder.Cancel(RefundRequest terms) ->
             new ExpectedOrder.Refunded(store.refund(order, proofs.get(order), terms, key));
-        case ExpectedOrder.Read(int unit) -> view(store.ofOrder(order, proofs.get(order)).get(unit - 1));
+        case ExpectedOrder.Read(int unit) ->
+            view(store.ofOrder(order, proofs.get(order)).get(unit - 1));
       };
     } catch (StoreException e) {
       Refusal refusal = e.refusal();

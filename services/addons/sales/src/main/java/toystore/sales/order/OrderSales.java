@@ -101,7 +101,8 @@ final class OrderSales implements OrderAddOn.Sales {
     Payouts payouts = new Payouts(log, leader.proposer(), timeout);
     new LeaderCheckoutRoutes(replica, sales, room, proofs, reads, timeout).addTo(routes);
     new CancellationRoutes(log, reads).addTo(routes);
-    new ReplicaTicketRoutes(replica, this::changeTickets, book::checkout, proofs, timeout).addTo(routes);
+    new ReplicaTicketRoutes(replica, this::changeTickets, book::checkout, proofs, timeout)
+        .addTo(routes);
     new ReplicaCallOffRoutes(replica.readGuard(), callOffs, payouts, proofs, reads).addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads).addTo(routes);
     new RevenuePageRoutes(replica, timeout).addTo(routes);

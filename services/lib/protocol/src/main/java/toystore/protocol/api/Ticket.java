@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One unit of an order.
  *
- * @param code what the holder shows at the door. It is empty, and JSON leaves it out, in the list of
- *     an order that was read without its proof although a lost order may have had its number
+ * @param code what the holder shows at the door. It is empty, and JSON leaves it out, in the list
+ *     of an order that was read without its proof although a lost order may have had its number
  * @param unit the number of the unit in its order, from 1
  * @param name the product
  * @param admissions those that are not undone, oldest first

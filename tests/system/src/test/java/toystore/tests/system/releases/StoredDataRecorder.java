@@ -28,12 +28,12 @@ import toystore.tests.system.rescues.LostServerTest;
  * Writes the stores that {@link StoredDataTest} opens; {@link ReleaseFiles} has the command.
  *
  * <p>A store has certificates and three catalog replicas. It was once restored, which dropped an
- * order and repeated a replacement. It then runs the same sale twice, with every kind of request. The first sale reaches H2,
- * an archive and a backup. One replica of each group stops in order before the second sale, and the
- * others are killed after it; only a leader has then written it to H2. Beside the data lie a backup
- * of the killed store, and one that has the second sale only in its pieces. {@linkplain Transcript
- * Transcripts} have the answers before the kill, after a restore of the first backup, and after one
- * of the pieces.
+ * order and repeated a replacement. It then runs the same sale twice, with every kind of request.
+ * The first sale reaches H2, an archive and a backup. One replica of each group stops in order
+ * before the second sale, and the others are killed after it; only a leader has then written it to
+ * H2. Beside the data lie a backup of the killed store, and one that has the second sale only in
+ * its pieces. {@linkplain Transcript Transcripts} have the answers before the kill, after a restore
+ * of the first backup, and after one of the pieces.
  *
  * <p>A store for one server has the settings of {@code config init --one-server}, which lie beside
  * its data. Its only process is killed after the second sale.

@@ -89,7 +89,8 @@ public final class OrderTickets {
         }
         case TicketEntry.TicketUndone made ->
             admissions.removeIf(each -> each.at().equals(made.at()));
-        case TicketEntry.TicketReplaced _ -> replacements.add(TicketEntry.Original.of(record).hash());
+        case TicketEntry.TicketReplaced _ ->
+            replacements.add(TicketEntry.Original.of(record).hash());
         case OrderCancelled _ -> named = true;
         default -> throw new IllegalStateException("record " + number + " concerns no ticket");
       }

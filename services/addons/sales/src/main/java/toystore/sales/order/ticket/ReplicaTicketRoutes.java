@@ -160,7 +160,8 @@ public final class ReplicaTicketRoutes {
     return page(request, number, 1, order == null ? 0 : order.quantity(), withCodes);
   }
 
-  private Found page(ServerRequest request, long firstOrder, int orders, long units, boolean withCodes) {
+  private Found page(
+      ServerRequest request, long firstOrder, int orders, long units, boolean withCodes) {
     int limit = RequestParameters.limit(request, Ticket.MAX_PAGE);
     if (orders == 0) {
       return new Found(List.of(), null);

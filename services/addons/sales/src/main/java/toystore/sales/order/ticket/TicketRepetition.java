@@ -124,7 +124,8 @@ public final class TicketRepetition {
     TicketEntry first = dropped.changes().getFirst().entry();
     LoggedOrder order = log.lookup().byNumber(first.order());
     if (order == null
-        || new TicketIndex(log.journal()).hasChanged(first.order(), first.unit(), moment.records())) {
+        || new TicketIndex(log.journal())
+            .hasChanged(first.order(), first.unit(), moment.records())) {
       return List.of();
     }
     OrderTickets tickets = new OrderTickets(log.journal(), order.number(), order.quantity());
@@ -143,7 +144,13 @@ public final class TicketRepetition {
       TicketEntry.Original original = withOriginals ? change.original() : null;
       steps.add(
           new TicketStep(
-              entry.key(), order.number(), order.quantity(), entry.unit(), scan, entry.by(), original));
+              entry.key(),
+              order.number(),
+              order.quantity(),
+              entry.unit(),
+              scan,
+              entry.by(),
+              original));
     }
     return steps;
   }

@@ -64,12 +64,25 @@ public record TicketRules(JournalBook journal, JournalWriter writer) {
   private static TicketEntry entry(TicketStep step) {
     TicketStep.Scan scan = step.scan();
     if (scan == null) {
-      return new TicketEntry.TicketReplaced(step.key(), step.order(), step.unit(), step.by(), step.original());
+      return new TicketEntry.TicketReplaced(
+          step.key(), step.order(), step.unit(), step.by(), step.original());
     }
     return scan.undo()
         ? new TicketEntry.TicketUndone(
-            step.key(), step.order(), step.unit(), scan.at(), scan.places(), step.by(), step.original())
+            step.key(),
+            step.order(),
+            step.unit(),
+            scan.at(),
+            scan.places(),
+            step.by(),
+            step.original())
         : new TicketEntry.TicketAdmitted(
-            step.key(), step.order(), step.unit(), scan.at(), scan.places(), step.by(), step.original());
+            step.key(),
+            step.order(),
+            step.unit(),
+            scan.at(),
+            scan.places(),
+            step.by(),
+            step.original());
   }
 }

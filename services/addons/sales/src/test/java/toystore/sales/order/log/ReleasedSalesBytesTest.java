@@ -29,7 +29,8 @@ class ReleasedSalesBytesTest {
   }
 
   @Test
-  @DisplayName("Changes of tickets that are repeated after a restore have the bytes of release 2.1.0")
+  @DisplayName(
+      "Changes of tickets that are repeated after a restore have the bytes of release 2.1.0")
   void keepsRepeatedTickets() throws IOException {
     assertKept("released-repeated-tickets.txt");
   }

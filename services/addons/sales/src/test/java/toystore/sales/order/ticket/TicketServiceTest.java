@@ -380,7 +380,8 @@ class TicketServiceTest {
     log.restart();
     assertThat(answers(admit(stolen, "Friday"), admit(used, "Friday"), scan, admit(own, "Friday")))
         .containsExactly("replaced", "already_admitted", "again", withOriginals ? "done" : "404");
-    assertThat(new TicketReader(log.state()).ticket(used).equals(admitted)).isEqualTo(withOriginals);
+    assertThat(new TicketReader(log.state()).ticket(used).equals(admitted))
+        .isEqualTo(withOriginals);
 
     // The next leader's host has reached other backups, which know a further admission.
     assertThat(answers(undo(used, "Friday"))).containsExactly("done");
@@ -550,6 +551,7 @@ class TicketServiceTest {
     var _ = answers(undo(code(0, 1), "Friday"));
 
     assertThat(tickets(reader.page(0, 1, null, 5, true))).isEqualTo(before);
-    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, 5, true))).isNotEqualTo(before);
+    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, 5, true)))
+        .isNotEqualTo(before);
   }
 }

@@ -51,7 +51,13 @@ public sealed interface TicketEntry extends JournalEntry {
   /** The ticket has got in at a pool, of which it took this many places. */
   @CborTag(6)
   record TicketAdmitted(
-      RequestKey key, long order, int unit, String at, int places, @Nullable String by, @Added @Nullable Original original)
+      RequestKey key,
+      long order,
+      int unit,
+      String at,
+      int places,
+      @Nullable String by,
+      @Added @Nullable Original original)
       implements TicketEntry {
     @Override
     public FeedEvent event(String id, JournalRecord.Stamp stamp) {
@@ -63,7 +69,13 @@ public sealed interface TicketEntry extends JournalEntry {
   /** The ticket can be admitted at this place again. */
   @CborTag(7)
   record TicketUndone(
-      RequestKey key, long order, int unit, String at, int places, @Nullable String by, @Added @Nullable Original original)
+      RequestKey key,
+      long order,
+      int unit,
+      String at,
+      int places,
+      @Nullable String by,
+      @Added @Nullable Original original)
       implements TicketEntry {
     @Override
     public FeedEvent event(String id, JournalRecord.Stamp stamp) {
@@ -72,9 +84,12 @@ public sealed interface TicketEntry extends JournalEntry {
     }
   }
 
-  /** The ticket has a new code, which depends on the running hash of this record or its original. */
+  /**
+   * The ticket has a new code, which depends on the running hash of this record or its original.
+   */
   @CborTag(8)
-  record TicketReplaced(RequestKey key, long order, int unit, @Nullable String by, @Added @Nullable Original original)
+  record TicketReplaced(
+      RequestKey key, long order, int unit, @Nullable String by, @Added @Nullable Original original)
       implements TicketEntry {
     @Override
     public FeedEvent event(String id, JournalRecord.Stamp stamp) {

@@ -14,7 +14,13 @@ import toystore.protocol.api.Added;
  * @param original null unless the step repeats a change that a restore has dropped
  */
 public record TicketStep(
-    RequestKey key, long order, int quantity, int unit, @Nullable Scan scan, @Nullable String by, @Added TicketEntry.@Nullable Original original) {
+    RequestKey key,
+    long order,
+    int quantity,
+    int unit,
+    @Nullable Scan scan,
+    @Nullable String by,
+    @Added TicketEntry.@Nullable Original original) {
   /**
    * An admission or its undo.
    *
