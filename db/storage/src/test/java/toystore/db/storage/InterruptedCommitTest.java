@@ -31,7 +31,8 @@ class InterruptedCommitTest {
       CREATE TABLE sales(number INT PRIMARY KEY);
       CREATE TABLE place(entry INT);
       INSERT INTO toys SELECT 'toy ' || x, x FROM SYSTEM_RANGE(1, 100);
-      INSERT INTO place VALUES (1)""";
+      INSERT INTO place VALUES (1)\
+      """;
 
   /** Changes some rows twice, and writes the log position last, as {@link WriteBehind} does. */
   private static final String SALE =
@@ -41,7 +42,8 @@ class InterruptedCommitTest {
       DELETE FROM toys WHERE MOD(stock, 7) = 0;
       INSERT INTO toys SELECT 'new toy ' || x, 5 FROM SYSTEM_RANGE(1, 30);
       DELETE FROM sales WHERE number > 140;
-      UPDATE place SET entry = 2""";
+      UPDATE place SET entry = 2\
+      """;
 
   private final FatalErrorRecorder fatal = new FatalErrorRecorder();
 
@@ -176,8 +178,8 @@ class InterruptedCommitTest {
       file.write(c -> execute(c, SET_UP));
       before = file.write(InterruptedCommitTest::content);
       List<SimulatedDisk> crashes = crashesOf(disk);
-      file.write(c ->
-          LargeCommits.beginAt(50_000, c) && !execute(c, SALE) && LargeCommits.beginAt(1, c));
+      file.write(
+          c -> LargeCommits.beginAt(50_000, c) && !execute(c, SALE) && LargeCommits.beginAt(1, c));
       after = file.write(InterruptedCommitTest::content);
       return List.copyOf(crashes);
     }
