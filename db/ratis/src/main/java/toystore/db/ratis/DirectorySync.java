@@ -40,7 +40,13 @@ final class DirectorySync implements RaftStorageMetadataFile {
     DirectorySync sync = new DirectorySync(storage, listener);
     ((AtomicReference<RaftStorageMetadataFile>) field(field(storage, "metaFile"), "ref")).set(sync);
     RatisTimers.afterTask(
-        division.getMemberId(), "startlogsegment", () -> sync.segmentChanged(false));
+        division.getMemberId(),
+        "startlogsegment",
+        () -> {
+          sync.segmentChanged(false);
+          // The first entry of a log, and the first one after a truncation, begin a new segment.
+          RatisWrites.forgetEarlierSyncs(division.getRaftLog());
+        });
     RatisTimers.afterTask(division.getMemberId(), "truncatelog", () -> sync.segmentChanged(true));
     return sync;
   }
@@ -50,9 +56,13 @@ final class DirectorySync implements RaftStorageMetadataFile {
     return vote;
   }
 
+  /**
+   * A candidate stores its own vote without the lock of Ratis (RATIS-2761). That write can come
+   * after the member has voted in a later term, and must not replace that vote.
+   */
   @Override
   public synchronized void persist(RaftStorageMetadata changed) {
-    if (!changed.equals(vote)) {
+    if (changed.getTerm() >= vote.getTerm() && !changed.equals(vote)) {
       Vote stored = new Vote(changed.getTerm(), changed.getVotedFor().toString());
       writeOrHalt(() -> stored.write(directory.resolve(Vote.FILE)));
       vote = changed;

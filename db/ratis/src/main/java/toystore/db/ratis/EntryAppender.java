@@ -100,27 +100,13 @@ final class EntryAppender extends GrpcLogAppender {
     return signal;
   }
 
-  /**
-   * Without this method, a follower whose next entry is the first one in the leader's log is told
-   * forever that its state is already installed, and gets no entries (RATIS-2500).
-   */
   @Override
   public boolean shouldInstallSnapshot(boolean hasSnapshot) {
     if (getLeaderState().isFollowerBootstrapping(getFollower())) {
       // Ratis would make each new member install a state, even if the log has all that it needs.
       getFollower().setAttemptedToInstallSnapshot();
     }
-    return super.shouldInstallSnapshot(hasSnapshot) && !stateEndsBeforeLog();
-  }
-
-  /** Whether the follower's state ends exactly before the first entry of the leader's log. */
-  private boolean stateEndsBeforeLog() {
-    FollowerInfo follower = getFollower();
-    long next = follower.getNextIndex();
-    return follower.hasAttemptedToInstallSnapshot()
-        && next > 0
-        && follower.getSnapshotIndex() == next - 1
-        && next == getRaftLog().getStartIndex();
+    return super.shouldInstallSnapshot(hasSnapshot);
   }
 
   /**

@@ -70,7 +70,7 @@ final class EntryCacheLimit {
 
   /**
    * Ends Ratis' own thread that evicts segments. Call this before the log closes: Ratis then waits
-   * for this thread, and holds the lock for which the thread may be waiting.
+   * for this thread, and holds the lock for which the thread may be waiting (RATIS-2719).
    */
   static void stopEviction(RaftLog log) {
     ((AwaitToRun) field(log, "cacheEviction")).close();

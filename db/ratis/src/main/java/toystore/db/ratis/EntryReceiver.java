@@ -12,6 +12,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -21,8 +23,14 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the requests of the leader from the transport to a follower, and corrects mistakes of
+ * Passes the requests of other members from the transport to this member, and corrects mistakes of
  * Ratis 3.3.1.
+ *
+ * <p>Ratis checks the term of a request under its lock, but appends the entries after it has
+ * released the lock. In between, the follower could vote for a candidate that lacks the entries,
+ * and would still acknowledge them (RATIS-2644). It could also commit entries for a new leader that
+ * the late append then replaces. This class therefore delivers one request at a time. The next
+ * request waits until the entries are in the log, but not until they are on the disk.
  *
  * <p>A follower of Ratis first adopts the configurations in a request, and then removes the entries
  * that conflict with the request. In the second step, it forgets all configurations from the
@@ -66,19 +74,26 @@ final class EntryReceiver implements InvocationHandler {
           .gaps()
           .fromLeader(leader, request.getLeaderTerm(), System.nanoTime());
       CompletableFuture<AppendEntriesReplyProto> reply =
-          request.getEntriesCount() == 0
-              ? server.appendEntriesAsync(request)
-              : receiveEntries(division.getRaftLog(), request);
+          receiveEntries(division.getRaftLog(), request);
       RatisStateMachine.entriesUsed(division, request.getEntriesList());
       return reply;
     }
     if (method.getName().equals("installSnapshot")) {
       return receiveNotice(withoutEarlierMembers((InstallSnapshotRequestProto) arguments[0]));
     }
-    if (method.getName().equals("startLeaderElection")
-        && !((RatisTransport) server.getFactory()).serves()) {
-      // After a quick restart, the leader still knows the priority of the process before.
-      throw new IOException(server.getId() + " does not serve clients");
+    if (method.getName().equals("requestVote")) {
+      synchronized (this) {
+        return server.requestVote((RequestVoteRequestProto) arguments[0]);
+      }
+    }
+    if (method.getName().equals("startLeaderElection")) {
+      if (!((RatisTransport) server.getFactory()).serves()) {
+        // After a quick restart, the leader still knows the priority of the process before.
+        throw new IOException(server.getId() + " does not serve clients");
+      }
+      synchronized (this) {
+        return server.startLeaderElection((StartLeaderElectionRequestProto) arguments[0]);
+      }
     }
     return RatisInternals.forward(server, method, arguments);
   }
@@ -97,17 +112,24 @@ final class EntryReceiver implements InvocationHandler {
   }
 
   /**
-   * If Ratis cannot write the members of a notice, it keeps them only in memory, and skips the
+   * When Ratis adopts an installed state, it drops the writes that wait for the disk, although their
+   * entries stay in its log (RATIS-2902). So a notice is refused while writes wait, and the leader
+   * repeats it. Ratis accepts no further entries during an install.
+   *
+   * <p>If Ratis cannot write the members of a notice, it keeps them only in memory, and skips the
    * write when the notice is repeated. The state machine stores them, or halts the member.
    */
-  private InstallSnapshotReplyProto receiveNotice(InstallSnapshotRequestProto notice)
+  private synchronized InstallSnapshotReplyProto receiveNotice(InstallSnapshotRequestProto notice)
       throws IOException {
+    RaftServer.Division division =
+        server.getDivision(ProtoUtils.toRaftGroupId(notice.getServerRequest().getRaftGroupId()));
+    if (RatisWrites.areQueued(division.getRaftLog())) {
+      throw new IOException("earlier entries are still being written");
+    }
     try {
       return server.installSnapshot(notice);
     } catch (IOException e) {
       LogEntryProto members = notice.getLastRaftConfigurationLogEntryProto();
-      RaftServer.Division division =
-          server.getDivision(ProtoUtils.toRaftGroupId(notice.getServerRequest().getRaftGroupId()));
       if (members.hasConfigurationEntry()
           && division.getRaftConf().equals(LogProtoUtils.toRaftConfiguration(members))) {
         division
@@ -129,15 +151,18 @@ final class EntryReceiver implements InvocationHandler {
     return isListed ? notice : notice.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
   }
 
-  /** Synchronized, because a request on an abandoned connection can meet its repetition. */
   private synchronized CompletableFuture<AppendEntriesReplyProto> receiveEntries(
       RaftLog log, AppendEntriesRequestProto request) throws IOException {
+    if (request.getEntriesCount() == 0) {
+      return server.appendEntriesAsync(request);
+    }
     TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
     // Ratis rejects committed entries before they do harm.
     if (request.getEntries(0).getIndex() <= log.getLastCommittedIndex() || !log.contains(last)) {
       return append(request);
     }
-    if (log.getFlushIndex() < last.getIndex()) {
+    // While a truncation is queued, the flush index still counts the entries that it will remove.
+    if (RatisWrites.areQueued(log) || log.getFlushIndex() < last.getIndex()) {
       // Ratis would acknowledge them at once. After this failure, the leader tries again.
       throw new IOException("the entries up to " + last + " are still being written");
     }

@@ -154,6 +154,10 @@ final class RatisLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Applied> submit(byte[] command, long term) {
+    if (command.length > RatisProperties.MAX_COMMAND_BYTES) {
+      return CompletableFuture.failedFuture(
+          new IllegalArgumentException("a command of " + command.length + " bytes is too long"));
+    }
     Submission submission = new Submission(command, term);
     CommitStallDetector stallDetector = monitor.stallDetector();
     stallDetector.commandSubmitted();
@@ -180,8 +184,14 @@ final class RatisLog implements ReplicatedLog {
             .setType(RaftClientRequest.writeRequestType())
             .build();
     try {
+      RaftServer.Division division = division();
+      // The state machine also refuses such a command, but Ratis then never frees its place in the
+      // queue (RATIS-2722). With all places gone, this leader would refuse every command.
+      if (!submission.allows(division.getInfo().getCurrentTerm())) {
+        throw new IOException("the command is for another term");
+      }
       // The server itself would first hand the request to another thread.
-      return ((RaftClientAsynchronousProtocol) division()).submitClientRequestAsync(request);
+      return ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request);
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

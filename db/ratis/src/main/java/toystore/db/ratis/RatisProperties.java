@@ -27,6 +27,13 @@ final class RatisProperties {
   /** The largest message to a follower, and therefore the largest entry. */
   private static final SizeInBytes MAX_APPEND = SizeInBytes.valueOf("2MB");
 
+  /**
+   * The longest command. The rest is room for the other fields of its entry, and for the frame:
+   * Ratis writes an entry that exceeds the limit only with its frame, but cannot read it at the next
+   * start (RATIS-2717).
+   */
+  static final int MAX_COMMAND_BYTES = MAX_APPEND.getSizeInt() - 128;
+
   /** The length and the checksum of an entry. */
   private static final int ENTRY_FRAME_BYTES = 2 * Integer.BYTES;
 

@@ -1,5 +1,8 @@
 package toystore.db.ratis;
 
+import static toystore.db.ratis.RatisInternals.call;
+import static toystore.db.ratis.RatisInternals.field;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -8,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.DataQueue;
 import toystore.db.log.watch.HungDiskDetector;
 
 /**
@@ -24,6 +28,21 @@ final class RatisWrites implements HungDiskDetector.LogWrites {
 
   RatisWrites(RaftServer.Division division) {
     this.division = division;
+  }
+
+  /** Whether a write, a truncation or a deletion waits for the thread that writes this log. */
+  static boolean areQueued(RaftLog log) {
+    return !((DataQueue<?>) field(field(log, "fileLogWorker"), "queue")).isEmpty();
+  }
+
+  /**
+   * Makes each further entry wait for its own sync. Ratis reports an entry as written at once if it
+   * has ever synced that index, even if it has removed that entry since, and it takes index 0 for
+   * synced from the start (RATIS-2906). Only the thread that writes the log may call this method.
+   */
+  static void forgetEarlierSyncs(RaftLog log) {
+    var _ =
+        call(field(field(log, "fileLogWorker"), "writeTasks"), "updateIndex", log.getFlushIndex());
   }
 
   @Override

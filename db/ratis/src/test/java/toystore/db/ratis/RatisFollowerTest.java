@@ -8,6 +8,9 @@ import static toystore.db.ratis.RatisInternals.call;
 import static toystore.db.ratis.RatisInternals.field;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,13 +18,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -31,6 +37,9 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AutoClose;
@@ -270,6 +279,157 @@ class RatisFollowerTest {
         .hasMessageContaining("does not serve clients");
   }
 
+  @Test
+  @DisplayName("A follower that has accepted an entry votes for no candidate that lacks it")
+  void voteWaitsForAcceptedEntry() throws Exception {
+    append(1, 0);
+    RequestVoteRequestProto vote =
+        RequestVoteRequestProto.newBuilder()
+            .setServerRequest(header(2))
+            .setCandidateTerm(2)
+            .setCandidateLastEntry(TermIndex.valueOf(1, 0).toProto())
+            .build();
+
+    var reply = duringAppend(request(1, 1), () -> follower.requestVote(vote));
+
+    assertThat(reply.getServerReply().getSuccess()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A late append of an earlier leader replaces no entry that a new one has committed")
+  void heartbeatWaitsForAcceptedEntry() throws Exception {
+    append(1, 0);
+    append(1, 1);
+    AppendEntriesRequestProto heartbeat =
+        AppendEntriesRequestProto.newBuilder()
+            .setServerRequest(header(2))
+            .setLeaderTerm(3)
+            .setPreviousLog(TermIndex.valueOf(1, 1).toProto())
+            .setLeaderCommit(1)
+            .build();
+
+    var reply = duringAppend(request(2, 1), () -> follower.appendEntriesAsync(heartbeat).get());
+
+    assertThat(reply.getResult()).isEqualTo(AppendEntriesReplyProto.AppendResult.INCONSISTENCY);
+    assertThat(division.getRaftLog().getLastCommittedIndex()).isNegative();
+  }
+
+  /** Makes a call after Ratis has checked the term of a request, and before it appends. */
+  private <T> T duringAppend(AppendEntriesRequestProto request, Callable<T> call) throws Exception {
+    var append = new FutureTask<>(() -> follower.appendEntriesAsync(request).get());
+    Thread appender = Thread.ofPlatform().daemon().unstarted(append);
+    var checked = new CompletableFuture<Boolean>();
+    var resumed = new CompletableFuture<Boolean>();
+    Field lock = RaftLogBase.class.getDeclaredField("lock");
+    lock.setAccessible(true);
+    lock.set(
+        division.getRaftLog(),
+        new ReentrantReadWriteLock(true) {
+          @Override
+          public WriteLock writeLock() {
+            if (Thread.currentThread().equals(appender)) {
+              checked.complete(true);
+              var _ = TestGroup.get(resumed);
+            }
+            return super.writeLock();
+          }
+        });
+    appender.start();
+    var _ = TestGroup.get(checked);
+    FutureTask<T> result = new FutureTask<>(call);
+    Thread caller = Thread.ofPlatform().daemon().start(result);
+    await().until(() -> result.isDone() || waitsFor(caller, appender));
+    resumed.complete(true);
+    assertThat(append.get().getResult()).isEqualTo(AppendEntriesReplyProto.AppendResult.SUCCESS);
+    return result.get();
+  }
+
+  private static boolean waitsFor(Thread waiter, Thread owner) {
+    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(waiter.threadId());
+    return info != null && info.getLockOwnerId() == owner.threadId();
+  }
+
+  @Test
+  @DisplayName("The late write of a former candidate does not replace a vote in a later term")
+  void storedTermNeverGoesBack() throws IOException {
+    follower.requestVote(
+        RequestVoteRequestProto.newBuilder().setServerRequest(header()).setCandidateTerm(2).build());
+
+    division.getRaftLog().persistMetadata(RaftStorageMetadata.valueOf(1, follower.getId()));
+
+    assertThat(Vote.read(current().resolve(Vote.FILE))).isEqualTo(new Vote(2, group.name(3)));
+  }
+
+  @Test
+  @DisplayName("An entry that replaces another one counts as written only after its own sync")
+  void replacingEntryWaitsForItsSync() throws Exception {
+    append(1, 0);
+    append(1, 1);
+    RaftLog log = division.getRaftLog();
+
+    CompletableFuture<Long> syncedWhenWritten =
+        whileWriterStandsAfter(
+            2,
+            () ->
+                // The first future is that of the truncation.
+                log.append(List.of(request(2, 1).getEntries(0), request(2, 2).getEntries(0)))
+                    .get(1)
+                    .thenApply(_ -> log.getFlushIndex()));
+
+    assertThat(TestGroup.get(syncedWhenWritten)).isGreaterThanOrEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("A repeated entry is not acknowledged while the disk has the one that it replaces")
+  void repeatedEntryWaitsForTheTruncation() throws Exception {
+    append(1, 0);
+
+    var first =
+        whileWriterStandsAfter(
+            1,
+            () -> {
+              var reply = follower.appendEntriesAsync(request(2, 1));
+              assertThatThrownBy(() -> follower.appendEntriesAsync(request(2, 1)))
+                  .hasMessageContaining("still being written");
+              return reply;
+            });
+
+    assertThat(TestGroup.get(first).getMatchIndex()).isOne();
+    assertThat(append(2, 1).getMatchIndex()).isOne();
+  }
+
+  @Test
+  @DisplayName("A follower installs no state while entries wait for the disk")
+  void noticeWaitsForQueuedEntries() throws Exception {
+    append(1, 0);
+    InstallSnapshotRequestProto notice = notice(request(1, 5).getEntries(0));
+
+    var queued =
+        whileWriterStandsAfter(
+            1,
+            () -> {
+              var reply = follower.appendEntriesAsync(request(1, 2));
+              assertThatThrownBy(() -> follower.installSnapshot(notice))
+                  .hasMessageContaining("still being written");
+              return reply;
+            });
+
+    assertThat(TestGroup.get(queued).getMatchIndex()).isEqualTo(2);
+    assertThat(follower.installSnapshot(notice).getResult())
+        .isEqualTo(InstallSnapshotResult.IN_PROGRESS);
+  }
+
+  /** Lets the thread that writes the log sync an entry of term 1, and stops it for some steps. */
+  private <T> T whileWriterStandsAfter(long index, Callable<T> steps) throws Exception {
+    RaftLog log = division.getRaftLog();
+    Object monitor = field(field(log, "fileLogWorker"), "writeTasks");
+    synchronized (monitor) {
+      var _ = follower.appendEntriesAsync(request(1, index));
+      await().until(() -> log.getFlushIndex() == index);
+      return steps.call();
+    }
+  }
+
   private Path current() {
     return division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
   }
@@ -292,8 +452,14 @@ class RatisFollowerTest {
         .toList();
   }
 
-  /** Sends a configuration, which follows an entry of term 1. */
   private AppendEntriesReplyProto append(long term, long index) throws IOException {
+    var reply = TestGroup.get(follower.appendEntriesAsync(request(term, index)));
+    assertThat(reply.getResult()).isEqualTo(AppendEntriesReplyProto.AppendResult.SUCCESS);
+    return reply;
+  }
+
+  /** A request with a configuration, which follows an entry of term 1. */
+  private AppendEntriesRequestProto request(long term, long index) {
     RaftConfigurationProto.Builder members = RaftConfigurationProto.newBuilder();
     group.members().forEach(m -> members.addPeers(RatisMembership.peer(m).getRaftPeerProto()));
     AppendEntriesRequestProto.Builder request =
@@ -309,14 +475,16 @@ class RatisFollowerTest {
     if (index > 0) {
       request.setPreviousLog(TermIndex.valueOf(1, index - 1).toProto());
     }
-    AppendEntriesReplyProto reply = TestGroup.get(follower.appendEntriesAsync(request.build()));
-    assertThat(reply.getResult()).isEqualTo(AppendEntriesReplyProto.AppendResult.SUCCESS);
-    return reply;
+    return request.build();
   }
 
   private RaftRpcRequestProto header() {
+    return header(3);
+  }
+
+  private RaftRpcRequestProto header(int sender) {
     return RaftRpcRequestProto.newBuilder()
-        .setRequestorId(RaftPeerId.valueOf(group.name(3)).toByteString())
+        .setRequestorId(RaftPeerId.valueOf(group.name(sender)).toByteString())
         .setReplyId(follower.getId().toByteString())
         .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.valueOf(group.id())))
         .build();

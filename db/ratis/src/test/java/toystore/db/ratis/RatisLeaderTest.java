@@ -7,6 +7,7 @@ import static toystore.db.ratis.RatisInternals.field;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -19,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.NotLeaderException;
+import toystore.db.log.ReplicatedLog;
 import toystore.tests.support.conformance.TestGroup;
+import toystore.tests.support.conformance.TestLedger;
 
 /** Checks in a group of two that the corrections of a leader take effect in this Ratis. */
 @Timeout(180)
@@ -63,6 +67,39 @@ class RatisLeaderTest {
     first.set(true);
     PatientTimeouts.afterVote(leader, Long.MAX_VALUE);
     assertThat(first).isFalse();
+  }
+
+  @Test
+  @DisplayName("Any number of commands for an earlier term leaves room for other commands")
+  void refusedCommandsTakeNoRoom() {
+    ReplicatedLog log = group.member(2).log();
+    long term = log.status().term();
+
+    for (int i = 0; i < 2_000; i++) {
+      assertThat(log.submit(TestLedger.command(2, 0), term - 1))
+          .failsWithin(TestGroup.TIMEOUT)
+          .withThrowableThat()
+          .withCauseInstanceOf(NotLeaderException.class);
+    }
+
+    assertThat(log.submit(TestLedger.command(3, 0), term)).succeedsWithin(TestGroup.TIMEOUT);
+  }
+
+  @Test
+  @DisplayName("The members start again after the longest command that the leader accepts")
+  void longestCommandCanBeRead() {
+    ReplicatedLog log = group.member(2).log();
+    // With its term, index and client, this command is three or four bytes below Ratis's limit.
+    int bytes = (2 << 20) - 36;
+    while (log.submit(TestLedger.command(2, bytes)).handle((_, e) -> e != null).join()) {
+      assertThat(log.leads()).isTrue();
+      bytes -= 4;
+    }
+
+    group.stopAll();
+    group.startAll().submit(3);
+
+    group.awaitAllHave(List.of(1L, 2L, 3L));
   }
 
   @Test
