@@ -28,6 +28,7 @@ import toystore.backup.place.BackupTarget;
 import toystore.backup.place.BucketAccess;
 import toystore.backup.place.BucketTarget;
 import toystore.backup.place.FolderTarget;
+import toystore.backup.place.RefusedLogins;
 import toystore.db.log.files.DurableFiles;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.BackupManifest;
@@ -77,6 +78,13 @@ public final class BackupDirectory implements Closeable {
     this.warnings = warnings;
   }
 
+  /** Opens a directory or a bucket, for a command that does so once. */
+  public static BackupDirectory at(
+      String place, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
+      throws IOException {
+    return at(place, credentials, new RefusedLogins(), temporary, warnings);
+  }
+
   /**
    * Opens a directory or a bucket.
    *
@@ -84,7 +92,11 @@ public final class BackupDirectory implements Closeable {
    * @param temporary takes the files from a bucket and the joined pieces, until {@link #close}
    */
   public static BackupDirectory at(
-      String place, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
+      String place,
+      @Nullable Path credentials,
+      RefusedLogins refused,
+      Path temporary,
+      Consumer<String> warnings)
       throws IOException {
     if (!BackupTarget.isBucket(place)) {
       FolderTarget folder = new FolderTarget(LocalPath.of("the place of the backups", place));
@@ -94,7 +106,7 @@ public final class BackupDirectory implements Closeable {
       }
       return new BackupDirectory(folder, temporary, null, warnings);
     }
-    BucketAccess access = new BucketAccess(System.getenv(), credentials);
+    BucketAccess access = new BucketAccess(System.getenv(), credentials, refused);
     Path scratch = CheckDirectory.scratch(temporary);
     try {
       return new BackupDirectory(

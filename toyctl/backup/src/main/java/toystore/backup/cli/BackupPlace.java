@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
+import toystore.backup.place.RefusedLogins;
 import toystore.internal.text.FailureText;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ShellWord;
@@ -42,6 +43,8 @@ public final class BackupPlace {
               + " system's temporary directory).")
   private Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
 
+  private final RefusedLogins refused = new RefusedLogins();
+
   /** Works with the backups. */
   @FunctionalInterface
   public interface Work<T> {
@@ -61,12 +64,17 @@ public final class BackupPlace {
     return temporary;
   }
 
+  /** Whether the proxy of the bucket has refused a login of this command. */
+  boolean wasLoginRefused() {
+    return refused.exist();
+  }
+
   /** Opens the place, which the caller closes. */
   public BackupDirectory open(CommandContext context, Consumer<String> warnings)
       throws IOException {
     Path data = context.dataDirectory().toAbsolutePath().normalize();
     return BackupDirectory.at(
-        requireNonNullElse(place, data + "-backups"), credentials, temporary, warnings);
+        requireNonNullElse(place, data + "-backups"), credentials, refused, temporary, warnings);
   }
 
   /** Runs work, whose failure names the user's place and no temporary file. */

@@ -130,7 +130,16 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
 
   private String usable(BackupDirectory place) throws IOException {
     notes().requireMounted(place.target().address());
-    place.requireWritable();
+    try {
+      place.requireWritable();
+    } catch (ToyctlException e) {
+      // If the follower ended, its service would start it again, and the password would be sent
+      // every few seconds.
+      if (!directory.wasLoginRefused()) {
+        throw e;
+      }
+      warn("the copy falls behind: " + FailureText.reasonWithPath(e));
+    }
     return place.target().address();
   }
 

@@ -53,17 +53,21 @@ public final class BucketAccess {
   private static final Duration SILENCE = Duration.ofSeconds(20);
 
   private final Map<String, String> values;
+  private final RefusedLogins refused;
   private final Duration silence;
 
   /**
    * @param file has the variables in place of the environment, or is null
    */
-  public BucketAccess(Map<String, String> environment, @Nullable Path file) throws IOException {
-    this(environment, file, SILENCE);
+  public BucketAccess(Map<String, String> environment, @Nullable Path file, RefusedLogins refused)
+      throws IOException {
+    this(environment, file, refused, SILENCE);
   }
 
-  BucketAccess(Map<String, String> environment, @Nullable Path file, Duration silence)
+  BucketAccess(
+      Map<String, String> environment, @Nullable Path file, RefusedLogins refused, Duration silence)
       throws IOException {
+    this.refused = refused;
     this.silence = silence;
     values = new HashMap<>(file == null ? environment : read(file, "default"));
     values.values().removeIf(String::isEmpty);
@@ -169,7 +173,7 @@ public final class BucketAccess {
     }
     String endpoint = values.getOrDefault("AWS_ENDPOINT_URL_S3", values.get("AWS_ENDPOINT_URL"));
     URI server = url(endpoint == null ? "https://s3." + region + ".amazonaws.com" : endpoint);
-    BucketProxy proxy = new BucketProxy(values, server);
+    BucketProxy proxy = new BucketProxy(values, server, refused);
     S3ClientBuilder builder =
         S3Client.builder()
             .credentialsProvider(StaticCredentialsProvider.create(credentials()))

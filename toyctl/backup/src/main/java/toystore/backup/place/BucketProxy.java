@@ -24,21 +24,22 @@ import toystore.toyctl.cluster.ToyctlException;
  * The proxy of a bucket, from the variables that curl reads. The SDK itself reads only HTTP_PROXY,
  * knows no domains in NO_PROXY, and sends the password through a tunnel, to the bucket.
  *
- * <p>After a refused login, no request is sent, because further attempts can lock the account.
+ * <p>No request is sent while its login is among the {@link RefusedLogins}.
  */
 final class BucketProxy implements ExecutionInterceptor {
   private final Map<String, String> values;
   private final URI server;
   private final boolean encrypted;
   private final String name;
-  private volatile boolean refused;
+  private final RefusedLogins refused;
 
   /**
    * @param values the variables, with names in upper case
    * @param server the address of the bucket's server
    */
-  BucketProxy(Map<String, String> values, URI server) {
+  BucketProxy(Map<String, String> values, URI server, RefusedLogins refused) {
     this.values = values;
+    this.refused = refused;
     this.server = server;
     encrypted = "https".equals(server.getScheme());
     name = encrypted && values.containsKey("HTTPS_PROXY") ? "HTTPS_PROXY" : "HTTP_PROXY";
@@ -95,15 +96,19 @@ final class BucketProxy implements ExecutionInterceptor {
         return null;
       }
       // StallGuard gives each request its own thread, which asks again only after a refusal.
-      refused |= !encrypted || login.length < 2 || Thread.currentThread().equals(asker);
+      if (!encrypted || login.length < 2 || Thread.currentThread().equals(asker)) {
+        refused.add(address());
+      }
       asker = Thread.currentThread();
-      return refused ? null : new PasswordAuthentication(login[0], login[1].toCharArray());
+      return refused.contains(address())
+          ? null
+          : new PasswordAuthentication(login[0], login[1].toCharArray());
     }
   }
 
   @Override
   public void beforeTransmission(Context.BeforeTransmission request, ExecutionAttributes unused) {
-    if (refused) {
+    if (refused.contains(address())) {
       throw refusal();
     }
   }
@@ -111,9 +116,14 @@ final class BucketProxy implements ExecutionInterceptor {
   @Override
   public void afterTransmission(Context.AfterTransmission answer, ExecutionAttributes unused) {
     if (answer.httpResponse().statusCode() == HttpURLConnection.HTTP_PROXY_AUTH) {
-      refused = true;
+      refused.add(address());
       throw refusal();
     }
+  }
+
+  /** The address of the proxy, with its user and password. */
+  private String address() {
+    return values.getOrDefault(name, "");
   }
 
   private ToyctlException refusal() {

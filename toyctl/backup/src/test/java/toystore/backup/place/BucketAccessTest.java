@@ -18,7 +18,7 @@ class BucketAccessTest {
   void refusesHugeCredentials() throws IOException {
     Path file = Files.writeString(directory.resolve("credentials"), "#\n".repeat(600_000));
 
-    assertThatThrownBy(() -> new BucketAccess(Map.of(), file))
+    assertThatThrownBy(() -> new BucketAccess(Map.of(), file, new RefusedLogins()))
         .hasMessage(file + ": a file of credentials can have at most 1 MiB");
   }
 
@@ -33,7 +33,8 @@ class BucketAccessTest {
                 "AWS_ACCESS_KEY_ID", "made-up",
                 "AWS_SECRET_ACCESS_KEY", "made-up",
                 "AWS_CA_BUNDLE", bundle.toString()),
-            null);
+            null,
+            new RefusedLogins());
 
     assertThatThrownBy(access::client)
         .hasMessageContaining("a bundle of certificates can have at most 16 MiB");
