@@ -112,9 +112,9 @@ final class EntryReceiver implements InvocationHandler {
   }
 
   /**
-   * When Ratis adopts an installed state, it drops the writes that wait for the disk, although their
-   * entries stay in its log (RATIS-2902). So a notice is refused while writes wait, and the leader
-   * repeats it. Ratis accepts no further entries during an install.
+   * When Ratis adopts an installed state, it drops the writes that wait for the disk, although
+   * their entries stay in its log (RATIS-2902). So a notice is refused while writes wait, and the
+   * leader repeats it. Ratis accepts no further entries during an install.
    *
    * <p>If Ratis cannot write the members of a notice, it keeps them only in memory, and skips the
    * write when the notice is repeated. The state machine stores them, or halts the member.

@@ -165,8 +165,8 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * If a transfer fails at its very start, Ratis 3.3.1 answers its request, but keeps it as
-   * pending (RATIS-2834). The leader would then refuse all commands for as long as it leads.
+   * If a transfer fails at its very start, Ratis 3.3.1 answers its request, but keeps it as pending
+   * (RATIS-2834). The leader would then refuse all commands for as long as it leads.
    */
   private static void forgetEndedTransfer(RaftServer.Division division) {
     Object transfer = RatisInternals.field(division, "transferLeadership");

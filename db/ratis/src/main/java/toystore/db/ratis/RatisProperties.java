@@ -29,8 +29,8 @@ final class RatisProperties {
 
   /**
    * The longest command. The rest is room for the other fields of its entry, and for the frame:
-   * Ratis writes an entry that exceeds the limit only with its frame, but cannot read it at the next
-   * start (RATIS-2717).
+   * Ratis writes an entry that exceeds the limit only with its frame, but cannot read it at the
+   * next start (RATIS-2717).
    */
   static final int MAX_COMMAND_BYTES = MAX_APPEND.getSizeInt() - 128;
 

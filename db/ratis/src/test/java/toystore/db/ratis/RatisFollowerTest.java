@@ -353,7 +353,10 @@ class RatisFollowerTest {
   @DisplayName("The late write of a former candidate does not replace a vote in a later term")
   void storedTermNeverGoesBack() throws IOException {
     follower.requestVote(
-        RequestVoteRequestProto.newBuilder().setServerRequest(header()).setCandidateTerm(2).build());
+        RequestVoteRequestProto.newBuilder()
+            .setServerRequest(header())
+            .setCandidateTerm(2)
+            .build());
 
     division.getRaftLog().persistMetadata(RaftStorageMetadata.valueOf(1, follower.getId()));
 

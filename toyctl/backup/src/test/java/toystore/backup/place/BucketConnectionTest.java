@@ -80,7 +80,8 @@ class BucketConnectionTest {
       throws IOException {
     return new BucketTarget(
         FakeBucket.ADDRESS,
-        new BucketAccess(Map.of(), bucket.credentials(keys, variables), new RefusedLogins(), silence),
+        new BucketAccess(
+            Map.of(), bucket.credentials(keys, variables), new RefusedLogins(), silence),
         root,
         _ -> {});
   }
@@ -263,7 +264,10 @@ class BucketConnectionTest {
                   && request.refuse(400, "HasPassword", "");
       try (var target =
           new BucketTarget(
-              FakeBucket.ADDRESS, new BucketAccess(environment, file, new RefusedLogins()), root, _ -> {})) {
+              FakeBucket.ADDRESS,
+              new BucketAccess(environment, file, new RefusedLogins()),
+              root,
+              _ -> {})) {
         assertThat(target.add(root, root.resolve("piece"), out -> out.write(1))).isTrue();
       }
       assertThat(tunnels.made.get() > 0).isEqualTo(used);
