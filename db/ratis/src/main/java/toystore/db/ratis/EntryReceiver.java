@@ -1,10 +1,14 @@
 package toystore.db.ratis;
 
+import static org.apache.ratis.util.AutoCloseableLock.acquire;
+
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -13,7 +17,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -29,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Ratis checks the term of a request under its lock, but appends the entries after it has
  * released the lock. In between, the follower could vote for a candidate that lacks the entries,
  * and would still acknowledge them (RATIS-2644). It could also commit entries for a new leader that
- * the late append then replaces. This class therefore delivers one request at a time. The next
- * request waits until the entries are in the log, but not until they are on the disk.
+ * the late append then replaces. This class therefore delivers entries alone: each request that can
+ * change the term waits until they are in the log, but not until they are on the disk.
  *
  * <p>A follower of Ratis first adopts the configurations in a request, and then removes the entries
  * that conflict with the request. In the second step, it forgets all configurations from the
@@ -47,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryReceiver implements InvocationHandler {
   private final RaftServer server;
+
+  /** Entries and notices take the write lock. Other requests need not wait for each other. */
+  private final ReadWriteLock delivery = new ReentrantReadWriteLock();
 
   private EntryReceiver(RaftServer server) {
     this.server = server;
@@ -73,26 +79,32 @@ final class EntryReceiver implements InvocationHandler {
       RatisTransport.of(division)
           .gaps()
           .fromLeader(leader, request.getLeaderTerm(), System.nanoTime());
-      CompletableFuture<AppendEntriesReplyProto> reply =
-          receiveEntries(division.getRaftLog(), request);
+      boolean heartbeat = request.getEntriesCount() == 0;
+      CompletableFuture<AppendEntriesReplyProto> reply;
+      try (var _ = acquire(heartbeat ? delivery.readLock() : delivery.writeLock())) {
+        reply =
+            heartbeat
+                ? server.appendEntriesAsync(request)
+                : receiveEntries(division.getRaftLog(), request);
+      }
       RatisStateMachine.entriesUsed(division, request.getEntriesList());
       return reply;
     }
     if (method.getName().equals("installSnapshot")) {
-      return receiveNotice(withoutEarlierMembers((InstallSnapshotRequestProto) arguments[0]));
-    }
-    if (method.getName().equals("requestVote")) {
-      synchronized (this) {
-        return server.requestVote((RequestVoteRequestProto) arguments[0]);
+      try (var _ = acquire(delivery.writeLock())) {
+        return receiveNotice(withoutEarlierMembers((InstallSnapshotRequestProto) arguments[0]));
       }
     }
-    if (method.getName().equals("startLeaderElection")) {
-      if (!((RatisTransport) server.getFactory()).serves()) {
-        // After a quick restart, the leader still knows the priority of the process before.
-        throw new IOException(server.getId() + " does not serve clients");
-      }
-      synchronized (this) {
-        return server.startLeaderElection((StartLeaderElectionRequestProto) arguments[0]);
+    boolean takeover = method.getName().equals("startLeaderElection");
+    if (takeover && !((RatisTransport) server.getFactory()).serves()) {
+      // After a quick restart, the leader still knows the priority of the process before.
+      throw new IOException(server.getId() + " does not serve clients");
+    }
+    if (takeover
+        || (method.getName().equals("requestVote")
+            && !((RequestVoteRequestProto) arguments[0]).getPreVote())) {
+      try (var _ = acquire(delivery.readLock())) {
+        return RatisInternals.forward(server, method, arguments);
       }
     }
     return RatisInternals.forward(server, method, arguments);
@@ -119,7 +131,7 @@ final class EntryReceiver implements InvocationHandler {
    * <p>If Ratis cannot write the members of a notice, it keeps them only in memory, and skips the
    * write when the notice is repeated. The state machine stores them, or halts the member.
    */
-  private synchronized InstallSnapshotReplyProto receiveNotice(InstallSnapshotRequestProto notice)
+  private InstallSnapshotReplyProto receiveNotice(InstallSnapshotRequestProto notice)
       throws IOException {
     RaftServer.Division division =
         server.getDivision(ProtoUtils.toRaftGroupId(notice.getServerRequest().getRaftGroupId()));
@@ -151,11 +163,8 @@ final class EntryReceiver implements InvocationHandler {
     return isListed ? notice : notice.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
   }
 
-  private synchronized CompletableFuture<AppendEntriesReplyProto> receiveEntries(
+  private CompletableFuture<AppendEntriesReplyProto> receiveEntries(
       RaftLog log, AppendEntriesRequestProto request) throws IOException {
-    if (request.getEntriesCount() == 0) {
-      return server.appendEntriesAsync(request);
-    }
     TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
     // Ratis rejects committed entries before they do harm.
     if (request.getEntries(0).getIndex() <= log.getLastCommittedIndex() || !log.contains(last)) {
