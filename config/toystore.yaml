@@ -157,9 +157,9 @@ storage:
   cache-kb: 1024
   # The number of connections with which a node reads from H2.
   read-connections: 4
-  # When an order replica starts, it verifies only the newest rows against the running hash. After
+  # When a replica starts, it verifies only its newest rows against their hashes and checksums. After
   # the start, the replica verifies all rows in the background, at this number of rows per second.
-  # While the replica adds rows faster than that, it verifies a tenth as many.
+  # While an order replica adds rows faster than that, it verifies a tenth as many hashes.
   # The value 0 turns off the verification in the background.
   scrub-rows-per-second: 500
 

@@ -31,6 +31,7 @@ import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.ArchivedOrders;
 import toystore.internal.message.CheckoutPaths;
+import toystore.internal.message.ChecksumProgress;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.stored.catalog.Stock;
@@ -73,6 +74,9 @@ class VerifierTest {
 
   /** The replica whose stored records are garbled. */
   private String garbled = "none";
+
+  /** The node whose rows do not match their checksums. */
+  private String damaged = "none";
 
   private final Set<String> askedToDecode = ConcurrentHashMap.newKeySet();
 
@@ -413,8 +417,33 @@ class VerifierTest {
         stockReads.incrementAndGet();
         yield reply;
       }
+      case ChecksumProgress.PATH ->
+          node.equals(OLDER) ? Reply.problem(404, "no such path") : checked(node, request);
       default -> Reply.problem(404, "no such path");
     };
+  }
+
+  /** Each node needs two requests, and finds any damage in the second one. */
+  private Reply checked(String node, Request request) {
+    return Reply.ok(
+        request.parameter("block", 0) == 0
+            ? new ChecksumProgress("JOURNAL", 64, null)
+            : new ChecksumProgress(null, 0, node.equals(damaged) ? "a row was changed" : null));
+  }
+
+  @Test
+  @DisplayName("A replica or the only catalog has diverged if a row does not match its checksum")
+  void damagedRowsAreReported() {
+    damaged = "order-3";
+    CliHarness.Result result = verify().exitedWith(ExitCode.VERIFICATION_FAILED);
+    assertThat(verdict(result, "order-3")).isEqualTo("diverged");
+    assertThat(verdict(result, OLDER)).isEqualTo("equal");
+    assertThat(result.err()).contains("order-3: a row was changed");
+
+    damaged = "catalog";
+    result = verify().exitedWith(ExitCode.VERIFICATION_FAILED);
+    assertThat(result.json().at("/catalogs/0/result").asText()).isEqualTo("diverged");
+    assertThat(result.err()).contains("catalog: a row was changed");
   }
 
   @Test

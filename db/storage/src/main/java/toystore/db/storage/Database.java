@@ -42,8 +42,11 @@ public final class Database implements AutoCloseable {
   private final H2File file;
   private final WriterThread writer;
   private final ReadConnectionPool readers;
+  private final boolean changedElsewhere;
 
-  private Database(H2File file, WriterThread writer, ReadConnectionPool readers) {
+  private Database(
+      H2File file, WriterThread writer, ReadConnectionPool readers, boolean changedElsewhere) {
+    this.changedElsewhere = changedElsewhere;
     this.file = file;
     this.writer = writer;
     this.readers = readers;
@@ -70,8 +73,10 @@ public final class Database implements AutoCloseable {
       Path file, Migrations migrations, Sizes sizes, Consumer<Throwable> onFatal) {
     H2File h2 = H2File.at(file, sizes.cacheKb());
     FirstFailure failure = new FirstFailure(onFatal);
+    boolean changedElsewhere = H2Header.showsOtherWriter(Path.of(h2.name()));
     WriterThread writer = WriterThread.open(h2, migrations, failure);
-    return new Database(h2, writer, new ReadConnectionPool(h2, sizes.readConnections(), failure));
+    return new Database(
+        h2, writer, new ReadConnectionPool(h2, sizes.readConnections(), failure), changedElsewhere);
   }
 
   /**
@@ -106,6 +111,11 @@ public final class Database implements AutoCloseable {
   /** The path of the file, without the suffix that H2 appends. */
   public Path file() {
     return file.path();
+  }
+
+  /** Whether a program such as H2's shell has written the file since a node last did. */
+  public boolean wasChangedElsewhere() {
+    return changedElsewhere;
   }
 
   /** Lets the read pool report its metrics. Call it at most once. */

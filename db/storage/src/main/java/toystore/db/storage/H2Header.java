@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import org.h2.mvstore.DataUtils;
@@ -20,6 +22,9 @@ final class H2Header {
    * This entry says that the file was closed normally, and that the header names the last chunk.
    */
   static final String CLEAN = "clean";
+
+  /** The version that the store has last named. H2 keeps this entry, and does not change it. */
+  private static final String NAMED = "toystore";
 
   private static final String CHECKSUM = ",fletcher:";
 
@@ -42,6 +47,7 @@ final class H2Header {
     header.put("block", Long.toHexString(position / H2Chunk.BLOCK_BYTES));
     header.put("chunk", named.get("chunk"));
     header.put("version", named.get("version"));
+    header.put(NAMED, named.get("version"));
     StringBuilder text = DataUtils.appendMap(new StringBuilder(), header);
     byte[] content = text.toString().getBytes(ISO_8859_1);
     int checksum = DataUtils.getFletcher32(content, 0, content.length);
@@ -56,6 +62,21 @@ final class H2Header {
    */
   static long fileId(UninterruptibleFile file) throws IOException {
     return DataUtils.readHexLong(read(file), "created", 0);
+  }
+
+  /**
+   * Whether another program has committed to the file and closed it. The store never lets H2 close
+   * a file, so only such a program marks a version as clean that the store has not named.
+   */
+  static boolean showsOtherWriter(Path path) {
+    try (UninterruptibleFile file = UninterruptibleFile.open(path, StandardOpenOption.READ)) {
+      Map<String, String> header = read(file);
+      String named = header.get(NAMED);
+      return header.containsKey(CLEAN) && named != null && !named.equals(header.get("version"));
+    } catch (IOException | DamagedFileException _) {
+      // The file is new, or its opening reports the failure.
+      return false;
+    }
   }
 
   /** Reads the first copy with the right checksum. */

@@ -120,6 +120,8 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
     for (int version = 1; version <= scripts.size(); version++) {
       String script = scripts.get(version - 1);
       if (!applied.contains(version) && !deferred.contains(script)) {
+        // A script can change any row, so RowChecksums must begin anew.
+        Sql.update(connection, "DROP TABLE IF EXISTS row_checksums");
         run(connection, version, script);
         ran++;
       }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -30,6 +31,9 @@ final class WriterThread {
    * Whether this thread rejects all further transactions. Only the writer thread uses this field.
    */
   private boolean closed;
+
+  /** Only the writer thread uses this field. */
+  private List<RowChanges> watched = List.of();
 
   private final AtomicLong commits = new AtomicLong();
 
@@ -102,6 +106,9 @@ final class WriterThread {
     try {
       connection.syncIfDue();
       result = transaction.run(connection.jdbc());
+      for (RowChanges table : watched) {
+        table.write(connection.jdbc());
+      }
       connection.jdbc().commit();
     } catch (SQLException | RuntimeException | Error e) {
       try {
@@ -118,6 +125,11 @@ final class WriterThread {
     }
     commits.incrementAndGet();
     done.complete(result);
+  }
+
+  /** Lets each transaction write the checksums of these tables. Call it on this thread only. */
+  void watch(List<RowChanges> tables) {
+    watched = List.copyOf(tables);
   }
 
   long commits() {

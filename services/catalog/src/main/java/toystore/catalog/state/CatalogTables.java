@@ -37,7 +37,8 @@ public final class CatalogTables {
               "V7__requested_changes.sql",
               "V8__pools.sql",
               "V9__seasons.sql",
-              "V10__safe_defaults.sql"));
+              "V10__safe_defaults.sql",
+              "V11__row_checksums.sql"));
 
   private record CheckedProduct(ProductRow row, @Nullable Integer checksum)
       implements CheckedRow<ProductRow> {}

@@ -19,6 +19,7 @@ import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.OpeningRecord;
 import toystore.db.storage.Quarantine;
+import toystore.db.storage.RowChecksums;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.SharedProcess;
@@ -46,8 +47,10 @@ final class DataFile<S extends ReplicatedState> {
   /** Whether this process is opening the file now. */
   private volatile boolean opening;
 
+  private volatile boolean replaced;
+
   /** An open H2 file and the state that was loaded from it. */
-  record Opened<S>(Database database, S state) {}
+  record Opened<S>(Database database, RowChecksums checksums, S state) {}
 
   /**
    * Creates an object for an H2 file without opening the file.
@@ -171,7 +174,9 @@ final class DataFile<S extends ReplicatedState> {
     Database database = Database.open(file, migrations, sizes, this::fail);
     try {
       migrations.requireTables(database);
-      return new Opened<>(database, loadState.apply(database, flushPolicy));
+      RowChecksums checksums = RowChecksums.open(database);
+      checksums.checkAtStart();
+      return new Opened<>(database, checksums, loadState.apply(database, flushPolicy));
     } catch (RuntimeException e) {
       database.close();
       // Other failures, for example too many open files, do not show that the file is damaged.
@@ -218,11 +223,17 @@ final class DataFile<S extends ReplicatedState> {
     }
   }
 
+  /** Whether this process has quarantined the H2 file, and has begun with an empty one. */
+  boolean wasReplaced() {
+    return replaced;
+  }
+
   /**
    * Quarantines (renames) the H2 file, H2's trace file and the damage record, and deletes the
    * opening record.
    */
   void quarantine(String reason) {
+    replaced |= exists();
     quarantine(reason, List.of(path(), trace(), damageRecord));
   }
 

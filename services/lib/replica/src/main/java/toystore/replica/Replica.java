@@ -26,6 +26,7 @@ import toystore.db.storage.WriteBehind;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.CheckoutPaths;
+import toystore.internal.message.ChecksumProgress;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.stored.FeatureLevel;
 import toystore.node.DiskUsage;
@@ -78,14 +79,23 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   private final Founding founding;
   private final UUID groupId;
   private final OtherHistoryMonitor otherHistory;
+  private final RowCheck rowCheck;
+  private final boolean rebuilt;
   private volatile boolean differs;
 
   private Replica(
       Node node,
       ReplicaGroup group,
       StorageFailureHandler storageFailure,
-      MemberStorage.Ready<S> ready) {
+      MemberStorage.Ready<S> ready,
+      boolean rebuilt) {
     this.node = node;
+    this.rebuilt = rebuilt;
+    this.rowCheck =
+        new RowCheck(
+            ready.opened().checksums(),
+            node.config().storage().scrubRowsPerSecond(),
+            storageFailure);
     this.storageFailure = storageFailure;
     this.state = ready.opened().state();
     this.logEnd = ready.log().lastIndex();
@@ -151,6 +161,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
             ReplicaGroup.flushPolicy(storage),
             state,
             storageFailure);
+    boolean existed = data.exists();
     MemberStorage.Ready<S> ready;
     Path raft = node.directory().resolve(LogDirectory.NAME);
     try (SocketNodeCaller caller = node.newCaller(CONNECT_TIMEOUT)) {
@@ -161,10 +172,13 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     }
     Database database = node.onStop("database", ready.opened().database());
     node.onStop("compaction", FileCompaction.start(database));
-    Replica<S> replica = node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
+    boolean rebuilt = data.wasReplaced() || (!existed && !ready.log().isEmpty());
+    Replica<S> replica =
+        node.onStop("raft", new Replica<>(node, group, storageFailure, ready, rebuilt));
     node.ending().skipClosingIf(() -> replica.fileLoss.findLoss() != null);
     replica.fileLoss.start();
     replica.otherHistory.start();
+    replica.rowCheck.start();
     return replica;
   }
 
@@ -257,6 +271,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
         .post(ApiPaths.NODES, members::learnNodeChanges)
         .post(ApiPaths.MEMBERS, members::change)
         .get(ApiPaths.MEMBERS, members::list)
+        .get(ChecksumProgress.PATH, rowCheck::answer)
         .get(
             Access.NODE,
             CheckoutPaths.KNOWN,
@@ -381,7 +396,9 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       @Nullable Long orders,
       @Nullable String hash,
       @Nullable String missed) {
-    return status.build(open, leaderRole, followerRole, orders, hash, missed, fileLoss.loss());
+    String atStart =
+        rebuilt ? "rebuilt its H2 file" + (missed == null ? "" : "; " + missed) : missed;
+    return status.build(open, leaderRole, followerRole, orders, hash, atStart, fileLoss.loss());
   }
 
   /**
@@ -404,6 +421,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     events.closing();
     fileLoss.close();
     otherHistory.close();
+    rowCheck.close();
     catchUp.close();
     decline.close();
     log.close();

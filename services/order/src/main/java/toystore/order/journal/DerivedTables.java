@@ -18,9 +18,4 @@ public interface DerivedTables extends JournalRows.Index {
 
   /** Frees the memory of a record that H2 has committed. */
   default void committed(JournalRecord record) {}
-
-  /** Tells the scrub whether the feature's own tables reflect a written record. */
-  default boolean reflects(Connection connection, JournalRecord record) throws SQLException {
-    return true;
-  }
 }

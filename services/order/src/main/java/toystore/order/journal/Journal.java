@@ -78,9 +78,14 @@ public final class Journal {
   private List<JournalRows> inTransaction = List.of();
 
   public Journal(Database database) {
+    this(database, database.readForLog(JournalTables::last).orElse(null));
+  }
+
+  /** A journal whose derived tables reflect the records up to this one. */
+  Journal(Database database, @Nullable JournalRecord last) {
     this.database = database;
     this.lists = new JournalLists(database);
-    this.last = database.readForLog(JournalTables::last).orElse(null);
+    this.last = last;
 
     List<UUID> names = database.readForLog(c -> JournalTables.namesOfValues(c, MAX_FILTERED));
     this.filtered = names.size() < MAX_FILTERED;
@@ -159,6 +164,12 @@ public final class Journal {
 
   /** Writes rows on the writer thread. */
   public void write(Connection transaction, List<JournalRows> rows) throws SQLException {
+    JournalTables.insert(transaction, rows.stream().map(JournalRows::record).toList());
+    writeDerived(transaction, rows);
+  }
+
+  /** Like {@link #write}, for records that H2 has already. */
+  void writeDerived(Connection transaction, List<JournalRows> rows) throws SQLException {
     inTransaction = rows;
     if (!rows.isEmpty()) {
       JournalTables.write(transaction, rows);
@@ -173,8 +184,7 @@ public final class Journal {
 
   /** Checks written records; see {@link JournalTables#check}. */
   public long check(long from, int count) {
-    return database.read(
-        connection -> JournalTables.check(connection, lists, features, from, count));
+    return database.read(connection -> JournalTables.check(connection, lists, from, count));
   }
 
   /** Frees the memory of the last {@link #write}, after its commit. */

@@ -40,21 +40,24 @@ public final class JournalTables {
 
   private JournalTables() {}
 
-  /** Writes consecutive records, and only the last value under each name. */
+  static void insert(Connection transaction, List<JournalRecord> records) throws SQLException {
+    JOURNAL.insert(
+        transaction,
+        records.stream().map(one -> new Stored(one.number(), CborWriter.bytes(one))).toList());
+  }
+
+  /** Writes what follows from consecutive records, and only the last value under each name. */
   static void write(Connection transaction, List<JournalRows> added) throws SQLException {
-    List<Stored> records = new ArrayList<>();
     List<Placement> placements = new ArrayList<>();
     Map<UUID, Named> values = new LinkedHashMap<>();
 
     for (JournalRows rows : added) {
       JournalRecord record = rows.record();
-      records.add(new Stored(record.number(), CborWriter.bytes(record)));
       rows.values().forEach((name, value) -> values.put(name, new Named(name, value)));
       if (record.ordersAfter() > record.orders()) {
         placements.add(new Placement(record.ordersAfter(), record.number()));
       }
     }
-    JOURNAL.insert(transaction, records);
     PLACEMENTS.insert(transaction, placements);
     VALUES.merge(transaction, values.values());
   }
@@ -129,11 +132,10 @@ public final class JournalTables {
   }
 
   /**
-   * Checks about this many records against their running hash, and that their keys and the tables
-   * of the features lead to them. Returns the number of the next record, or 0 after the last one.
+   * Checks about this many records against their running hash, and that their keys lead to them.
+   * Returns the number of the next record, or 0 after the last one.
    */
-  static long check(
-      Connection connection, JournalLists lists, List<DerivedTables> features, long from, int count)
+  static long check(Connection connection, JournalLists lists, long from, int count)
       throws SQLException {
     JournalChain chain =
         new JournalChain(
@@ -149,28 +151,13 @@ public final class JournalTables {
         } catch (IOException e) {
           throw damaged(String.valueOf(e.getMessage()));
         }
-        if (!isIndexed(connection, lists, features, record)) {
+        RequestKey key = record.entry().key();
+        if (key != null && !lists.list(connection, key.id(), -1, 1).contains(record.number())) {
           throw damaged("the indexes of the journal lack record " + record.number());
         }
       }
     }
     return chain.next();
-  }
-
-  private static boolean isIndexed(
-      Connection connection, JournalLists lists, List<DerivedTables> features, JournalRecord record)
-      throws SQLException {
-    RequestKey key = record.entry().key();
-    if (key != null && !lists.list(connection, key.id(), -1, 1).contains(record.number())) {
-      return false;
-    }
-    for (DerivedTables feature : features) {
-      if (!feature.reflects(connection, record)) {
-        return false;
-      }
-    }
-
-    return true;
   }
 
   private static Optional<JournalRecord> one(

@@ -12,9 +12,9 @@ import toystore.order.journal.JournalWriter;
  * <p>A new feature has a package of its own, and is listed in {@code OrderSalesAddOn.features}. Its
  * commands implement {@code OrderLogCommand.ToJournal}. It can keep named values and lists in the
  * journal's tables, or write tables of its own, whose script {@code OrderTables} lists. {@code
- * TokenFeature} is a small example. The hash, catch-up, backup, restore and {@code verify} need no
- * change. Add its steps to {@code RandomHistory}, and what it keeps in memory to {@code
- * ReplicaAgreementTest}.
+ * TokenFeature} is a small example. The hash, checksums, catch-up, backup, restore and {@code
+ * verify} need no change. Add its steps to {@code RandomHistory}, and what it keeps in memory to
+ * {@code ReplicaAgreementTest}.
  */
 public interface OrderFeature extends DerivedTables {
   /**

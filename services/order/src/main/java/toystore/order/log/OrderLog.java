@@ -25,6 +25,7 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.stored.order.PlacedOrder;
 import toystore.node.requestlog.RequestLog;
 import toystore.order.journal.Journal;
+import toystore.order.journal.JournalReplay;
 import toystore.order.journal.JournalWriter;
 import toystore.order.journal.RefundTable;
 import toystore.order.log.archive.ArchiveTables;
@@ -96,10 +97,11 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     this.orderIds = OrderIds.open(database);
     this.sums = RevenueSums.open(database);
     this.index = LogIndex.open(database);
+    JournalReplay.finish(database, features);
     this.journal = new Journal(database);
     this.features = features.apply(journal);
     this.features.forEach(journal::register);
-    journal.register(new RefundTable(database));
+    journal.register(new RefundTable());
     this.verification = new OrderVerification(database, orderIds, journal);
     this.restoring = otherReplicas instanceof OrderBackup;
     this.writer =

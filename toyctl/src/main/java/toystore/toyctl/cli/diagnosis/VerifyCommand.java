@@ -17,7 +17,7 @@ import toystore.toyctl.cluster.verify.VerifyReport;
     name = "verify",
     description =
         "Compares the orders of all replicas row by row at one log index, and compares the stock"
-            + " with the orders.")
+            + " with the orders. Each replica also checks all its other rows against their checksums.")
 public final class VerifyCommand extends ToyctlCommand {
 
   @Override
@@ -35,7 +35,7 @@ public final class VerifyCommand extends ToyctlCommand {
     }
     List<Node> catalogs = config.nodes(Role.CATALOG);
     if (report.result() == VerifyReport.Result.DIVERGED
-        && catalogs.size() == 1
+        && report.catalogs().isEmpty()
         && report.replicas().stream().allMatch(one -> one.result() == VerifyReport.Result.EQUAL)) {
       output.warn(
           "the orders are intact, so a restore of the catalog corrects the stock; it loses the changes of products after the backup");

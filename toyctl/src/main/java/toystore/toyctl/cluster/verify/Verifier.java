@@ -118,10 +118,16 @@ public final class Verifier {
     List<VerifyReport.Product> poolVerdicts =
         after == null ? List.of() : products.comparePools(before, after, logRead);
     findings.addAll(products.findings());
+
+    // This step comes last, because a node halts when it finds damage.
+    List<Node> checked = new ArrayList<>(comparable.keySet());
+    checked.addAll(config.nodes(Role.CATALOG));
+    ChecksumCheck checksums = new ChecksumCheck(client, checked, timeout);
+    findings.addAll(checksums.findings());
     return VerifyReport.of(
         fence.index(),
-        replicas.stream().map(journals::verdict).toList(),
-        catalogVerdicts,
+        replicas.stream().map(journals::verdict).map(checksums::verdict).toList(),
+        checksums.verdicts(catalogVerdicts),
         productVerdicts,
         poolVerdicts,
         before != null && after != null && logRead);

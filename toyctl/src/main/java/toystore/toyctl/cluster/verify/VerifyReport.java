@@ -18,7 +18,7 @@ import toystore.toyctl.cluster.TextTable;
  *
  * @param index the index of the order log at which the replicas were compared
  * @param catalogs the results for the catalog nodes, or no results if there is only one catalog
- *     node
+ *     node and its rows are intact
  * @param stock the results for the products
  * @param pools the results for the pools; their ordered units are those that orders took from them
  */

@@ -17,7 +17,7 @@ public final class RestingTimer implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RestingTimer.class.getName());
 
   /** Work comes in bursts, so the timer rests only after this number of runs without any. */
-  static final int RUNS_BEFORE_REST = 10;
+  public static final int RUNS_BEFORE_REST = 10;
 
   /** The work of a timer. */
   @FunctionalInterface

@@ -56,7 +56,8 @@ public final class OrderTables {
               "V10__joined_draws.sql",
               "V11__seasons.sql",
               "V12__payments.sql",
-              "V13__derived_rows.sql"),
+              "V13__derived_rows.sql",
+              "V14__row_checksums.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */

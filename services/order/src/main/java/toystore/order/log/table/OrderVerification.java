@@ -49,7 +49,8 @@ public final class OrderVerification {
   }
 
   /**
-   * Checks the rows that were added since the last start, but at most the newest 20,000.
+   * Checks the rows that were added since the last start, but at most the newest 20,000. Checks all
+   * rows if another program has changed the file.
    *
    * @throws DamagedFileException if a row is missing or was changed; the message contains the
    *     number of the first such row
@@ -61,8 +62,14 @@ public final class OrderVerification {
       database.write(InterruptedCommit::forget).join();
     }
     LogPrefix reached =
-        database.readForLog(connection ->
-            verify(connection, start(connection, MAX_ROWS_AT_START), Integer.MAX_VALUE, null));
+        database.readForLog(connection -> {
+          LogPrefix skipped = start(connection, MAX_ROWS_AT_START);
+          return verify(
+              connection,
+              database.wasChangedElsewhere() ? OrderTables.archived(connection) : skipped,
+              Integer.MAX_VALUE,
+              null);
+        });
     database.write(transaction -> mark(transaction, AT_START, reached)).join();
   }
 

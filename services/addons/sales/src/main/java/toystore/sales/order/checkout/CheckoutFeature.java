@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.CheckoutRow;
-import toystore.internal.stored.journal.CheckoutEntry;
-import toystore.internal.stored.journal.Extension;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalWriter;
@@ -109,21 +107,6 @@ public final class CheckoutFeature implements OrderFeature {
   @Override
   public void committed(JournalRecord record) {
     latest.remove(CheckoutIndex.firstNumber(record), record);
-  }
-
-  @Override
-  public boolean reflects(Connection connection, JournalRecord record) throws SQLException {
-    return !(record.entry() instanceof CheckoutEntry || record.entry() instanceof Extension)
-        || CheckoutTables.latest(connection, CheckoutIndex.firstNumber(record))
-            .filter(now -> now.number() >= record.number())
-            .isPresent();
-  }
-
-  /** Whether H2 has a later record of the checkout that began with this one. */
-  public static boolean hasChanged(Connection connection, long number) throws SQLException {
-    return CheckoutTables.latest(connection, number)
-        .filter(now -> now.number() > number)
-        .isPresent();
   }
 
   /** Reads checkouts. The methods that say "written" see only what H2 has committed. */

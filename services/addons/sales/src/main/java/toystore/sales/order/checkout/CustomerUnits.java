@@ -22,8 +22,6 @@ import toystore.protocol.api.Checkout;
  * and its expiry change no row at a random place for each of their lines. Once a customer has more
  * records or products, the sums are stored and kept up to date, so that no check takes long.
  *
- * <p>{@code OrderLogScrub} checks the records and their index, but not these stored sums.
- *
  * @param name names the customer's list, and the value that says whether the sums are stored
  */
 public record CustomerUnits(CheckoutBook book, String customer, UUID name) {

@@ -146,12 +146,4 @@ public final class QueueFeature implements OrderFeature {
     WAITING.insert(transaction, List.copyOf(entered));
     joined.write(transaction, records.getLast().number());
   }
-
-  @Override
-  public boolean reflects(Connection connection, JournalRecord record) throws SQLException {
-    // The row is read first, because it goes when a later record comes.
-    return !(record.entry() instanceof CheckoutEntry.Waiting)
-        || WAITING.find(connection, "WHERE number = ?", record.number()) != null
-        || CheckoutFeature.hasChanged(connection, record.number());
-  }
 }

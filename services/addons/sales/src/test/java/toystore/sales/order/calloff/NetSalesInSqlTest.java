@@ -3,7 +3,6 @@ package toystore.sales.order.calloff;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.Sql;
 import toystore.order.log.InstantLog;
@@ -28,6 +26,7 @@ import toystore.order.log.TestBackup;
 import toystore.order.log.recovery.OrderRecovery;
 import toystore.order.log.table.OrderTables;
 import toystore.sales.order.report.StoreTakings;
+import toystore.tests.support.disk.ChangedRows;
 import toystore.tests.support.random.Seeds;
 
 /** Runs the query of the manual on closed files, and compares it with the report. */
@@ -37,7 +36,7 @@ class NetSalesInSqlTest {
   private static final String AS_IN_1_5_0 =
       """
       DROP VIEW refunds; DROP TABLE refund_rows, refund_backlog;
-      DELETE FROM schema_version WHERE version = 13\
+      DELETE FROM schema_version WHERE version >= 13\
       """;
 
   private final Path directory;
@@ -118,11 +117,11 @@ class NetSalesInSqlTest {
   }
 
   @Test
-  @DisplayName("An older file refuses the query until it has added the rows, and sells meanwhile")
+  @DisplayName("An older file refuses the query until a start has added the rows")
   void olderFileAddsTheRows() throws Exception {
     Map<String, Long> report = new HashMap<>(play());
-    season.log.execute(AS_IN_1_5_0);
     season.log.close();
+    ChangedRows.execute(season.log.database().file(), AS_IN_1_5_0);
     try (Database migrated =
         Database.open(
             season.log.database().file(),
@@ -140,8 +139,6 @@ class NetSalesInSqlTest {
     upgraded.sell("Adult", 2, 100);
     upgraded.cancel(upgraded.log.state().head().orders() - 1, 1, null);
     report.merge("Adult", 100L, Long::sum);
-    String missing = "SELECT end_number - next_number FROM refund_backlog";
-    await().until(() -> upgraded.log.database().read(f -> Database.queryNumber(f, missing)) <= 0);
 
     assertThat(query(upgraded.log)).isEqualTo(report);
   }
@@ -160,18 +157,5 @@ class NetSalesInSqlTest {
         .hasSize(2)
         .containsEntry("Adult", 2_000L)
         .containsEntry("(archived orders)", null);
-  }
-
-  @Test
-  @DisplayName("The background check finds a changed row")
-  void changedRowIsDamage() throws Exception {
-    season.sell("Adult", 2, 100);
-    season.cancel(0, 1, null);
-    season.failOver();
-    season.log.execute("UPDATE refund_rows SET amount_cents = 1");
-
-    assertThatThrownBy(() -> season.log.state().verification().scrubJournal(0, 100))
-        .isInstanceOf(DamagedFileException.class);
-    season.close();
   }
 }

@@ -145,7 +145,10 @@ final class RandomHistory implements AutoCloseable {
 
   /** Takes a random step, and lets the leader react. */
   Step next() throws Exception {
-    Step step = lots.get(random.nextInt(lots.size()));
+    return next(lots.get(random.nextInt(lots.size())));
+  }
+
+  Step next(Step step) throws Exception {
     taken.add(step);
     take(step);
     leader.settle();

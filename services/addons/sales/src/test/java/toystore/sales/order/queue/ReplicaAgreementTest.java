@@ -16,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.db.storage.RowChecksums;
 import toystore.internal.stored.journal.PaidOut;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.order.log.InstantLog;
@@ -50,11 +51,13 @@ class ReplicaAgreementTest {
   private static void follow(RandomHistory history) throws Exception {
     Random random = history.random;
     InstantLog follower = new InstantLog(history.newDirectory());
+    RowChecksums checksums = RowChecksums.open(follower.database());
     try {
       for (int i = 1; i <= STEPS; i++) {
         if (history.next() == RandomHistory.Step.RESTORE) {
           follower.close();
           follower = new InstantLog(history.newDirectory());
+          checksums = RowChecksums.open(follower.database());
           follower.restore(requireNonNull(history.backup));
         }
         switch (i == STEPS ? 0 : random.nextInt(30)) {
@@ -71,6 +74,8 @@ class ReplicaAgreementTest {
         }
         if (i == STEPS || random.nextInt(3) > 0) {
           follower.follow(history.log);
+          // The tables are so small that this checks all their rows.
+          checksums.checkAtStart();
           Map<String, @Nullable Object> expected = facts(history.log);
           facts(follower)
               .forEach((name, fact) -> assertThat(fact).as(name).isEqualTo(expected.get(name)));

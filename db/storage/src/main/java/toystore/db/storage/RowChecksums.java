@@ -1,0 +1,209 @@
+package toystore.db.storage;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.jdbc.JdbcResultSet;
+import org.h2.mvstore.db.MVTable;
+import org.h2.value.Value;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds each row that is not as the node wrote it; see
+ * docs/internals/design/storage.md#checksums-of-rows. The table {@code row_checksums} has a
+ * checksum for each block of 512 keys of every other table, and commits together with the rows.
+ *
+ * <p>A write never computes a checksum from the stored rows. It only takes the old row out and puts
+ * the new one in, so damage stays visible after the node has overwritten or deleted the damaged
+ * row.
+ */
+public final class RowChecksums {
+  /** A block of a table, by H2's own keys of its rows. */
+  public record Place(String table, long block) {
+    /** Comes before all blocks of all tables. */
+    public static final Place FIRST = new Place("", FIRST_BLOCK);
+  }
+
+  static final int BLOCK_BITS = 9;
+  public static final int BLOCK_ROWS = 1 << BLOCK_BITS;
+
+  private static final long FIRST_BLOCK = Long.MIN_VALUE >> BLOCK_BITS;
+  private static final long LAST_BLOCK = Long.MAX_VALUE >> BLOCK_BITS;
+
+  /** A row with this block says that the table has checksums, even if it is empty. */
+  private static final long KNOWN = Long.MIN_VALUE;
+
+  /** Bounds the duration of a start. */
+  private static final int BLOCKS_AT_START = 16;
+
+  /** With this comment, a schema script exempts a table whose rows have another check. */
+  private static final String EXEMPT = "has its own check";
+
+  private static final Set<String> OWN_TABLES = Set.of("ROW_CHECKSUMS", "SCHEMA_VERSION");
+
+  private final Database database;
+  private final NavigableSet<String> tables = new ConcurrentSkipListSet<>();
+
+  private RowChecksums(Database database) {
+    this.database = database;
+  }
+
+  /**
+   * Keeps the checksums up to date from now on, so call it before any other use of the file. A
+   * table that has no checksums yet gets them from its present rows.
+   */
+  public static RowChecksums open(Database database) {
+    RowChecksums checksums = new RowChecksums(database);
+    var _ = database.write(checksums::watchTables).join();
+    return checksums;
+  }
+
+  private boolean watchTables(Connection transaction) throws SQLException {
+    Sql.update(
+        transaction,
+        "CREATE TABLE IF NOT EXISTS row_checksums(table_name VARCHAR, block BIGINT,"
+            + " checksum BIGINT NOT NULL, PRIMARY KEY(table_name, block))");
+    SessionLocal session = (SessionLocal) transaction.unwrap(JdbcConnection.class).getSession();
+    List<RowChanges> watched = new ArrayList<>();
+    for (var found : session.getDatabase().getMainSchema().getAllTablesAndViews(session)) {
+      String name = found.getName();
+      if (found instanceof MVTable table
+          && !OWN_TABLES.contains(name)
+          && !EXEMPT.equals(table.getComment())) {
+        RowChanges changes = new RowChanges(table);
+        if (!stored(transaction, name, KNOWN, 1).containsKey(KNOWN)) {
+          Sql.update(transaction, "DELETE FROM row_checksums WHERE table_name = ?", name);
+          Sql.update(transaction, "INSERT INTO row_checksums VALUES (?, ?, 0)", name, KNOWN);
+          changes.write(transaction, computed(transaction, name, FIRST_BLOCK, LAST_BLOCK));
+        }
+        table.addConstraint(changes);
+        watched.add(changes);
+        tables.add(name);
+      }
+    }
+    database.writer().watch(watched);
+    return true;
+  }
+
+  /**
+   * Checks the newest rows of each table, or all rows if another program has changed the file.
+   *
+   * @throws DamagedFileException if a row is missing, was added or was changed
+   */
+  public void checkAtStart() {
+    for (String table : tables) {
+      long first =
+          database.wasChangedElsewhere()
+              ? FIRST_BLOCK
+              : database.read(connection -> firstOfNewest(connection, table));
+      Place next = new Place(table, first);
+      while (next != null && next.table().equals(table)) {
+        next = check(next, 2 * BLOCKS_AT_START);
+      }
+    }
+  }
+
+  private static long firstOfNewest(Connection connection, String table) throws SQLException {
+    String sql =
+        "SELECT block FROM row_checksums WHERE table_name = ?"
+            + " ORDER BY table_name DESC, block DESC LIMIT 1 OFFSET ?";
+    Sql.Reader<Long> after = rows -> rows.next() ? rows.getLong(1) + 1 : FIRST_BLOCK;
+    return Sql.query(connection, sql, after, table, BLOCKS_AT_START);
+  }
+
+  /** A random block, so that a node which restarts often still checks all of them. */
+  public Place anywhere() {
+    String sql = "SELECT table_name, block FROM row_checksums ORDER BY RAND() LIMIT 1";
+    Sql.Reader<Place> place =
+        rows -> rows.next() ? new Place(rows.getString(1), rows.getLong(2)) : Place.FIRST;
+    return database.read(connection -> Sql.query(connection, sql, place));
+  }
+
+  /**
+   * Checks at most this many blocks of one table.
+   *
+   * @return where to continue, or null after the last table
+   * @throws DamagedFileException if a row is missing, was added or was changed
+   */
+  public @Nullable Place check(Place from, int blocks) {
+    String table = tables.ceiling(from.table());
+    if (table == null) {
+      return null;
+    }
+    long first =
+        table.equals(from.table())
+            ? Math.clamp(from.block(), FIRST_BLOCK, LAST_BLOCK)
+            : FIRST_BLOCK;
+    DatabaseWork<OptionalLong> comparison = connection -> compare(connection, table, first, blocks);
+    OptionalLong equalUpTo = database.readSnapshot(comparison);
+    if (equalUpTo.isEmpty()) {
+      // A false alarm would halt a healthy node. No commit can overlap a look by the writer thread.
+      equalUpTo = database.write(comparison).join();
+    }
+    String name = table.toLowerCase(Locale.ROOT);
+    long last =
+        equalUpTo.orElseThrow(() ->
+            new DamagedFileException(
+                "the rows of the table "
+                    + name
+                    + " do not match their checksum: the file is damaged"));
+    if (last < LAST_BLOCK) {
+      return new Place(table, last + 1);
+    }
+    String next = tables.higher(table);
+    return next == null ? null : new Place(next, FIRST_BLOCK);
+  }
+
+  /** Returns the last block that it has compared, or nothing if a block differs. */
+  private static OptionalLong compare(Connection connection, String table, long first, int blocks)
+      throws SQLException {
+    NavigableMap<Long, Long> stored = stored(connection, table, first, blocks);
+    long last = stored.size() < blocks ? LAST_BLOCK : Math.min(stored.lastKey(), LAST_BLOCK);
+    return stored.equals(computed(connection, table, first, last))
+        ? OptionalLong.of(last)
+        : OptionalLong.empty();
+  }
+
+  private static NavigableMap<Long, Long> stored(
+      Connection connection, String table, long first, int blocks) throws SQLException {
+    String sql =
+        "SELECT block, checksum FROM row_checksums WHERE table_name = ? AND block >= ?"
+            + " ORDER BY table_name, block LIMIT ?";
+    NavigableMap<Long, Long> checksums = new TreeMap<>();
+    Sql.list(
+            connection, sql, row -> Map.entry(row.getLong(1), row.getLong(2)), table, first, blocks)
+        .forEach(block -> checksums.put(block.getKey(), block.getValue()));
+    return checksums;
+  }
+
+  private static Map<Long, Long> computed(
+      Connection connection, String table, long first, long last) throws SQLException {
+    Sql.Reader<Map<Long, Long>> all =
+        rows -> {
+          Map<Long, Long> checksums = new HashMap<>();
+          JdbcResultSet values = rows.unwrap(JdbcResultSet.class);
+          Value[] row = new Value[rows.getMetaData().getColumnCount() - 1];
+          while (rows.next()) {
+            Arrays.setAll(row, column -> values.getInternal(column + 2));
+            RowChanges.flip(checksums, rows.getLong(1), row);
+          }
+          return checksums;
+        };
+    String sql = "SELECT _ROWID_, * FROM " + table + " WHERE _ROWID_ BETWEEN ? AND ?";
+    return Sql.queryLazily(
+        connection, sql, all, first << BLOCK_BITS, (last << BLOCK_BITS) + BLOCK_ROWS - 1);
+  }
+}

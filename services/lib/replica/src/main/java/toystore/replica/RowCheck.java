@@ -1,0 +1,98 @@
+package toystore.replica;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.RowChecksums;
+import toystore.db.storage.RowChecksums.Place;
+import toystore.internal.message.ChecksumProgress;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.node.timer.RestingTimer;
+
+/**
+ * Checks the rows of a replica against their {@link RowChecksums}: slowly and repeatedly in the
+ * background, and quickly for {@code toyctl verify}.
+ */
+public final class RowCheck implements AutoCloseable {
+  private static final Duration STEP = Duration.ofSeconds(1);
+
+  /** The time before the first pass, and about that between two passes. */
+  private static final Duration REST = Duration.ofMinutes(1);
+
+  private static final int BLOCKS_PER_REQUEST = 64;
+
+  private final RowChecksums checksums;
+  private final int blocksPerStep;
+  private final Consumer<Throwable> onDamage;
+  private final RestingTimer timer = new RestingTimer("row-check", STEP, REST, this::step);
+
+  /** Null before the first step. */
+  private @Nullable Place next;
+
+  private int stepsToSkip;
+
+  /**
+   * @param rowsPerSecond 0 turns the check in the background off
+   */
+  public RowCheck(RowChecksums checksums, int rowsPerSecond, Consumer<Throwable> onDamage) {
+    this.checksums = checksums;
+    this.blocksPerStep = Math.ceilDiv(rowsPerSecond, RowChecksums.BLOCK_ROWS);
+    this.onDamage = onDamage;
+  }
+
+  void start() {
+    if (blocksPerStep > 0) {
+      timer.start();
+    }
+  }
+
+  /** Checks the next rows, and returns false between two passes. */
+  public boolean step() {
+    if (stepsToSkip > 0) {
+      stepsToSkip--;
+      return false;
+    }
+    try {
+      Place after = checksums.check(next == null ? checksums.anywhere() : next, blocksPerStep);
+      next = Objects.requireNonNullElse(after, Place.FIRST);
+      stepsToSkip = after == null ? RestingTimer.RUNS_BEFORE_REST : 0;
+    } catch (DamagedFileException e) {
+      onDamage.accept(e);
+    }
+    return true;
+  }
+
+  /** Answers before the node halts, so that the operator learns of the damage. */
+  void answer(ServerRequest request, ServerResponse response) {
+    long block = RequestParameters.number(request, "block", 0);
+    Place from =
+        new Place(
+            request.query().contains("table") ? request.query().get("table") : "",
+            block == 0 ? Place.FIRST.block() : block);
+    try {
+      Place after = checksums.check(from, BLOCKS_PER_REQUEST);
+      ApiResponses.sendJson(
+          request,
+          response,
+          after == null
+              ? new ChecksumProgress(null, 0, null)
+              : new ChecksumProgress(after.table(), Math.max(0, after.block()), null));
+    } catch (DamagedFileException e) {
+      try {
+        ApiResponses.sendJson(request, response, new ChecksumProgress(null, 0, e.getMessage()));
+      } finally {
+        onDamage.accept(e);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+  }
+}

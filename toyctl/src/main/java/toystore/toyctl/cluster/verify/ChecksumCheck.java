@@ -1,0 +1,88 @@
+package toystore.toyctl.cluster.verify;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import toystore.client.internal.ApiHttpClient;
+import toystore.internal.codec.Json;
+import toystore.internal.message.ChecksumProgress;
+import toystore.settings.Role;
+import toystore.settings.Topology.Node;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** Lets each replica check all its rows against their checksums. */
+final class ChecksumCheck {
+  private record Failure(Node node, VerifyReport.Result result, String reason) {}
+
+  private final Map<String, Failure> failures = new TreeMap<>();
+
+  /** Asks all these nodes at the same time. */
+  ChecksumCheck(NodeClient client, List<Node> nodes, Duration timeout) throws InterruptedException {
+    ParallelTasks.forEach(nodes, node -> check(client, node, timeout))
+        .forEach((node, failure) -> failure.ifPresent(one -> failures.put(node.name(), one)));
+  }
+
+  private static Optional<Failure> check(NodeClient client, Node node, Duration timeout)
+      throws InterruptedException {
+    String query = "";
+    try {
+      while (true) {
+        ApiHttpClient.Response answer = client.get(node, ChecksumProgress.PATH + query, timeout);
+        if (answer.status() == 404) {
+          // A node of release 2.0.0 has no checksums.
+          return Optional.empty();
+        }
+        if (!answer.ok()) {
+          throw new IOException("it answers with status " + answer.status());
+        }
+        ChecksumProgress checked = Json.fromJson(answer.body(), ChecksumProgress.class);
+        if (checked.table() == null) {
+          return Optional.ofNullable(checked.damage())
+              .map(damage ->
+                  damage + ". The node halts, and its next start rebuilds the file if it can")
+              .map(reason -> new Failure(node, VerifyReport.Result.DIVERGED, reason));
+        }
+        query = "?table=" + checked.table() + "&block=" + checked.block();
+      }
+    } catch (IOException e) {
+      String reason = "its rows could not be checked: " + ErrorText.reason(e);
+      return Optional.of(new Failure(node, VerifyReport.Result.INCOMPLETE, reason));
+    }
+  }
+
+  List<String> findings() {
+    return failures.values().stream().map(one -> one.node.name() + ": " + one.reason).toList();
+  }
+
+  /** The verdict about an order replica, unless that of this check is worse. */
+  VerifyReport.Replica verdict(VerifyReport.Replica replica) {
+    return new VerifyReport.Replica(
+        replica.node(), replica.orders(), replica.hash(), worse(replica.node(), replica.result()));
+  }
+
+  /** The same for the catalogs. The only catalog of a store has a verdict only if it fails here. */
+  List<VerifyReport.Catalog> verdicts(List<VerifyReport.Catalog> compared) {
+    Stream<VerifyReport.Catalog> all =
+        compared.isEmpty()
+            ? failures.values().stream()
+                .map(Failure::node)
+                .filter(node -> node.role() == Role.CATALOG)
+                .map(VerifyReport.Catalog::incomplete)
+            : compared.stream();
+    return all.map(one ->
+            new VerifyReport.Catalog(
+                one.node(), one.index(), one.hash(), worse(one.node(), one.result())))
+        .toList();
+  }
+
+  private VerifyReport.Result worse(String node, VerifyReport.Result compared) {
+    Failure failure = failures.get(node);
+    return failure == null || compared == VerifyReport.Result.DIVERGED ? compared : failure.result;
+  }
+}
