@@ -791,7 +791,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns the restores of the store, oldest first. */
+        /**
+         * Returns the restores of the store, oldest first.
+         * @description A loss that an operator has accepted counts as a restore.
+         */
         get: operations["listRestores"];
         put?: never;
         post?: never;
@@ -4308,12 +4311,12 @@ export interface operations {
                         data: {
                             /**
                              * Format: int64
-                             * @description The time of the last order or other change that the store has kept.
+                             * @description The time of the last order or other change that the store has kept. For an accepted loss, the period also has what the store did between its last kept order and the acceptance.
                              */
                             from_ms: number;
                             /**
                              * Format: int64
-                             * @description When the restored store began to run.
+                             * @description When the restored store began to run or the loss was accepted.
                              */
                             until_ms: number;
                         }[];

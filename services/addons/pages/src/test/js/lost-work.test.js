@@ -9,7 +9,7 @@ const FIRST = {from_ms: at('01-31T14:04:59'), until_ms: at('01-31T14:30:00')};
 const SECOND = {from_ms: at('02-01T09:00:00'), until_ms: at('02-01T09:10:00')};
 
 test('The notice names each period that staff have not acknowledged', () => {
-  assert.match(lostWork([FIRST, SECOND], 0, SECOND.until_ms), /04:59.* to .*30.*, and from .*00.* to .*10.* are lost/);
+  assert.match(lostWork([FIRST, SECOND], 0, SECOND.until_ms), /04:59.* to .*30.*, and from .*00.* to .*10.* may be lost/);
   assert.doesNotMatch(lostWork([FIRST, SECOND], FIRST.until_ms, SECOND.until_ms), /04:59/);
   assert.equal(lostWork([FIRST, SECOND], SECOND.until_ms, SECOND.until_ms), undefined);
 });

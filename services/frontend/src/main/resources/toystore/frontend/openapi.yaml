@@ -1809,6 +1809,7 @@ paths:
       operationId: listRestores
       tags: [orders]
       summary: Returns the restores of the store, oldest first.
+      description: A loss that an operator has accepted counts as a restore.
       responses:
         "200":
           description: The restores.
@@ -1853,8 +1854,8 @@ paths:
                       type: object
                       required: [from_ms, until_ms]
                       properties:
-                        from_ms: {type: integer, format: int64, description: The time of the last order or other change that the store has kept.}
-                        until_ms: {type: integer, format: int64, description: When the restored store began to run.}
+                        from_ms: {type: integer, format: int64, description: "The time of the last order or other change that the store has kept. For an accepted loss, the period also has what the store did between its last kept order and the acceptance."}
+                        until_ms: {type: integer, format: int64, description: When the restored store began to run or the loss was accepted.}
         "400": {$ref: "#/components/responses/Invalid"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}

@@ -300,7 +300,7 @@ public final class ThrowingStoreClient {
 
   private static boolean isStop(StoreResult.Failed<?> failed) {
     return failed instanceof StoreResult.Refused<?> refused
-        && refused.message().contains(WentBack.WHY);
+        && refused.message().contains(WentBack.WHAT);
   }
 
   /** The error of a command that meets a store which has stopped its sales. */

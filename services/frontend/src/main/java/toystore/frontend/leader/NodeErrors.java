@@ -11,6 +11,7 @@ import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.NodeReply;
+import toystore.internal.stored.journal.WentBack;
 import toystore.protocol.api.Refusal;
 
 /** Passes the errors of other nodes on to clients. */
@@ -74,6 +75,9 @@ public final class NodeErrors {
     if (older || reply.status() == CheckoutPaths.NOT_UPGRADED) {
       // An upgraded leader may have executed an earlier attempt, whose answer was lost.
       return older ? olderNode() : notUpgraded(message);
+    }
+    if (reply.status() == WentBack.LEADER_REFUSAL.code()) {
+      return new ApiException(WentBack.REFUSAL);
     }
     if (reply.status() == 401 || reply.status() == 403) {
       // This concerns the certificate of the front end, not its client.

@@ -12,7 +12,10 @@ import toystore.protocol.api.Restore;
 
 /** Reads the restores of the store, oldest first. Thread-safe. */
 public final class RestoreReader {
-  /** A restore stops, rewrites and starts the order replicas, which takes longer than this. */
+  /**
+   * A restore stops, rewrites and starts the order replicas, which takes longer than this. A reader
+   * learns of an accepted loss up to this much later, and still goes back to its first order.
+   */
   private static final Duration REUSE = Duration.ofMillis(500);
 
   private record Known(List<Restore> restores, Deadline until) {}

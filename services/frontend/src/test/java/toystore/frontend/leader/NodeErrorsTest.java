@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.message.NodeReply;
+import toystore.internal.stored.journal.WentBack;
 
 class NodeErrorsTest {
   /** Promises nothing about the effect: an upgraded leader may have executed a lost attempt. */
@@ -55,6 +56,7 @@ class NodeErrorsTest {
       value = {
         "501 | 503 | " + NOT_UPGRADED + "why",
         "403 | 503 | another node answered 403",
+        "423 | 503 | " + WentBack.WHY,
         "410 | 410 | why"
       })
   void convertsErrors(int status, int told, String message) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.FeatureLevel;
@@ -65,24 +64,53 @@ public interface JournalBook {
     return last != null && last.entry().fromRestore();
   }
 
-  /** The restores whose time is known, oldest first. */
+  /**
+   * A restore or an accepted loss.
+   *
+   * @param keptMs the time of a record that the store has kept from before the loss
+   */
+  record Loss(Restore restore, long keptMs) {}
+
+  /** The restores whose time is known, and the accepted losses, oldest first. */
   default List<Restore> restores() {
-    return restores((restored, begunMs) -> new Restore(restored.orders(), begunMs));
+    return losses().stream().map(Loss::restore).toList();
   }
 
-  /** Describes each of {@link #restores()}, given its record and its time. */
-  default <T> List<T> restores(BiFunction<JournalRecord, Long, T> view) {
-    List<T> restores = new ArrayList<>();
-    JournalRecord restored = null;
+  /**
+   * Describes each of {@link #restores()}. It leaves out a loss that was accepted before {@link
+   * FeatureLevel#SAFE_RESCUES}: its operator had to settle it by hand, so a shop that repeated its
+   * refunds now would pay twice.
+   */
+  default List<Loss> losses() {
+    long listedFrom =
+        list(JournalRows.LISTS_LOSSES, -1, 1).stream().findFirst().orElse(Long.MAX_VALUE);
+    List<Loss> losses = new ArrayList<>();
+    long firstOrder = Long.MAX_VALUE;
+    long keptMs = Long.MAX_VALUE;
     for (JournalRecord record : turningPoints()) {
-      if (record.entry() instanceof JournalEntry.Restored) {
-        restored = restored == null ? record : restored;
-      } else if (restored != null) {
-        restores.add(view.apply(restored, record.stamp().wallMs()));
-        restored = null;
+      long wallMs = record.stamp().wallMs();
+      if (record.entry() instanceof WentBack loss) {
+        firstOrder = Math.min(firstOrder, Math.min(loss.firstOrder(), record.orders()));
+        // Any record but the first can be from after the store went back.
+        keptMs = requireNonNull(record(0)).stamp().wallMs();
+        if (!loss.accepted()) {
+          continue;
+        }
+      } else if (record.entry() instanceof JournalEntry.Restored) {
+        firstOrder = Math.min(firstOrder, record.orders());
+        // The record of a restore has the time of the record before it.
+        keptMs = Math.min(keptMs, wallMs);
+        continue;
       }
+      if (record.entry() instanceof WentBack
+          ? record.number() > listedFrom
+          : firstOrder < Long.MAX_VALUE) {
+        losses.add(new Loss(new Restore(firstOrder, wallMs), keptMs));
+      }
+      firstOrder = Long.MAX_VALUE;
+      keptMs = Long.MAX_VALUE;
     }
-    return restores;
+    return losses;
   }
 
   /** Whether the store has gone back, and has been neither restored nor accepted since. */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.RequestKey;
 import toystore.internal.stored.journal.JournalEntry;
@@ -24,6 +25,9 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
 
   /** Names the feature level, once it is above that of checkouts. */
   static final UUID LEVEL = CheckoutIds.of("level");
+
+  /** Names the list of the records that have raised the level to 8 or more. */
+  static final UUID LISTS_LOSSES = CheckoutIds.of("lists-losses");
 
   /** Gives a feature values and lists without a table of its own. */
   @FunctionalInterface
@@ -51,7 +55,12 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
         values.put(STOPPED, loss.accepted() ? 0 : record.number());
         lists.add(RESTORED);
       }
-      case JournalEntry.LevelRaised(int level) -> values.put(LEVEL, (long) level);
+      case JournalEntry.LevelRaised(int level) -> {
+        values.put(LEVEL, (long) level);
+        if (level >= FeatureLevel.SAFE_RESCUES) {
+          lists.add(LISTS_LOSSES);
+        }
+      }
       default -> features.forEach(feature -> feature.index(record, values, lists));
     }
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.LostPeriod;
-import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -12,7 +11,7 @@ import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
 import toystore.replica.Replica;
 
-/** The endpoints with which an order replica tells of the restores in its history. */
+/** The endpoints with which an order replica tells of its restores and accepted losses. */
 public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
@@ -22,7 +21,8 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
         .get(
             ApiPaths.LOST_PERIODS,
             (request, response) ->
-                ApiResponses.sendJson(request, response, begun().restores(this::period)));
+                ApiResponses.sendJson(
+                    request, response, begun().losses().stream().map(this::period).toList()));
   }
 
   /** The journal, once it has the time of each restore. */
@@ -36,15 +36,14 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
     return journal;
   }
 
-  /**
-   * The record of a restore has the time of the record before it. The last order may be archived.
-   */
-  private LostPeriod period(JournalRecord restored, long begunMs) {
+  /** The last order that was kept may be archived. */
+  private LostPeriod period(JournalBook.Loss loss) {
+    long firstLost = loss.restore().firstOrder();
     long lastOrderMs =
-        replica.state().lookup().after(Math.max(-1, restored.orders() - 2), 1).stream()
-            .filter(order -> order.number() < restored.orders())
+        replica.state().lookup().after(Math.max(-1, firstLost - 2), 1).stream()
+            .filter(order -> order.number() < firstLost)
             .mapToLong(LoggedOrder::placedAtMs)
             .sum();
-    return new LostPeriod(Math.max(restored.stamp().wallMs(), lastOrderMs), begunMs);
+    return new LostPeriod(Math.max(loss.keptMs(), lastOrderMs), loss.restore().timeMs());
   }
 }

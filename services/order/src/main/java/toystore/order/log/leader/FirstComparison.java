@@ -14,8 +14,8 @@ import toystore.replica.LeadershipListener;
 import toystore.runtime.notes.LossNote;
 
 /**
- * Lets the first sales of this process wait while toyctl compares the store with its backups. Only
- * toyctl can read the backups, and it needs a running store for that.
+ * Lets the first sales, refunds and payouts of this process wait while toyctl compares the store
+ * with its backups. Only toyctl can read the backups, and it needs a running store for that.
  */
 public final class FirstComparison implements LeadershipListener {
   /** A comparison that shows no progress for this long may hang, or may have been killed. */

@@ -160,7 +160,7 @@ public final class OrderProposer {
         submit(new OrderLogCommand.NoteLoss(timeMs(), System.currentTimeMillis(), report), TIMEOUT);
   }
 
-  /** Whether the store has gone back, so that the leader must propose no sale. */
+  /** Whether the store has gone back, so that the leader must propose no sale or refund. */
   public boolean stopsSales() {
     return log.journal().stopsSales();
   }

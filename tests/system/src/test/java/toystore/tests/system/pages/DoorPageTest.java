@@ -318,7 +318,7 @@ class DoorPageTest {
           "**/lost-periods", route -> route.fulfill(new Route.FulfillOptions().setBody(periods)));
       page.navigate(url(1, path));
       assertThat(page.locator(".lost-work"))
-          .containsText(Pattern.compile("restored.* from .*:04:59.* to .* are lost"));
+          .containsText(Pattern.compile("restored.* from .*:04:59.* to .* may be lost"));
       look(page, "restored-" + path.length());
       page.locator(".lost-work button").click();
       assertThat(page.locator(".lost-work")).hasCount(0);

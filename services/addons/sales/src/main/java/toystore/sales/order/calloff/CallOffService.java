@@ -15,6 +15,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.RunningHash;
+import toystore.internal.http.ApiException;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.calloff.CallOffChoices;
 import toystore.internal.stored.calloff.PoolOrder;
@@ -26,6 +27,7 @@ import toystore.internal.stored.checkout.PaidBy;
 import toystore.internal.stored.journal.CheckoutEntry;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.PoolCalledOff;
+import toystore.internal.stored.journal.WentBack;
 import toystore.internal.stored.step.CheckoutStep;
 import toystore.internal.time.Deadline;
 import toystore.order.log.FullOrders;
@@ -138,6 +140,9 @@ public final class CallOffService {
     }
     try {
       while (true) {
+        if (!request.dryRun() && proposer.stopsSales()) {
+          throw new ApiException(WentBack.LEADER_REFUSAL);
+        }
         CallOff answer = step(look(request, rows, deadline), progress, enough, deadline);
         if (answer.done() || enough.passed()) {
           return answer;

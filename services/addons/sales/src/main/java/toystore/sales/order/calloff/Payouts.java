@@ -10,6 +10,7 @@ import toystore.internal.http.ApiProblem;
 import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.PaidOut;
+import toystore.internal.stored.journal.WentBack;
 import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
@@ -33,6 +34,9 @@ public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
 
   /** Lets the log decide, so that only one of two cashiers is told to pay. */
   public PayoutMessage.Answer pay(PayoutMessage request) throws Exception {
+    if (proposer.stopsSales() && log.journal().byKey(request.keyId()) == null) {
+      throw new ApiException(WentBack.LEADER_REFUSAL);
+    }
     boolean isNew =
         proposer.attempt(
             new OrderLogCommand.PayOut(proposer.timeMs(), System.currentTimeMillis(), request),

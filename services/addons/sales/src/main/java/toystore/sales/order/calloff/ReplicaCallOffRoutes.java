@@ -2,6 +2,7 @@ package toystore.sales.order.calloff;
 
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import toystore.db.log.tls.PeerRole;
@@ -9,9 +10,11 @@ import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.id.OrderProof;
 import toystore.internal.stored.calloff.PayoutMessage;
+import toystore.internal.time.Deadline;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.order.log.JournalReads;
+import toystore.order.log.leader.FirstComparison;
 import toystore.protocol.api.CallOff;
 import toystore.replica.ReadGuard;
 import toystore.sales.message.CallOffMessage;
@@ -23,6 +26,7 @@ public record ReplicaCallOffRoutes(
     CallOffService callOffs,
     Payouts payouts,
     ProofCheck proofs,
+    FirstComparison comparison,
     JournalReads reads) {
   public NodeRoutes addTo(NodeRoutes routes) {
     Set<PeerRole> callers = Set.of(PeerRole.FRONTEND);
@@ -39,6 +43,7 @@ public record ReplicaCallOffRoutes(
   }
 
   private CallOff callOff(CallOffMessage request) throws Exception {
+    comparison.await(Deadline.in(Duration.ofMillis(request.budgetMs())));
     try {
       return callOffs.work(request);
     } catch (IOException e) {
@@ -48,11 +53,16 @@ public record ReplicaCallOffRoutes(
 
   private PayoutMessage.Answer payOutProven(PayoutMessage.Proven proven) throws Exception {
     proofs.require(List.of(proven.proof()));
-    return payouts.pay(proven.payout());
+    return payOut(proven.payout());
   }
 
   private PayoutMessage.Answer payOutUnproven(PayoutMessage request) throws Exception {
     proofs.requireNone(new ProofCheck.Write(request.order(), request.keyId()));
+    return payOut(request);
+  }
+
+  private PayoutMessage.Answer payOut(PayoutMessage request) throws Exception {
+    comparison.await(Deadline.in(payouts.timeout()));
     return payouts.pay(request);
   }
 

@@ -180,6 +180,7 @@ public final class CheckoutService {
                   purchase.customer() != null,
                   null));
       case CheckoutRequest.Retake _ -> prepareRetake(attempt, requireNonNull(checkout), deadline);
+      case CheckoutRequest.Cancel _ when journal.stopsSales() -> attempt.answer(STOPPED);
       case CheckoutRequest.Cancel cancel -> prepareCancel(attempt, cancel.order(), deadline);
       case CheckoutRequest.Swap swap -> prepareCancel(attempt, swap.order(), deadline);
       case CheckoutRequest.Confirm _ when reserved && journal.stopsSales() ->

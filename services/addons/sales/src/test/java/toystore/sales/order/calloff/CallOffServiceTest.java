@@ -28,6 +28,7 @@ import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.journal.PoolCalledOff;
+import toystore.internal.stored.journal.WentBack;
 import toystore.internal.stored.step.CheckoutStep;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.recovery.OrderRecovery;
@@ -77,6 +78,30 @@ class CallOffServiceTest {
         .hasMessageContaining(why)
         .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(status));
     assertThat(season.journal().count()).isEqualTo(records);
+  }
+
+  @Test
+  @DisplayName("A store that has gone back neither calls off nor pays out, but repeats a payout")
+  void waitsDuringStop() throws Exception {
+    for (int i = 0; i < 2; i++) {
+      season.confirm(season.reserve("Adult", 1, 3_000, "counter:cash"));
+    }
+    season.callOff("Fri fair");
+    var paid = new PayoutMessage(Uuids.fresh(), 2, "cash", null);
+    var waiting = new PayoutMessage(Uuids.fresh(), 3, "cash", null);
+    var _ = payouts().pay(paid);
+    String history = season.journal().goingBack().history();
+    season.log.proposer().noteLoss(new WentBack.Report(history, new WentBack(4, false)));
+    long records = season.journal().count();
+
+    assertThatThrownBy(() -> payouts().pay(waiting)).hasMessage(WentBack.WHY);
+    assertThatThrownBy(() -> season.callOff("Sat fair")).hasMessage(WentBack.WHY);
+    assertThat(payouts().pay(paid).replayed()).isTrue();
+    assertThat(season.callOff("Sat fair dry").orders()).isEqualTo(1);
+    assertThat(season.journal().count()).isEqualTo(records);
+
+    season.log.proposer().noteLoss(new WentBack.Report("", new WentBack(4, true)));
+    assertThat(payouts().pay(waiting).replayed()).isFalse();
   }
 
   @Test

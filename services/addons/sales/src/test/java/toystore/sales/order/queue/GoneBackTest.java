@@ -29,6 +29,7 @@ import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Restore;
 import toystore.sales.order.checkout.CheckoutFeature;
 import toystore.sales.order.payment.ProofCheck;
 
@@ -89,7 +90,7 @@ class GoneBackTest {
   }
 
   @Test
-  @DisplayName("Nothing takes units or places an order until the loss is accepted")
+  @DisplayName("Nothing takes units, places an order or refunds one until the loss is accepted")
   void takesNoUnits() throws Exception {
     log.proposer().noteLoss(stop);
 
@@ -99,16 +100,46 @@ class GoneBackTest {
             create("di", false, true),
             new CheckoutRequest.Purchase(Uuids.fresh(), ONE.getFirst(), "di", null),
             new CheckoutRequest.Confirm(reserved, false),
+            cancel(0),
             new CheckoutRequest.Swap(Uuids.fresh(), 0, List.of(1), ONE, null, null, true, null))) {
       assertThat(decide(request)).as("%s", request).isEqualTo(STOPPED);
     }
     assertThat(done(ann).replayed()).isTrue();
-    assertThat(decide(cancel(0))).isNotInstanceOf(CheckoutAnswer.Failed.class);
     assertThat(stateOfBob()).isEqualTo(Checkout.State.WAITING);
 
     accept(Long.MAX_VALUE);
     done(new CheckoutRequest.Confirm(reserved, false));
+    assertThat(decide(cancel(0))).isInstanceOf(CheckoutAnswer.Refunded.class);
     assertThat(stateOfBob()).isEqualTo(Checkout.State.RESERVED);
+  }
+
+  @Test
+  @DisplayName("A refund from before the stop can be repeated during it")
+  void repeatsRefund() throws Exception {
+    CheckoutRequest.Cancel made = cancel(0);
+    var _ = decide(made);
+    log.proposer().noteLoss(stop);
+
+    assertThat(decide(made)).isInstanceOf(CheckoutAnswer.Refunded.class);
+  }
+
+  @Test
+  @DisplayName("Each loss that is accepted at level 8 counts as a restore, from its first order on")
+  void listsAcceptedLosses() throws Exception {
+    accept(1);
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SAFE_RESCUES));
+    assertThat(journal().restores()).as("a loss that was settled by hand").isEmpty();
+
+    log.proposer()
+        .noteLoss(new WentBack.Report(journal().goingBack().history(), new WentBack(0, false)));
+    assertThat(journal().restores()).isEmpty();
+    // A host without the backups knows no order number.
+    accept(Long.MAX_VALUE);
+    long acceptedMs = requireNonNull(journal().last()).stamp().wallMs();
+    assertThat(journal().restores()).containsExactly(new Restore(0, acceptedMs));
+
+    accept(1);
+    assertThat(journal().restores()).map(Restore::firstOrder).containsExactly(0L, 1L);
   }
 
   @Test

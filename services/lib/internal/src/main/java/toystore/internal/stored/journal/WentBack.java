@@ -5,8 +5,8 @@ import toystore.internal.codec.CborTag;
 import toystore.internal.http.ApiProblem;
 
 /**
- * The store lacks sales that its backups have. It sells nothing until an operator accepts the loss,
- * or restores it (docs/internals/design/backups.md).
+ * The store lacks orders, refunds, payouts or call-offs that its backups have. It moves no money
+ * until an operator accepts the loss, or restores it (docs/internals/design/backups.md).
  *
  * <p>The store names its history by the hash of its last record {@code Begun}, or of a later
  * accepted loss. {@code Begun} follows the first start and each restore, and has a time, so two
@@ -24,14 +24,24 @@ public record WentBack(long firstOrder, boolean accepted) implements JournalEntr
   /** The order leader's route, which tells its {@link State} and takes a {@link Report}. */
   public static final String PATH = "/going-back";
 
-  /** Why a stopped store sells nothing, and both ways out. */
+  /** The beginning of {@link #WHY}, which is the same in each release. */
+  public static final String WHAT = "the store has gone back in time, and sells nothing";
+
+  /** Why a stopped store moves no money, and both ways out. */
   public static final String WHY =
-      "the store has gone back in time, and sells nothing because its backups have sales that it"
-          + " lacks; its operator must either run 'toyctl backup restore' with the moment that"
-          + " 'toyctl status' names, or keep this store with 'toyctl backup compare --accept'";
+      WHAT
+          + " and pays nothing back, because its backups have sales or refunds that it lacks; its"
+          + " operator must either run 'toyctl backup restore' with the moment that 'toyctl status'"
+          + " names, or keep this store with 'toyctl backup compare --accept'";
 
   /** Status 503 makes no promise about earlier attempts, and a paid checkout stays open. */
   public static final ApiProblem REFUSAL = new ApiProblem(503, WHY);
+
+  /**
+   * The leader's error for a message that has no answer of its own for a stop. A front end would
+   * repeat the message after status 503, so it gets this error and passes on {@link #REFUSAL}.
+   */
+  public static final ApiProblem LEADER_REFUSAL = new ApiProblem(423, WHY);
 
   /**
    * What a comparison must know of the store.
