@@ -56,6 +56,9 @@ public final class BackupCreator {
   private final Consumer<String> progress;
   private final RowProgress rows = new RowProgress();
 
+  /** Whether a majority of the order replicas has the rows that were written last. */
+  private boolean confirmed;
+
   /**
    * @param timeout the time limit of each step, for example reading one page of orders
    * @param ordersPerFile {@link #ORDERS_PER_FILE}, or less in tests
@@ -85,8 +88,13 @@ public final class BackupCreator {
   public BackupFiles create(
       BackupDirectory directory, BackupDirectory archive, StoreConfig original)
       throws IOException, InterruptedException {
-    return directory.create(
-        Instant.now(), incomplete -> write(incomplete, directory, archive, original));
+    BackupFiles created =
+        directory.create(
+            Instant.now(), incomplete -> write(incomplete, directory, archive, original));
+    if (!confirmed) {
+      new BackupMarks(directory, created).noteUnconfirmed(0, 0);
+    }
+    return created;
   }
 
   /** How far the copy has come. Any thread may ask. */
@@ -173,6 +181,7 @@ public final class BackupCreator {
       var head =
           new OrderHead(
               fence.index(), fence.orders(), orders.hash(), fence.records(), records.hash());
+      confirmed = new OrderMajority(config.nodes(Role.ORDER), client).confirms(head);
       BackupWriter.writeManifest(
           target,
           new Moment.State(cut.timeMs(), head, changes.count(), edits.lastOf(changes.count())),
@@ -188,8 +197,8 @@ public final class BackupCreator {
   }
 
   /**
-   * The replicas that have all orders before the fence. The leader comes last, because it has more
-   * work than the others.
+   * The replicas that have all orders before the fence, and are not known to differ. The leader
+   * comes last, because it has more work than the others.
    */
   private List<Node> sources(OrderFence fence) throws InterruptedException {
     List<Node> followers =
@@ -198,7 +207,7 @@ public final class BackupCreator {
     fence
         .awaitApplied(followers, client, Deadline.in(MAX_LAG))
         .forEach((node, state) -> {
-          if (state.reached()) {
+          if (state.reached() && !client.differs(node, MAX_LAG)) {
             sources.add(node);
           }
         });

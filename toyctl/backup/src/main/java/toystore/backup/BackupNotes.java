@@ -37,6 +37,7 @@ import toystore.toyctl.cluster.ToyctlException;
 /** Writes one file of the {@link BackupState}. A note that cannot be written fails no backup. */
 public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   private static final String LISTED = "dropped-by-restore.json";
+  private static final String RESTORED = "last-restore.json";
   private static final String KNOWN_ROWS = "missing-sales.known";
 
   /** Creates or checks a backup. */
@@ -170,6 +171,22 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
       // Without the note, the operator gets the list once more.
       return List.of();
     }
+  }
+
+  /** When {@code backup restore} began to make this data directory, and from which rows. */
+  public record Restored(long timeMs, OrderHead head) {}
+
+  /** Null if no restore has left this note. */
+  @Nullable Restored restored() {
+    try {
+      return Json.fromJson(BoundedInput.NOTE.bytes(data.resolve(RESTORED)), Restored.class);
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  public void note(Restored restored) {
+    write(data.resolve(RESTORED), restored, true);
   }
 
   public void noteListed(List<Moment> ends, DroppedSales sales) {

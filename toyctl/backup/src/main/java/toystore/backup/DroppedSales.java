@@ -44,7 +44,7 @@ public record DroppedSales(
 
   /** Whether nothing is lost but reservations and the store's own bookkeeping. */
   public boolean isEmpty() {
-    return rows.isEmpty() && others == 0 && callOffs.isEmpty() && doubts.isEmpty();
+    return !concernsMoney() && others == 0 && doubts.isEmpty();
   }
 
   /**
@@ -62,32 +62,38 @@ public record DroppedSales(
     return Instant.ofEpochMilli(Math.min(lastRowMs, momentMs));
   }
 
-  /** The lowest number of a lost order, or {@link Long#MAX_VALUE}. */
-  public long firstOrder() {
-    return firstOrder(rows);
-  }
-
-  private static long firstOrder(List<MoneyRows.Row> rows) {
-    return rows.stream()
-        .filter(row -> row.kind().equals(MoneyRows.SALE) || row.kind().equals(MoneyRows.EXCHANGE))
-        .mapToLong(MoneyRows.Row::order)
-        .min()
-        .orElse(Long.MAX_VALUE);
+  /** Whether an order, a refund, a payout or a call-off is lost. */
+  public boolean concernsMoney() {
+    return !rows.isEmpty() || !callOffs.isEmpty();
   }
 
   /**
-   * The lowest number of an order whose loss a moment proves, or {@link Long#MAX_VALUE}. The moment
-   * must be intact, and have the store's history without a later restore, as a trial has.
-   *
-   * @param history see {@link WentBack.State}
+   * The lowest order number that the store may give again. Orders that have reached no backup can
+   * have followed each of the lost moments.
    */
-  static long firstProven(
-      BackupDirectory directory, Moment end, KeptRows kept, Set<String> known, String history)
+  public long firstReused(List<Moment> ends) {
+    long afterEnds = ends.stream().mapToLong(end -> end.head().orders()).min().orElseThrow();
+    return rows.stream()
+        .filter(row -> row.kind().equals(MoneyRows.SALE) || row.kind().equals(MoneyRows.EXCHANGE))
+        .mapToLong(MoneyRows.Row::order)
+        .reduce(afterEnds, Math::min);
+  }
+
+  /**
+   * What one moment says about a store that lacks some of its rows.
+   *
+   * @param lost only those rows that a majority of the replicas is known to have had
+   * @param sameStore whether the store has the first record of the moment
+   * @param histories the hashes of the moment's last beginning, and of the losses after it; see
+   *     {@link WentBack.State}
+   */
+  record Evidence(DroppedSales lost, boolean sameStore, Set<String> histories) {}
+
+  static Evidence evidence(BackupDirectory directory, Moment end, KeptRows kept, Set<String> known)
       throws IOException {
-    Reader reader = read(directory, List.of(end), kept, known);
-    return reader.doubts.isEmpty() && reader.histories.contains(history)
-        ? firstOrder(reader.money.rows())
-        : Long.MAX_VALUE;
+    long confirmed = new BackupMarks(directory, end.backup()).confirmedIndex(end.piece());
+    Reader reader = read(new Reader(directory, kept, confirmed), List.of(end), known);
+    return new Evidence(reader.sales(), reader.sameStore, reader.histories);
   }
 
   /** What the restore of these files drops from the moments. */
@@ -104,17 +110,13 @@ public record DroppedSales(
   static DroppedSales of(
       BackupDirectory directory, List<Moment> ends, KeptRows kept, Set<String> known)
       throws IOException {
-    Reader reader = read(directory, ends, kept, known);
-    return new DroppedSales(
-        reader.money.rows(), reader.others, reader.callOffs, reader.doubts, reader.lost);
+    return read(new Reader(directory, kept, Long.MAX_VALUE), ends, known).sales();
   }
 
-  private static Reader read(
-      BackupDirectory directory, List<Moment> ends, KeptRows kept, Set<String> known)
+  private static Reader read(Reader reader, List<Moment> ends, Set<String> known)
       throws IOException {
-    Reader reader = new Reader(directory, kept);
     reader.lost.addAll(known);
-    try (kept) {
+    try (reader.kept) {
       for (Moment end :
           ends.stream().sorted(Comparator.comparingLong(Moment::rows)).toList().reversed()) {
         reader.read(end);
@@ -138,11 +140,20 @@ public record DroppedSales(
     /** The hashes of the last beginning that was read, and of the losses after it. */
     private final Set<String> histories = new HashSet<>();
 
-    private long others;
+    /** The rows of later entries of the log do not count as lost. */
+    private final long lastIndex;
 
-    Reader(BackupDirectory directory, KeptRows kept) {
+    private long others;
+    private boolean sameStore;
+
+    Reader(BackupDirectory directory, KeptRows kept, long lastIndex) {
       this.directory = directory;
       this.kept = kept;
+      this.lastIndex = lastIndex;
+    }
+
+    DroppedSales sales() {
+      return new DroppedSales(money.rows(), others, callOffs, doubts, lost);
     }
 
     private boolean knowsOrders(OrderHead head) {
@@ -200,6 +211,9 @@ public record DroppedSales(
     private void learn(JournalRecord record) {
       kept.noteProgress();
       money.learn(record);
+      if (record.number() == 0) {
+        sameStore = kept.hasRecord(0, record.hash());
+      }
       JournalEntry entry = record.entry();
       boolean begins =
           entry instanceof JournalEntry.Begun || entry instanceof JournalEntry.Restored;
@@ -214,7 +228,9 @@ public record DroppedSales(
     @Override
     public void record(JournalRecord record) {
       learn(record);
-      if (!kept.hasRecord(record.number(), record.hash()) && lost.add(record.hash())) {
+      if (record.stamp().logIndex() <= lastIndex
+          && !kept.hasRecord(record.number(), record.hash())
+          && lost.add(record.hash())) {
         JournalEntry entry = record.entry();
         if (entry instanceof PoolCalledOff step) {
           callOffs.add(step.pool());
@@ -229,7 +245,9 @@ public record DroppedSales(
     @Override
     public void order(LoggedOrder order) {
       kept.noteProgress();
-      if (!kept.hasOrder(order.number(), order.hash()) && lost.add(order.hash())) {
+      if (order.logIndex() <= lastIndex
+          && !kept.hasOrder(order.number(), order.hash())
+          && lost.add(order.hash())) {
         money.add(order);
       }
     }

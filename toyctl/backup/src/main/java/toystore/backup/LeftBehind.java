@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import toystore.internal.message.OrderHead;
 import toystore.internal.stored.backup.BackupFiles;
-import toystore.internal.stored.journal.WentBack;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -72,7 +71,8 @@ public record LeftBehind(BackupDirectory directory, Runnable progress) {
     List<Moment> lost = new ArrayList<>();
     for (Moment end : ends) {
       if (!new StoreHistory(client, timeout)
-          .isAncestor(end.head(), store.orderReplicas().getFirst())) {
+              .isAncestor(end.head(), store.orderReplicas().getFirst())
+          && !store.majority().has(end.head())) {
         lost.add(end);
       }
     }
@@ -86,25 +86,7 @@ public record LeftBehind(BackupDirectory directory, Runnable progress) {
     return DroppedSales.of(directory, ends, keptRows(config, client, timeout), known);
   }
 
-  /** Stops the sales of a running store if one of these moments proves that it lacks an order. */
-  public void stopIfProven(
-      List<Moment> ends, Set<String> known, StoreConfig config, NodeClient client, Duration timeout)
-      throws IOException, InterruptedException {
-    SalesStop stop = new SalesStop(config, client, timeout);
-    WentBack.State state = stop.state();
-    for (Moment end : state.stopped() ? List.<Moment>of() : ends) {
-      long first =
-          DroppedSales.firstProven(
-              directory, end, keptRows(config, client, timeout), known, state.history());
-      if (first < Long.MAX_VALUE
-          && BackupSettings.sharesAddress(directory.fetch(end.backup()), config)) {
-        stop.report(new WentBack.Report(state.history(), new WentBack(first, false)));
-        return;
-      }
-    }
-  }
-
-  private KeptRows keptRows(StoreConfig config, NodeClient client, Duration timeout)
+  KeptRows keptRows(StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
     MomentReader store = new MomentReader(config, client, timeout);
     OrderHead head = store.head();

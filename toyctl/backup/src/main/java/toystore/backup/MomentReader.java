@@ -50,6 +50,8 @@ final class MomentReader {
 
   private final List<Node> catalogs;
 
+  private final OrderMajority majority;
+
   MomentReader(StoreConfig config, NodeClient client, Duration timeout) {
     this(config, client, timeout, () -> {});
   }
@@ -60,6 +62,11 @@ final class MomentReader {
     this.timeout = timeout;
     this.orders = new ArrayList<>(config.nodes(Role.ORDER));
     this.catalogs = new ArrayList<>(config.nodes(Role.CATALOG));
+    this.majority = new OrderMajority(config.nodes(Role.ORDER), client);
+  }
+
+  OrderMajority majority() {
+    return majority;
   }
 
   List<Node> orderReplicas() {

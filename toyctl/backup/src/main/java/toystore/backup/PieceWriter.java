@@ -37,6 +37,7 @@ record PieceWriter(StoreConfig config, NodeClient client, Duration timeout, Mome
   @Nullable Moment append(BackupDirectory directory, Moment last, boolean withSettings)
       throws IOException, InterruptedException {
     MomentReader.Found now = store.read(last.mark());
+    boolean confirmed = store.majority().confirms(now.head());
     CatalogEdits edits = now.edits();
     // Each rescue starts a new process of the catalog, and so do new settings.
     if (edits.whole() && !store.continues(last)) {
@@ -62,6 +63,11 @@ record PieceWriter(StoreConfig config, NodeClient client, Duration timeout, Mome
             edits.rows().size(),
             edits.whole() || withSettings ? BackupSettings.text(config, _ -> {}) : null);
     Moment next = new Moment(last.backup(), last.piece() + 1, state, edits.mark());
+    if (!confirmed) {
+      BackupMarks marks = new BackupMarks(directory, last.backup());
+      marks.noteUnconfirmed(
+          next.piece(), Math.min(last.head().index(), marks.confirmedIndex(last.piece())));
+    }
     boolean added =
         directory
             .target()

@@ -2,9 +2,12 @@ package toystore.backup;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import toystore.client.internal.ApiHttpClient;
 import toystore.internal.codec.Json;
+import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.journal.WentBack;
+import toystore.protocol.api.Restore;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -17,6 +20,11 @@ public record SalesStop(StoreConfig config, NodeClient client, Duration timeout)
     return answer.status() == 404
         ? new WentBack.State("", false)
         : Json.fromJson(body(answer), WentBack.State.class);
+  }
+
+  List<Restore> restores() throws IOException, InterruptedException {
+    return List.of(
+        Json.fromJson(body(client.get(leader(), ApiPaths.RESTORES, timeout)), Restore[].class));
   }
 
   /** Lets the store sell again. From this order number on, a write needs its proof. */

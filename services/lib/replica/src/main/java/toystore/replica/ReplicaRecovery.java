@@ -77,7 +77,8 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
         end[0] = position.compareTo(end[0]) > 0 ? position : end[0];
         return true;
       });
-      files.writeEnd(node, new RecoveryFiles.End(end[0].term(), end[0].index()));
+      long applied = opened.state().recoveredPosition().index();
+      files.writeEnd(node, new RecoveryFiles.End(end[0].term(), end[0].index(), applied));
     }
   }
 

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -39,8 +41,34 @@ public record RecoveryFiles(Path data) {
     STORE
   }
 
-  /** The last entry in the files of a replica. Raft elects the member whose end is latest. */
-  public record End(long term, long index) {}
+  /**
+   * The last entry in the files of a replica. Raft elects the member whose end is latest.
+   *
+   * @param applied the index of the last entry in its H2 file
+   */
+  public record End(long term, long index, long applied) {
+    public static final Comparator<End> ORDER =
+        Comparator.comparingLong(End::term).thenComparingLong(End::index);
+
+    /**
+     * An index up to which no later leader replaces the entries of these stopped replicas. That
+     * holds for what one of them has applied. It also holds for what a majority has, if no member
+     * has an entry of a later term (figure 8 of the Raft paper).
+     *
+     * @param wholeGroup whether these are the ends of all members
+     */
+    public static long committedIndex(Collection<End> ends, boolean wholeGroup) {
+      long applied = ends.stream().mapToLong(End::applied).max().orElse(0);
+      if (!wholeGroup) {
+        return applied;
+      }
+      List<End> latestFirst = ends.stream().sorted(ORDER.reversed()).toList();
+      End ofMajority = latestFirst.get(latestFirst.size() / 2);
+      return ofMajority.term == latestFirst.getFirst().term
+          ? Math.max(applied, ofMajority.index)
+          : applied;
+    }
+  }
 
   /**
    * What the order replica has, and so what the stock must reflect.

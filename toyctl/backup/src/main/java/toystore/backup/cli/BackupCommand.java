@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import toystore.backup.BackupCheck;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupHistory;
+import toystore.backup.BackupMarks;
 import toystore.backup.BackupNotes;
 import toystore.backup.Moment;
 import toystore.backup.MomentChoice;
@@ -127,7 +128,13 @@ public final class BackupCommand {
           .use(
               place.path(),
               context.timeout(),
-              copies -> making.create(context, place, copies, config));
+              (copies, committedIndex) -> {
+                BackupFiles files = making.create(context, place, copies, config);
+                if (committedIndex < Long.MAX_VALUE) {
+                  new BackupMarks(place, files).noteUnconfirmed(0, committedIndex);
+                }
+                return files;
+              });
     }
 
     @Override

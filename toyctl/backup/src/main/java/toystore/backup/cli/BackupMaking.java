@@ -8,10 +8,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.backup.BackupCreator;
 import toystore.backup.BackupDirectory;
+import toystore.backup.BackupMarks;
 import toystore.backup.BackupNotes;
 import toystore.backup.BackupRetention;
 import toystore.backup.place.FolderTarget;
 import toystore.internal.stored.backup.BackupFiles;
+import toystore.internal.text.FailureText;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
@@ -76,6 +78,11 @@ final class BackupMaking {
           return work.run();
         });
     notes.succeeded(place, files);
+    try {
+      new BackupMarks(place, files).noteOrigin(context.dataDirectory());
+    } catch (IOException | ToyctlException e) {
+      place.warnings().accept("the backup lacks its origin: " + FailureText.reasonWithPath(e));
+    }
     return files;
   }
 

@@ -23,7 +23,7 @@ import toystore.toyctl.cluster.ToyctlException;
     description = {
       "Lists the sales that the backups have and the running store lacks.",
       "This happens if an older copy replaces the data directory. What a restore has listed does not"
-          + " count. The exit code is 7 if something is missing. If a backup of this store's own history has such a sale, the store stops selling. Each new backup and the follower compare too."
+          + " count. The exit code is 7 if something is missing. If a backup of this store's own history has a lost order, refund, payout or call-off, the store stops selling and refunding. Each new backup and the follower compare too."
     })
 public final class CompareCommand extends ToyctlCommand {
   @Mixin private final BackupPlace directory = new BackupPlace();

@@ -15,6 +15,7 @@ import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
 import toystore.backup.DroppedSales;
 import toystore.backup.LeftBehind;
+import toystore.backup.LossProof;
 import toystore.backup.Moment;
 import toystore.backup.SalesStop;
 import toystore.backup.place.BackupTarget;
@@ -43,8 +44,12 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   /** A disk that answers gets time for large backups. */
   private static final Duration FOR_ROWS = Duration.ofMinutes(5);
 
-  /** Moments that the store does not continue, and what it lacks of them. */
-  public record Found(List<Moment> ends, LossList list) {}
+  /**
+   * Moments that the store does not continue, and what it lacks of them.
+   *
+   * @param confirmed see {@link LossProof#confirmed}
+   */
+  public record Found(List<Moment> ends, List<Moment> confirmed, LossList list) {}
 
   /** The directory of the last backups, or null. A bucket would need its key. */
   private static @Nullable String lastFolder(CommandContext context) {
@@ -126,16 +131,9 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
 
   /** Stops sales if the backups prove the loss. Returns false if that must be tried again. */
   boolean stopIfProven(Found found) throws InterruptedException {
-    StoreConfig config = context.settings().load();
     try {
-      if (found.list().sales().firstOrder() < Long.MAX_VALUE) {
-        new LeftBehind(place, notes()::stillComparing)
-            .stopIfProven(
-                found.ends(),
-                notes().knownRows(),
-                config,
-                context.clients().nodes(config),
-                context.timeout());
+      if (found.list().sales().concernsMoney()) {
+        proof().stopIfProven(found.confirmed());
       }
       return true;
     } catch (IOException e) {
@@ -144,6 +142,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
           .warn("sales were not stopped: " + place.shown(FailureText.reasonWithPath(e)));
       return false;
     }
+  }
+
+  private LossProof proof() {
+    StoreConfig config = context.settings().load();
+    return new LossProof(place, notes(), config, context.clients().nodes(config), context.timeout());
   }
 
   static SalesStop salesStop(CommandContext context) {
@@ -172,10 +175,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     DroppedSales news = sales(ends, known);
     if (news.isEmpty()) {
       mark(ends);
-      return new Found(List.of(), new LossList(context, news));
+      return new Found(List.of(), List.of(), new LossList(context, news));
     }
     // The choice between the store and the backup needs the whole difference.
-    return new Found(ends, new LossList(context, known.isEmpty() ? news : sales(ends, Set.of())));
+    DroppedSales all = known.isEmpty() ? news : sales(ends, Set.of());
+    return new Found(ends, proof().confirmed(ends), new LossList(context, all));
   }
 
   private DroppedSales sales(List<Moment> ends, Set<String> known)
@@ -207,8 +211,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
 
   /** Ends the stop on all hosts, and the warning here and for the same sales in other places. */
   public void accept(Found found) throws IOException, InterruptedException {
-    long firstOrder = found.list().sales().firstOrder();
-    if (firstOrder < Long.MAX_VALUE) {
+    if (!found.confirmed().isEmpty()) {
+      long firstOrder = found.list().sales().firstReused(found.confirmed());
       salesStop(context).accept(firstOrder);
       context
           .output()
@@ -237,36 +241,43 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
       forget();
       return null;
     }
-    Moment last = LossList.last(found.ends());
+    LossNote note =
+        new LossNote(
+            place.target().address(), names(found.ends()), warning(found), weighed ? true : null);
+    notes().note(note);
+    return note;
+  }
+
+  /** Saves the list, and says what is lost and how to go on. */
+  private String warning(Found found) {
+    Moment last = LossList.last(found.confirmed().isEmpty() ? found.ends() : found.confirmed());
     Path file =
         context
             .dataDirectory()
             .toAbsolutePath()
             .resolve("missing-sales-" + BackupDirectory.name(last.backup()) + ".csv");
+    String lost = found.list().summary() + found.list().save(file);
+    String accept = "'toyctl backup compare --accept " + placeOptions() + "'";
+    if (found.confirmed().isEmpty()) {
+      return "the backup "
+          + last.name()
+          + " ends with changes that the store lacks, and that may never have been acknowledged: "
+          + lost
+          + "\n  compare them with your payments, and end this warning with "
+          + accept;
+    }
     List<String> lines = new ArrayList<>();
     lines.add(
-        "the store has gone back in time, or was replaced. It lacks what its backup has: "
-            + found.list().summary()
-            + found.list().save(file));
+        "the store has gone back in time, or was replaced. It lacks what its backup has: " + lost);
     found.list().warnings().forEach(text -> lines.add(place.shown(text)));
     Instant end = found.list().sales().completeUntil(last.state().timeMs());
     String shown = TimeText.format(end, context.settings().load().zoneId());
     lines.add("sales after " + shown + " may be lost too, and are on no list");
     lines.add(
         "either return to the backup, which drops and lists what was sold since: " + wayBack(last));
-    lines.add(
-        "or keep this store, and settle with those buyers: 'toyctl backup compare --accept "
-            + placeOptions()
-            + "'");
+    lines.add("or keep this store, and settle with those buyers: " + accept);
     lines.add("if the backup is that of a trial, move it away before you accept");
-    LossNote note =
-        new LossNote(
-            place.target().address(),
-            names(found.ends()),
-            String.join("\n  ", lines),
-            weighed ? true : null);
-    notes().note(note);
-    return note;
+    return String.join("\n  ", lines);
   }
 
   private boolean hasBackupsOf(LossNote note) throws IOException {

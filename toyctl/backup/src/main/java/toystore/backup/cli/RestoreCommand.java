@@ -13,6 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupHistory;
+import toystore.backup.BackupNotes;
 import toystore.backup.BackupRestorer;
 import toystore.backup.BackupSettings;
 import toystore.backup.DroppedSales;
@@ -98,6 +99,7 @@ public final class RestoreCommand extends ToyctlCommand {
       replicas = restorer.restoreCatalog(files, data, client, context.timeout());
       report = new RestoreReport(List.of(), 0, List.of(), List.of(CHANGES_LOST));
     } else {
+      long begunMs = System.currentTimeMillis();
       files = which.choose(context, place, all -> all).files();
       announce(files);
       List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
@@ -118,6 +120,8 @@ public final class RestoreCommand extends ToyctlCommand {
               + (lastSale == null ? "" : " after " + TimeText.format(lastSale, config.zoneId()))
               + "; compare later payments with the orders");
       tell(new LossList(context, dropped), ends, place, data, config.zoneId());
+      // From now on, what is not on the list stops the store, so this note comes after the list.
+      BackupCommand.notes(context).note(new BackupNotes.Restored(begunMs, files.manifest().head()));
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {
         output.warn(

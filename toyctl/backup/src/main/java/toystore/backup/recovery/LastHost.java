@@ -1,11 +1,13 @@
 package toystore.backup.recovery;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,9 @@ public final class LastHost {
   private final Path data;
   private final RecoveryFiles files;
   private final List<Node> replicas;
+
+  /** The results of {@link #ends}, each of which costs a process for each replica. */
+  private final Map<List<Node>, Map<Node, RecoveryFiles.End>> inspected = new HashMap<>();
 
   /**
    * @throws ToyctlException if the directory lacks a replica of one group
@@ -289,22 +294,28 @@ public final class LastHost {
     if (candidates.size() == 1) {
       return candidates.getFirst();
     }
-    Map<Node, RecoveryFiles.End> ends = new LinkedHashMap<>();
-    for (Node replica : candidates) {
-      String failure = run(launcher, replica, RecoveryFiles.Task.INSPECT);
-      if (failure == null) {
-        ends.put(replica, files.end(replica.name()));
-      } else {
-        files.warn(List.of("not used: " + failure));
-      }
-    }
-    return ends.entrySet().stream()
-        .max(
-            Map.Entry.comparingByValue(
-                Comparator.comparingLong(RecoveryFiles.End::term)
-                    .thenComparingLong(RecoveryFiles.End::index)))
+    return ends(candidates, launcher).entrySet().stream()
+        .max(Map.Entry.comparingByValue(RecoveryFiles.End.ORDER))
         .map(Map.Entry::getKey)
         .orElse(candidates.getFirst());
+  }
+
+  /** Where the files of these replicas end. Leaves out those that are not intact. */
+  Map<Node, RecoveryFiles.End> ends(List<Node> candidates, NodeLauncher launcher)
+      throws IOException, InterruptedException {
+    if (!inspected.containsKey(candidates)) {
+      Map<Node, RecoveryFiles.End> ends = new LinkedHashMap<>();
+      for (Node replica : candidates) {
+        String failure = run(launcher, replica, RecoveryFiles.Task.INSPECT);
+        if (failure == null) {
+          ends.put(replica, files.end(replica.name()));
+        } else if (candidates.size() > 1) {
+          files.warn(List.of("not used: " + failure));
+        }
+      }
+      inspected.put(candidates, ends);
+    }
+    return requireNonNull(inspected.get(candidates));
   }
 
   /** Returns why the task failed, or null. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -52,7 +53,11 @@ public final class ReplicaCopies {
   /** Reads from the temporary store. */
   @FunctionalInterface
   public interface Use<T> {
-    T apply(StoreConfig copies) throws IOException, InterruptedException;
+    /**
+     * @param committedIndex the originals may never have committed the entries of the order log
+     *     after this one. It is {@link Long#MAX_VALUE} if their group has one member
+     */
+    T apply(StoreConfig copies, long committedIndex) throws IOException, InterruptedException;
   }
 
   private final StoreConfig config;
@@ -105,15 +110,16 @@ public final class ReplicaCopies {
       StoreConfig all = settings(replicas, work);
       NodeLauncher launcher =
           new NodeLauncher(distribution, all, NO_RESTOCK, work, distribution.aotCaches());
-      LastHost.Result result =
-          new LastHost(all, work).recover(launcher, RecoveryFiles.Task.COPY, progress);
+      LastHost host = new LastHost(all, work);
+      long committedIndex = committedIndex(host, all.nodes(Role.ORDER), launcher);
+      LastHost.Result result = host.recover(launcher, RecoveryFiles.Task.COPY, progress);
       result.warnings().forEach(warnings);
       StoreConfig copies = result.config();
       Cluster cluster = new Cluster(copies, work, () -> launcher, new NodeClient(http, copies));
       List<Node> kept = copies.replicas();
       try {
         var _ = cluster.start(kept, Deadline.in(START_TIME));
-        return use.apply(copies);
+        return use.apply(copies, committedIndex);
       } finally {
         cluster
             .stop(kept.stream().map(Node::name).toList(), true, Deadline.in(STOP_TIME))
@@ -122,6 +128,17 @@ public final class ReplicaCopies {
     } finally {
       DurableFiles.deleteTree(work);
     }
+  }
+
+  private long committedIndex(LastHost host, List<Node> orders, NodeLauncher launcher)
+      throws IOException, InterruptedException {
+    int members = config.nodes(Role.ORDER).size();
+    boolean hasAll = orders.size() == members && !LastHost.isLeftBehind(config, data);
+    if (hasAll && members == 1) {
+      return Long.MAX_VALUE;
+    }
+    Collection<RecoveryFiles.End> ends = host.ends(orders, launcher).values();
+    return RecoveryFiles.End.committedIndex(ends, hasAll && ends.size() == members);
   }
 
   private void copy(List<Node> replicas, Path work, Duration timeout)

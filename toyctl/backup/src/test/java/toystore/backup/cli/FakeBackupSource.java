@@ -72,6 +72,12 @@ public abstract class FakeBackupSource {
   /** For a replica, the number of the order and of the record in which it has a wrong bit. */
   final Map<String, Integer> damaged = new ConcurrentHashMap<>();
 
+  /** For a replica, the number of the first record that it lacks although the others have it. */
+  final Map<String, Integer> lacking = new ConcurrentHashMap<>();
+
+  /** The index up to which all replicas say that they have applied the log. */
+  long applied = 30;
+
   final List<String> warnings = new ArrayList<>();
   String product = "Tux";
   String user = "ada";
@@ -185,7 +191,7 @@ public abstract class FakeBackupSource {
   }
 
   private NodeStatus plainStatus(String node) {
-    return cli.status("order-3", node, 30, 30, orders.size(), "hash", uptimeS);
+    return cli.status("order-3", node, applied, applied, orders.size(), "hash", uptimeS);
   }
 
   /** Places orders, which have other hashes than those of another history. */
@@ -240,6 +246,7 @@ public abstract class FakeBackupSource {
     requested.add(request.parameter("from", 0) - 1);
     List<JournalRecord> page =
         journal.stream()
+            .limit(lacking.getOrDefault(node, Integer.MAX_VALUE))
             .skip(request.parameter("from", 0))
             .limit(PAGE)
             .map(r ->

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,9 @@ import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.journal.JournalEntry;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.WentBack;
+import toystore.protocol.api.Restore;
 import toystore.settings.StoreConfig;
+import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.cli.TestStock;
@@ -54,6 +57,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
   final Map<Integer, Long> priceTimes = new HashMap<>();
   long changedMs;
   Runnable afterHead = () -> {};
+  private int restores;
 
   String address() {
     return backups().toString();
@@ -116,6 +120,14 @@ abstract class FakeFollowedStore extends FakeBackupSource {
         }
         yield Reply.ok(goingBack());
       }
+      case ApiPaths.RESTORES ->
+          Reply.ok(
+              journal.stream()
+                  .filter(record ->
+                      record.entry() instanceof JournalEntry.Restored
+                          || (record.entry() instanceof WentBack loss && loss.accepted()))
+                  .map(record -> new Restore(record.orders(), record.stamp().wallMs()))
+                  .toList());
       case CatalogEdits.PATH -> {
         boolean whole = !request.query().contains(process.toString());
         List<Stock> rows = List.of(TestStock.plain(product, priceCents, STOCKED, STOCKED, 0, 0, 9));
@@ -160,6 +172,33 @@ abstract class FakeFollowedStore extends FakeBackupSource {
           };
     }
     return state;
+  }
+
+  /** The store continues from its first rows, as after a snapshot or a restore. */
+  synchronized void goBack(int keptOrders, int keptRecords) {
+    orders.subList(keptOrders, orders.size()).clear();
+    journal.subList(keptRecords, journal.size()).clear();
+    fence = keptOrders;
+    process = UUID.randomUUID();
+  }
+
+  /** Waits for a later millisecond, and returns a time between the steps before and after. */
+  static String pause() {
+    long begun = System.currentTimeMillis();
+    while (System.currentTimeMillis() < begun + 2) {
+      Thread.onSpinWait();
+    }
+    return Instant.ofEpochMilli(begun + 1).toString().replaceFirst("(:..)Z", "$1.000Z");
+  }
+
+  /** Moves the data directory away, and runs {@code backup restore}. */
+  CliHarness.Result restore(String... arguments) throws IOException {
+    if (Files.exists(cli.data)) {
+      Files.move(cli.data, directory.resolve("aside-" + restores++));
+    }
+    List<String> words = new ArrayList<>(List.of("restore", "-o", "json"));
+    words.addAll(List.of(arguments));
+    return backup(words.toArray(String[]::new)).succeeded();
   }
 
   @Override

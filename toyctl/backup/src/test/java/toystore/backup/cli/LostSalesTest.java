@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.DisplayName;
@@ -30,9 +29,7 @@ import toystore.backup.Moment;
 import toystore.backup.MomentChoice;
 import toystore.internal.codec.Sha256;
 import toystore.internal.stored.backup.BackupFiles;
-import toystore.internal.stored.checkout.RequestKey;
 import toystore.internal.stored.journal.JournalEntry;
-import toystore.internal.stored.journal.PaidOut;
 import toystore.internal.stored.journal.WentBack;
 import toystore.runtime.notes.BackupState;
 import toystore.runtime.notes.LossNote;
@@ -48,34 +45,6 @@ import toystore.toyctl.cluster.ExitCode;
 /** What an operator learns about sales that a store has lost, or that a restore drops. */
 @Tag("slow")
 class LostSalesTest extends FakeFollowedStore {
-  private int restores;
-
-  /** The store continues from its first rows, as after a snapshot or a restore. */
-  private void goBack(int keptOrders, int keptRecords) {
-    orders.subList(keptOrders, orders.size()).clear();
-    journal.subList(keptRecords, journal.size()).clear();
-    fence = keptOrders;
-    process = UUID.randomUUID();
-  }
-
-  private static String pause() {
-    long begun = System.currentTimeMillis();
-    while (System.currentTimeMillis() < begun + 2) {
-      Thread.onSpinWait();
-    }
-    return Instant.ofEpochMilli(begun + 1).toString().replaceFirst("(:..)Z", "$1.000Z");
-  }
-
-  private CliHarness.Result restore(String... arguments) throws IOException {
-    if (Files.exists(cli.data)) {
-      Files.move(cli.data, directory.resolve("aside-" + restores++));
-    }
-    List<String> words = new ArrayList<>(List.of("restore", "-o", "json"));
-    words.addAll(List.of(arguments));
-    CliHarness.Result result = backup(words.toArray(String[]::new)).succeeded();
-    return result;
-  }
-
   private static List<String> dropped(CliHarness.Result restore, String column) throws IOException {
     return restore.json().get("dropped").findValuesAsText(column);
   }
@@ -142,7 +111,7 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"trial", "copy", "new store", "damage", "no sale"})
+  @ValueSource(strings = {"trial", "copy", "new store", "damage"})
   @DisplayName("Backups that prove no lost sale of this store warn, and do not stop it")
   void noProof(String why) throws Exception {
     BackupUpdater updater = updater();
@@ -163,11 +132,6 @@ class LostSalesTest extends FakeFollowedStore {
         Moment damagedEnd = sell(updater, 1);
         sell(updater, 2);
         store(file(damagedEnd), new byte[9]);
-      }
-      case "no sale" -> {
-        UUID key = new UUID(1, 1);
-        append(new PaidOut(new RequestKey(key, key), 0, 100, "cash", null));
-        var _ = updater.copy();
       }
       default -> sell(updater, 3);
     }
@@ -370,7 +334,7 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("A sale that only a second place has is news after a restore")
+  @DisplayName("A sale that only a second place has stops the store after a restore")
   void secondPlaceHasMore() throws Exception {
     BackupUpdater updater = updater();
     Moment kept = sell(updater, 2);
@@ -379,10 +343,11 @@ class LostSalesTest extends FakeFollowedStore {
     createElsewhere();
     assertThat(dropped(restore(kept.name()), "order")).containsExactly("2");
     goBack(2, 1);
+    pause();
     append(new JournalEntry.Restored());
 
     assertThat(createElsewhere().err()).contains("gone back");
-    assertThat(goingBack().stopped()).as("the restore was deliberate").isFalse();
+    assertThat(goingBack().stopped()).as("the restore has not seen that place").isTrue();
   }
 
   /** Runs {@code backup follow} during some steps. */

@@ -40,7 +40,7 @@ public final class DataWipe {
 
   private static final Pattern MADE_BY_BACKUPS =
       Pattern.compile(
-          "following-\\p{XDigit}{8}\\.json.*|dropped-by-restore\\.(csv|json)|missing-sales(\\.json|\\.known|\\.pending|-.*\\.csv)");
+          "following-\\p{XDigit}{8}\\.json.*|last-restore\\.json|dropped-by-restore\\.(csv|json)|missing-sales(\\.json|\\.known|\\.pending|-.*\\.csv)");
 
   private static final Pattern MADE_BY_MONITORING =
       Pattern.compile("prometheus|prometheus\\.yml|targets\\.json.*|grafana|provisioning");

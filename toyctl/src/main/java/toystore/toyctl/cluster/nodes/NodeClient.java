@@ -11,6 +11,7 @@ import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.ArchivedOrders;
 import toystore.internal.message.CheckoutPaths;
+import toystore.internal.message.ReplicaHashes;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.runtime.call.NodeCaller;
@@ -71,6 +72,11 @@ public final class NodeClient {
   public Map<Node, ProbeResult> probeAll(List<Node> nodes, Duration limit)
       throws InterruptedException {
     return ParallelTasks.forEach(nodes, node -> probe(node, limit));
+  }
+
+  /** Whether an order replica says that it differs from the majority. */
+  public boolean differs(Node node, Duration limit) {
+    return statuses.hashes(node, limit).filter(ReplicaHashes::differs).isPresent();
   }
 
   /**

@@ -102,8 +102,8 @@ class TimeTravelTest {
     copyRunningStore();
     for (int round = 0; round < rounds; round++) {
       work();
-      // The first rounds make sure that each run has both ways back.
-      if (round == 0 || (round > 1 && random.nextInt(3) == 0)) {
+      // The first rounds make sure that each run has both ways back, and a copy after a restore.
+      if (round == 0 || round == 2 || (round > 2 && random.nextInt(3) == 0)) {
         returnToOldCopy();
       } else {
         restore();
@@ -244,12 +244,10 @@ class TimeTravelTest {
     moveStoreAway();
     Files.move(copy, store.data());
     ToyctlProcess.Outcome up = store.toyctl().run("up", "--skip-cache");
-    // Only a copy from before a restore leaves a doubt, so the first one always stops the store.
-    if (up.exitCode() != 0 || !hasRestored) {
-      assertStopped(up);
-    }
+    // Each run has copied a new sale, so even a copy from before a restore stops the store.
+    assertStopped(up);
     List<Sale> lost = start();
-    assertThat(up.exitCode() == 0 || sales.size() > live.size()).as("a stop has a loss").isTrue();
+    assertThat(lost).as("a stop has a loss").isNotEmpty();
     if (lost.stream()
         .anyMatch(sale -> copied.contains(sale) && !listed.contains(sale.customer()))) {
       await("the warning of status")
@@ -266,16 +264,24 @@ class TimeTravelTest {
           .forEach(found -> listed.add(found.group(1)));
       assertListed(lost);
     }
+    long acceptedMs = System.currentTimeMillis();
     note(store.toyctl().succeeds("backup", "compare", "--accept", "-o", "json").json());
+    long firstLost = lost.stream().mapToLong(Sale::order).min().orElseThrow();
+    await("the accepted loss")
+        .untilAsserted(() ->
+            assertThat(client.restores())
+                .anyMatch(one -> one.timeMs() >= acceptedMs && one.firstOrder() <= firstLost));
   }
 
   private void assertStopped(ToyctlProcess.Outcome up) {
     assertThat(up.exitCode()).as(up.err()).isEqualTo(11);
     TestStore.Answer refused = store.post("/orders", TestStore.purchase("Tux", 1));
     assertThat(refused.status()).isEqualTo(503);
+    TestStore.Answer callOff = store.post("/pools/Hall/call-off", "{\"cancel_others\":true}");
+    assertThat(callOff.status()).isEqualTo(503);
     ToyctlProcess.Outcome status = store.toyctl().run("status");
     assertThat(status.exitCode()).isEqualTo(11);
-    assertThat(List.of(up.err(), refused.body(), status.out()))
+    assertThat(List.of(up.err(), refused.body(), callOff.body(), status.out()))
         .allSatisfy(
             text -> assertThat(text).contains("gone back", "backup restore", "compare --accept"));
   }
