@@ -134,7 +134,8 @@ class CatalogAgreementTest {
         case 7 -> edit("restock " + name + " 5, adjust " + product + " -1");
         case 8 -> leader.apply(edits.isEmpty() ? new CatalogCommand.Fence(1) : any(edits));
         case 9 -> leader.passTo(leader.wallMs + random.nextInt(20));
-        case 10 -> leader.apply(new CatalogCommand.Restock(CatalogFixture.LOG_MS, 4, 9, true, true));
+        case 10 ->
+            leader.apply(new CatalogCommand.Restock(CatalogFixture.LOG_MS, 4, 9, true, true));
         case 11, 12 -> move(held, StockMove.Way.HELD_TO_RESERVED);
         case 13 -> move(reserved, StockMove.Way.RESERVED_TO_SOLD);
         case 14 -> move(reserved, StockMove.Way.RESERVED_TO_ON_HAND);

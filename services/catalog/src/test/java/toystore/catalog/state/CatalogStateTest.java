@@ -454,7 +454,8 @@ class CatalogStateTest {
     assertThat(catalog.state.products().outOfStock(row -> row.held() > 0, 9))
         .extracting(ProductRow::name)
         .containsExactly("Tux");
-    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9, true, null)).visible()).isEmpty();
+    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9, true, null)).visible())
+        .isEmpty();
     // The command of older versions also refills a product whose units are only held.
     CatalogCommand.Result result = catalog.apply(new CatalogCommand.Restock(NOW, 100, 9));
 

@@ -96,7 +96,9 @@ public final class SavedSettings {
                 .overriddenBy(System.getProperties())
                 .config());
     together.entrySet().removeAll(alone.entrySet());
-    together.keySet().removeAll(List.of("port-base", "frontends", "catalog.replicas", "zone", "currency"));
+    together
+        .keySet()
+        .removeAll(List.of("port-base", "frontends", "catalog.replicas", "zone", "currency"));
     return together;
   }
 }

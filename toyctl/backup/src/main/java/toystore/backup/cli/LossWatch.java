@@ -146,7 +146,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
 
   private LossProof proof() {
     StoreConfig config = context.settings().load();
-    return new LossProof(place, notes(), config, context.clients().nodes(config), context.timeout());
+    return new LossProof(
+        place, notes(), config, context.clients().nodes(config), context.timeout());
   }
 
   static SalesStop salesStop(CommandContext context) {

@@ -27,7 +27,9 @@ import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cluster.ExitCode;
 
-/** Which backups stop the sales of a store that lacks their rows, and which only cause a warning. */
+/**
+ * Which backups stop the sales of a store that lacks their rows, and which only cause a warning.
+ */
 class ProofOfLossTest extends FakeFollowedStore {
   private void payOut() {
     UUID key = new UUID(1, journal.size());

@@ -50,8 +50,8 @@ final class ZoneCheck {
     }
     Optional<Instant> differs =
         Stream.iterate(now, time -> time.isBefore(now.plus(YEAR)), time -> time.plus(STEP))
-            .filter(time ->
-                !zone.getRules().getOffset(time).equals(system.floorEntry(time).getValue()))
+            .filter(
+                time -> !zone.getRules().getOffset(time).equals(system.floorEntry(time).getValue()))
             .findFirst();
     return differs.isEmpty()
         ? new Finding("time zones", Result.OK, facts + "; the system's data agree for a year")

@@ -267,7 +267,8 @@ public class NodeServerTest {
           [::1]:80      | Via: 1.1 proxy                                   | 403
           my.example    | X-Forwarded-For: 203.0.113.7                     | 200
           """)
-  @DisplayName("Without certificates, a forwarded request needs a name that the operator has listed")
+  @DisplayName(
+      "Without certificates, a forwarded request needs a name that the operator has listed")
   void forwardedRequest(String host, String field, int status) throws IOException {
     String head = "GET /status HTTP/1.1\r\n" + field + "\r\nHost: " + host;
     String answer = raw(CONFIG.httpPort(NODE), head + "\r\nConnection: close\r\n\r\n");

@@ -1,10 +1,10 @@
 package toystore.node.http.request;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
  * What the header fields of a request say about its body, its connection and its host. Of the other
