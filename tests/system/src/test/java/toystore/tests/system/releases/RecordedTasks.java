@@ -32,8 +32,13 @@ final class RecordedTasks {
     this.operator = requests.getLast().secret();
   }
 
-  /** The first guest is inside, and has a new code. Of the order's 90.00, 52.50 were refunded. */
-  void assertAdmissionsAndAmountsBind() {
+  /**
+   * The first guest is inside, and has a new code. Of the order's 90.00, the store has refunded
+   * 2.50, then one of three tickets, and then 20.00.
+   *
+   * @param refundedValue whether the release has refunded that ticket's value, and not its price
+   */
+  void assertAdmissionsAndAmountsBind(boolean refundedValue) {
     String order = order("guests");
     String code = read(order + "/tickets").at("/0/code").asText();
     String scan = "{'code':'" + code + "','at':'" + sale + " Hall','undo':%b}";
@@ -41,10 +46,13 @@ final class RecordedTasks {
     assertThat(outcome("/admissions", scan.formatted(true))).isEqualTo("200");
     assertThat(outcome("/admissions", scan.formatted(false))).isEqualTo("200");
 
-    assertThat(amounts(order)).containsExactly(2.5, 30.0, 20.0);
+    assertThat(amounts(order)).containsExactly(2.5, refundedValue ? 29.17 : 30.0, 20.0);
     String refunds = order + "/cancellations";
-    assertThat(outcome(refunds, "{'quantity':0,'amount':37.51}")).isEqualTo("too_much");
-    assertThat(outcome(refunds, "{'quantity':0,'amount':37.50}")).isEqualTo("200");
+    String amount = "{'quantity':0,'amount':%s}";
+    assertThat(outcome(refunds, amount.formatted(refundedValue ? "38.34" : "37.51")))
+        .isEqualTo("too_much");
+    assertThat(outcome(refunds, amount.formatted(refundedValue ? "38.33" : "37.50")))
+        .isEqualTo("200");
   }
 
   /**

@@ -184,7 +184,7 @@ class StoredDataTest {
       }
       assertHasTickets(transcript, requests, WRITTEN);
       assertHasTickets(transcript, requests, UNWRITTEN);
-      next += assertTasksEnd(store, transcript, requests, true);
+      next += assertTasksEnd(store, transcript, requests, released, true);
       assertSells(store, transcript, requests, next);
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
       PastEvents.archive(store.toyctl()::run, "--keep=1");
@@ -287,7 +287,7 @@ class StoredDataTest {
     for (String sale : sales) {
       assertHasTickets(transcript, requests, sale);
     }
-    assertTasksEnd(store, transcript, requests, false);
+    assertTasksEnd(store, transcript, requests, released, false);
     assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
     String operator = requests.getLast().secret();
     FeedSums.assertReported(path -> transcript.send(Request.get(operator, path)));
@@ -345,11 +345,18 @@ class StoredDataTest {
 
   /** Returns the number of new orders. */
   private static int assertTasksEnd(
-      TestStore store, Transcript transcript, List<Request> requests, boolean keepsReservations) {
+      TestStore store,
+      Transcript transcript,
+      List<Request> requests,
+      Path released,
+      boolean keepsReservations)
+      throws IOException {
+    // Backups have format 7 from release 2.0.0 on.
+    boolean refundedValue = manifest(released).required("format").asInt() >= 7;
     int orders = 0;
     for (String sale : salesWith("call-off", requests)) {
       RecordedTasks tasks = new RecordedTasks(transcript, requests, sale);
-      tasks.assertAdmissionsAndAmountsBind();
+      tasks.assertAdmissionsAndAmountsBind(refundedValue);
       orders += tasks.assertExchangesEnd(keepsReservations);
       tasks.assertCallOffEnds(store.toyctl());
     }
