@@ -68,7 +68,10 @@ export class Follower {
     }
     if (isNew) await this.compareAll(restore);
     await this.repairs.tryAll(restore);
+    if (isNew) await places.set('old-codes', restore);
     if (isNew) await places.set('restore', restore);
+    // The store repeats the replacements that its backups know, and only the feed's end shows that.
+    if (!hasMore && (await places.get('old-codes'))) await this.reportAllOldCodes();
     this.hasLostPlace = false;
     await problems.delete('feed');
     return hasMore;
@@ -114,11 +117,17 @@ export class Follower {
     }
     const paidOut = await this.refunds.paidOut();
     for (const basket of await sessions.keys()) {
-      await this.reportOldCodes(basket).catch(unlessArchived);
       if (await this.needsRepair(basket, paidOut.get(basket) ?? []).catch(unlessArchived)) {
         await this.sales.askForRepair(basket);
       }
     }
+  }
+
+  private async reportAllOldCodes(): Promise<void> {
+    for (const basket of await this.records.sessions.keys()) {
+      await this.reportOldCodes(basket).catch(unlessArchived);
+    }
+    await this.records.places.delete('old-codes');
   }
 
   /** Reports the tickets whose last replacement is lost. A lost basket gets new codes anyway. */

@@ -174,6 +174,14 @@ test('a replacement that a restore has lost is a problem, until it is repeated',
   assert.match(await problemAfter(restore), /: order 0, ticket 2\.\n/);
   store.replace(0, 2);
   assert.equal(await problemAfter(store.backup()), '');
+
+  const earlier = store.backup();
+  store.replace(0, 1);
+  const restoreAndRepeat = () => {
+    earlier();
+    store.replace(0, 1);
+  };
+  assert.equal(await problemAfter(restoreAndRepeat), '');
 });
 
 test('a new code for a buyer who has erased the address is a problem', async (t) => {
