@@ -1526,8 +1526,8 @@ export interface components {
             places?: components["schemas"]["Places"];
         };
         /**
-         * @description A ticket in the list of an order. It has no `code` if the request has no proof, and a lost
-         *     order may have had the same number.
+         * @description A ticket in the list of an order, with the fields of `Ticket`. It has no `code` if the request
+         *     has no proof, and a lost order may have had the same number.
          */
         OrderTicket: {
             /** @description Whoever knows it can get in. The answer to a code never shows another one. */

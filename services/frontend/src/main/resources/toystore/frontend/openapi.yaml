@@ -2959,8 +2959,8 @@ components:
         places: {$ref: "#/components/schemas/Places"}
     OrderTicket:
       description: |
-        A ticket in the list of an order. It has no `code` if the request has no proof, and a lost
-        order may have had the same number.
+        A ticket in the list of an order, with the fields of `Ticket`. It has no `code` if the request
+        has no proof, and a lost order may have had the same number.
       type: object
       required: [order_number, unit, name, state, admissions]
       properties: *ticketFields

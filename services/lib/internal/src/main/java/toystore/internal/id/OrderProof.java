@@ -23,6 +23,9 @@ public record OrderProof(long order, String text) implements CborRecord {
   /** The query parameter with which a front end passes on the proof of a read. */
   public static final String PARAMETER = "proof";
 
+  /** The value of {@link #PARAMETER} if the client has sent no proof. */
+  public static final String NONE = "none";
+
   /** The status of a write that lacks its proof, although a lost order may have had its number. */
   public static final int MISSING = 428;
 

@@ -1,7 +1,7 @@
 package toystore.tests.system.releases;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
 import toystore.tests.support.files.FileTrees;
 
 /**
@@ -43,7 +44,9 @@ final class DocumentedSurface {
 
   DocumentedSurface(Path home) throws IOException {
     this.home = home;
-    this.api = new YAMLMapper().readTree(home.resolve(OPENAPI).toFile());
+    // Jackson's reader of YAML does not resolve aliases.
+    Object description = new Yaml().load(Files.readString(home.resolve(OPENAPI)));
+    this.api = new ObjectMapper().valueToTree(description);
     addCommands();
     addRoutes();
     find("(?m)^\\| `([^`]+)`", page("settings")).forEach(name -> item("setting " + name));

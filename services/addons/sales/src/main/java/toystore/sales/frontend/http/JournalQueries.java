@@ -48,9 +48,7 @@ public record JournalQueries(OrderReader replicas) {
     Function<Map<String, String>, String> atReplica =
         query -> {
           Map<String, String> proven = new LinkedHashMap<>(query);
-          if (proof != null) {
-            proven.put(OrderProof.PARAMETER, proof.text());
-          }
+          proven.put(OrderProof.PARAMETER, proof == null ? OrderProof.NONE : proof.text());
           return ApiPaths.withQuery(path, proven);
         };
     relay(atReplica, request, response, path, parameters);

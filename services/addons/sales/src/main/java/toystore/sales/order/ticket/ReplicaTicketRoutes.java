@@ -154,8 +154,11 @@ public final class ReplicaTicketRoutes {
 
   private Found ofOrder(ServerRequest request) {
     long number = RequestParameters.orderNumber(request);
+    String proof = RequestParameters.text(request, OrderProof.PARAMETER);
+    // Only a front end of release 2.0.0 omits the parameter. It also drops the client's proof, so a
+    // shop that sends one would get no codes during the upgrade.
     boolean withCodes =
-        proofs.showsCodes(number, RequestParameters.text(request, OrderProof.PARAMETER));
+        proof == null || proofs.showsCodes(number, proof.equals(OrderProof.NONE) ? null : proof);
     LoggedOrder order = log.lookup().kept(number);
     return page(request, number, 1, order == null ? 0 : order.quantity(), withCodes);
   }
