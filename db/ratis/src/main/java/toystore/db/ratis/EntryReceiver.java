@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Ratis checks the term of a request under its lock, but appends the entries after it has
  * released the lock. In between, the follower could vote for a candidate that lacks the entries,
  * and would still acknowledge them (RATIS-2644). It could also commit entries for a new leader that
- * the late append then replaces. This class therefore delivers entries alone: each request that can
- * change the term waits until they are in the log, but not until they are on the disk.
+ * the late append then replaces. This class therefore delivers entries under an exclusive lock:
+ * each request that can change the term waits until they are in the log, but not until they are on
+ * the disk.
  *
  * <p>A follower of Ratis first adopts the configurations in a request, and then removes the entries
  * that conflict with the request. In the second step, it forgets all configurations from the

@@ -43,6 +43,7 @@ public final class Database implements AutoCloseable {
   private final WriterThread writer;
   private final ReadConnectionPool readers;
   private final boolean changedElsewhere;
+  private volatile DatabaseWork<Boolean> watchTables = _ -> false;
 
   private Database(
       H2File file, WriterThread writer, ReadConnectionPool readers, boolean changedElsewhere) {
@@ -121,6 +122,17 @@ public final class Database implements AutoCloseable {
   /** Lets the read pool report its metrics. Call it at most once. */
   public void measureReaders(MetricsTrackerFactory metrics) {
     readers.measure(metrics);
+  }
+
+  /** Runs this work now, and for each call of {@link #watchNewTables}. */
+  void watchTablesWith(DatabaseWork<Boolean> work) {
+    watchTables = work;
+    watchNewTables();
+  }
+
+  /** Gives {@link RowChecksums} to the tables that a deferred script has created. */
+  public void watchNewTables() {
+    var _ = write(watchTables).join();
   }
 
   /** The thread that runs every transaction. */

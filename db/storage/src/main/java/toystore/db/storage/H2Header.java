@@ -23,7 +23,10 @@ final class H2Header {
    */
   static final String CLEAN = "clean";
 
-  /** The version that the store has last named. H2 keeps this entry, and does not change it. */
+  /**
+   * The store copies the entry {@code version} into this entry whenever it writes the header. H2
+   * keeps the copy unchanged, so the two differ after H2 has written a later version.
+   */
   private static final String NAMED = "toystore";
 
   private static final String CHECKSUM = ",fletcher:";

@@ -74,7 +74,7 @@ public final class InterruptedCommit {
 
   /**
    * Whether an opening has rolled back an interrupted commit. Release 2.0.0 may have seen some of
-   * its rows before, so the file can contain notes about rows that it does not have.
+   * its rows before, so the table {@code verified} can count rows that the file does not have.
    */
   public static boolean wasUndone(Connection connection) throws SQLException {
     return WriterConnection.store(connection).hasMap(UNDONE);

@@ -43,7 +43,7 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
 
   /**
    * Runs a deferred script, unless it has run. A script commits, so this call must be the only work
-   * of its transaction.
+   * of its transaction. Call {@link Database#watchNewTables} afterwards.
    *
    * @return whether the script ran now
    */

@@ -14,6 +14,7 @@ import org.h2.result.Row;
 import org.h2.table.Table;
 import org.h2.value.Value;
 import org.h2.value.ValueBigint;
+import org.h2.value.ValueBinary;
 import org.h2.value.ValueInteger;
 import org.h2.value.ValueNull;
 import org.h2.value.ValueUuid;
@@ -64,7 +65,9 @@ final class RowChanges extends ConstraintCheck {
     }
   }
 
-  /** Adds a row to the checksum of its block, or takes it out again. No checksum is 0. */
+  /**
+   * Adds a row to the checksum of its block, or takes it out again. A checksum of 0 is not stored.
+   */
   static void flip(Map<Long, Long> checksums, long key, Value[] row) {
     // Stored checksums depend on this computation, so only a schema script may change it.
     long hash = IdIndex.mix(key + 1);
@@ -79,7 +82,7 @@ final class RowChanges extends ConstraintCheck {
       case ValueNull _ -> Long.MIN_VALUE;
       case ValueBigint _, ValueInteger _ -> value.getLong();
       case ValueUuid id -> IdIndex.mix(id.getHigh()) + id.getLow();
-      case ValueVarbinary bytes -> Checksum.of(ByteBuffer.wrap(bytes.getBytesNoCopy()));
+      case ValueBinary _, ValueVarbinary _ -> Checksum.of(ByteBuffer.wrap(value.getBytesNoCopy()));
       default -> Checksum.of(ByteBuffer.wrap(value.getString().getBytes(UTF_8)));
     };
   }

@@ -1,11 +1,10 @@
 package toystore.db.storage;
 
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * row.
  */
 public final class RowChecksums {
+  private static final System.Logger LOG = System.getLogger(RowChecksums.class.getName());
+
   /** A block of a table, by H2's own keys of its rows. */
   public record Place(String table, long block) {
     /** Comes before all blocks of all tables. */
@@ -67,7 +68,7 @@ public final class RowChecksums {
    */
   public static RowChecksums open(Database database) {
     RowChecksums checksums = new RowChecksums(database);
-    var _ = database.write(checksums::watchTables).join();
+    database.watchTablesWith(checksums::watchTables);
     return checksums;
   }
 
@@ -77,25 +78,40 @@ public final class RowChecksums {
         "CREATE TABLE IF NOT EXISTS row_checksums(table_name VARCHAR, block BIGINT,"
             + " checksum BIGINT NOT NULL, PRIMARY KEY(table_name, block))");
     SessionLocal session = (SessionLocal) transaction.unwrap(JdbcConnection.class).getSession();
-    List<RowChanges> watched = new ArrayList<>();
     for (var found : session.getDatabase().getMainSchema().getAllTablesAndViews(session)) {
       String name = found.getName();
       if (found instanceof MVTable table
+          && !tables.contains(name)
           && !OWN_TABLES.contains(name)
           && !EXEMPT.equals(table.getComment())) {
         RowChanges changes = new RowChanges(table);
-        if (!stored(transaction, name, KNOWN, 1).containsKey(KNOWN)) {
-          Sql.update(transaction, "DELETE FROM row_checksums WHERE table_name = ?", name);
+        if (stored(transaction, name, KNOWN, 1).isEmpty()) {
+          if (database.wasChangedElsewhere()) {
+            LOG.log(
+                Level.WARNING,
+                "another program has written the file, and the table {0} has no checksums: its"
+                    + " rows are taken as they are",
+                name.toLowerCase(Locale.ROOT));
+          }
           Sql.update(transaction, "INSERT INTO row_checksums VALUES (?, ?, 0)", name, KNOWN);
           changes.write(transaction, computed(transaction, name, FIRST_BLOCK, LAST_BLOCK));
         }
         table.addConstraint(changes);
-        watched.add(changes);
+        database.writer().watch(changes);
         tables.add(name);
       }
     }
-    database.writer().watch(watched);
     return true;
+  }
+
+  /**
+   * Whether a table differs from its checksums, in a file that nothing writes. A table without
+   * checksums does not differ.
+   */
+  public static boolean differs(Connection connection, String table) throws SQLException {
+    return TableCopies.names(connection, "SHOW TABLES").contains("ROW_CHECKSUMS")
+        && !stored(connection, table, KNOWN, 1).isEmpty()
+        && compare(connection, table, FIRST_BLOCK, Integer.MAX_VALUE).isEmpty();
   }
 
   /**
@@ -105,23 +121,24 @@ public final class RowChecksums {
    */
   public void checkAtStart() {
     for (String table : tables) {
-      long first =
+      Place next =
           database.wasChangedElsewhere()
-              ? FIRST_BLOCK
-              : database.read(connection -> firstOfNewest(connection, table));
-      Place next = new Place(table, first);
+              ? new Place(table, FIRST_BLOCK)
+              : newest(table, BLOCKS_AT_START);
       while (next != null && next.table().equals(table)) {
         next = check(next, 2 * BLOCKS_AT_START);
       }
     }
   }
 
-  private static long firstOfNewest(Connection connection, String table) throws SQLException {
+  /** Where this many newest blocks of a table begin. */
+  public Place newest(String table, int blocks) {
     String sql =
         "SELECT block FROM row_checksums WHERE table_name = ?"
             + " ORDER BY table_name DESC, block DESC LIMIT 1 OFFSET ?";
     Sql.Reader<Long> after = rows -> rows.next() ? rows.getLong(1) + 1 : FIRST_BLOCK;
-    return Sql.query(connection, sql, after, table, BLOCKS_AT_START);
+    long first = database.read(connection -> Sql.query(connection, sql, after, table, blocks));
+    return new Place(table, first);
   }
 
   /** A random block, so that a node which restarts often still checks all of them. */
@@ -150,7 +167,8 @@ public final class RowChecksums {
     DatabaseWork<OptionalLong> comparison = connection -> compare(connection, table, first, blocks);
     OptionalLong equalUpTo = database.readSnapshot(comparison);
     if (equalUpTo.isEmpty()) {
-      // A false alarm would halt a healthy node. No commit can overlap a look by the writer thread.
+      // A false alarm would halt a healthy node. So the writer thread repeats the comparison,
+      // because no commit can run at the same time there.
       equalUpTo = database.write(comparison).join();
     }
     String name = table.toLowerCase(Locale.ROOT);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -33,7 +34,7 @@ final class WriterThread {
   private boolean closed;
 
   /** Only the writer thread uses this field. */
-  private List<RowChanges> watched = List.of();
+  private final List<RowChanges> watched = new ArrayList<>();
 
   private final AtomicLong commits = new AtomicLong();
 
@@ -127,9 +128,9 @@ final class WriterThread {
     done.complete(result);
   }
 
-  /** Lets each transaction write the checksums of these tables. Call it on this thread only. */
-  void watch(List<RowChanges> tables) {
-    watched = List.copyOf(tables);
+  /** Lets each transaction write the checksums of this table. Call it on this thread only. */
+  void watch(RowChanges table) {
+    watched.add(table);
   }
 
   long commits() {

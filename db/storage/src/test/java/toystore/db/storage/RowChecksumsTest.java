@@ -54,7 +54,8 @@ class RowChecksumsTest {
         "DELETE FROM entries WHERE number = 511",
         "DELETE FROM entries WHERE number < 512",
         "INSERT INTO entries VALUES (-1, 0)",
-        "DELETE FROM row_checksums WHERE block = 1"
+        "DELETE FROM row_checksums WHERE block = 1",
+        "DELETE FROM row_checksums WHERE block < 0; DELETE FROM entries WHERE number = 5"
       })
   @DisplayName("A start skips old rows unless another program has written, and a pass checks all")
   void findsOldDamage(String damage) throws SQLException {
@@ -122,6 +123,18 @@ class RowChecksumsTest {
 
     try (Database database = open(next)) {
       assertThatThrownBy(RowChecksums.open(database)::checkAtStart).hasMessageContaining("extras");
+    }
+  }
+
+  @Test
+  @DisplayName("Bytes that are no valid text count too")
+  void findsChangedBytes() throws SQLException {
+    write("CREATE TABLE hashes(hash BINARY(1))");
+    write("INSERT INTO hashes VALUES (X'80')");
+    ChangedRows.execute(file, "UPDATE hashes SET hash = X'81'");
+
+    try (Database database = open(TestSchemas.ENTRIES)) {
+      assertThatThrownBy(RowChecksums.open(database)::checkAtStart).hasMessageContaining("hashes");
     }
   }
 

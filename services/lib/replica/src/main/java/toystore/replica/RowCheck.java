@@ -34,6 +34,9 @@ public final class RowCheck implements AutoCloseable {
   /** Null before the first step. */
   private @Nullable Place next;
 
+  /** The last block that the current table had when the check entered it. */
+  private Place last = Place.FIRST;
+
   private int stepsToSkip;
 
   /**
@@ -58,13 +61,24 @@ public final class RowCheck implements AutoCloseable {
       return false;
     }
     try {
-      Place after = checksums.check(next == null ? checksums.anywhere() : next, blocksPerStep);
+      Place after = check(next == null ? checksums.anywhere() : next);
       next = Objects.requireNonNullElse(after, Place.FIRST);
       stepsToSkip = after == null ? RestingTimer.RUNS_BEFORE_REST : 0;
     } catch (DamagedFileException e) {
       onDamage.accept(e);
     }
     return true;
+  }
+
+  /** A table can grow faster than the check, so its new blocks wait for the next pass. */
+  private @Nullable Place check(Place from) {
+    if (!from.table().equals(last.table())) {
+      last = checksums.newest(from.table(), 1);
+    }
+    // The final step also finds rows after the last block that has a checksum.
+    return from.block() <= last.block()
+        ? checksums.check(from, blocksPerStep)
+        : checksums.check(checksums.newest(from.table(), 1), Integer.MAX_VALUE);
   }
 
   /** Answers before the node halts, so that the operator learns of the damage. */

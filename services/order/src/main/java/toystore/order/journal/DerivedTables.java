@@ -18,4 +18,7 @@ public interface DerivedTables extends JournalRows.Index {
 
   /** Frees the memory of a record that H2 has committed. */
   default void committed(JournalRecord record) {}
+
+  /** Follows each page of a {@link JournalReplay}, during which no timer of the feature runs. */
+  default void afterReplayedPage() {}
 }

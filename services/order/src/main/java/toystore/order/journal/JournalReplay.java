@@ -62,7 +62,8 @@ public final class JournalReplay {
     JournalRecord last =
         database.readForLog(c -> JournalTables.record(c, left.nextNumber() - 1)).orElse(null);
     Journal journal = new Journal(database, last);
-    features.apply(journal).forEach(journal::register);
+    List<? extends DerivedTables> replayed = features.apply(journal);
+    replayed.forEach(journal::register);
     journal.register(new RefundTable());
     JournalChain chain =
         last == null ? new JournalChain() : new JournalChain(left.nextNumber(), last.hash());
@@ -77,6 +78,7 @@ public final class JournalReplay {
               })
               .join();
       journal.committed();
+      replayed.forEach(DerivedTables::afterReplayedPage);
     }
   }
 

@@ -27,6 +27,7 @@ public final class OrderIds implements IdIndex.Rows<PlacedOrder> {
   public static void createArchive(Database database) {
     var _ = database.write(OrderTables::createArchive).join();
     ObsoleteIndex.dropAll(database, "ARCHIVED_ORDERS");
+    database.watchNewTables();
   }
 
   @Override

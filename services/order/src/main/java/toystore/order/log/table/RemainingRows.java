@@ -7,6 +7,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.DatabaseWork;
 import toystore.db.storage.LogPositionTable;
+import toystore.db.storage.RowChecksums;
 import toystore.db.storage.StorageException;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
@@ -14,7 +15,7 @@ import toystore.order.journal.JournalTables;
 
 /**
  * Reads an H2 file that may be damaged anywhere. It reads one row at a time, so that a damaged page
- * hides no other. A result is empty if damage hides it, and no result is checked.
+ * hides no other. A result is empty if damage hides it, and only the progress is checked.
  *
  * @param file null if the file is missing or does not open
  */
@@ -54,7 +55,13 @@ public record RemainingRows(@Nullable Database file) {
   public record Progress(
       LogPosition position, OrderRowChange.Time time, List<OrderRowChange.Tombstoned> tombstones) {}
 
+  /** Is also empty if one of the tables differs from its checksums. */
   public Optional<Progress> progress() {
+    for (String table : List.of("LOG_POSITION", "LOG_TIME", "TOMBSTONES")) {
+      if (read(c -> RowChecksums.differs(c, table)).orElse(true)) {
+        return Optional.empty();
+      }
+    }
     return read(c ->
         new Progress(
             LogPositionTable.readApplied(c),

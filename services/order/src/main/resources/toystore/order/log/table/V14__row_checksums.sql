@@ -13,3 +13,9 @@ COMMENT ON TABLE journal_index IS 'has its own check';
 -- Nothing has checked the derived rows so far, so JournalReplay derives them again. This row now names the records
 -- for which any derived table lacks rows, and not only refund_rows.
 MERGE INTO refund_backlog SELECT 0, 0, COALESCE(MAX(number) + 1, 0) FROM journal;
+
+-- The view changes only its message, because a start now adds all rows before the node is ready.
+CREATE OR REPLACE VIEW refunds AS SELECT * FROM refund_rows WHERE journal_number >= (
+  SELECT CASE WHEN next_number >= end_number THEN 0
+    ELSE SIGNAL('55000', 'The older refunds have no rows yet. Start this node, and wait until it is ready.') END
+  FROM refund_backlog);

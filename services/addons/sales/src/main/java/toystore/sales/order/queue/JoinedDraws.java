@@ -17,9 +17,6 @@ import toystore.replica.RecordTable;
  * caused it may have left. Only a leader of release 1.1.0 logs such checkouts.
  */
 final class JoinedDraws {
-  /** The row with which the script of the table marks a file that has not noted them. */
-  private static final long UNKNOWN = -1;
-
   private record Row(long number) {}
 
   private record Change(long record, long checkout, boolean joins) {}
@@ -28,16 +25,9 @@ final class JoinedDraws {
 
   private final Journal.View journal;
   private final Queue<Change> unwritten = new ConcurrentLinkedQueue<>();
-  private volatile boolean known;
 
   JoinedDraws(Journal.View journal) {
     this.journal = journal;
-    this.known = between(UNKNOWN, UNKNOWN).isEmpty();
-  }
-
-  /** If this is false, the caller must {@link #note} those of the whole journal. */
-  boolean areKnown() {
-    return known;
   }
 
   /** The written numbers in a range, with both ends. */
@@ -60,16 +50,8 @@ final class JoinedDraws {
       if (unwritten.remove().joins()) {
         TABLE.merge(transaction, List.of(new Row(next.checkout())));
       } else {
-        delete(transaction, next.checkout());
+        Sql.update(transaction, "DELETE FROM joined_draws WHERE number = ?", next.checkout());
       }
     }
-    if (!known) {
-      delete(transaction, UNKNOWN);
-      known = true;
-    }
-  }
-
-  private static void delete(Connection transaction, long number) throws SQLException {
-    Sql.update(transaction, "DELETE FROM joined_draws WHERE number = ?", number);
   }
 }

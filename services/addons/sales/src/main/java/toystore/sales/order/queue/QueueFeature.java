@@ -17,7 +17,6 @@ import toystore.db.storage.Sql;
 import toystore.internal.stored.journal.CheckoutEntry;
 import toystore.internal.stored.journal.JournalEntry;
 import toystore.internal.stored.journal.JournalRecord;
-import toystore.internal.stored.journal.PoolDrawn;
 import toystore.internal.stored.step.QueueRound;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalTables;
@@ -48,19 +47,7 @@ public final class QueueFeature implements OrderFeature {
     this.book = checkouts.bookForLog();
     Journal.View view = journal.forLog();
     this.joined = new JoinedDraws(view);
-    if (joined.areKnown()) {
-      readWaiting(view);
-    } else {
-      view.between(0, view.count()).forEach(this::replay);
-    }
-  }
-
-  /** A queue keeps the slots of those who have left until its draws are sorted. */
-  private void replay(JournalRecord record) {
-    add(record);
-    if (record.entry() instanceof PoolDrawn) {
-      room.sort();
-    }
+    readWaiting(view);
   }
 
   /** Reads only the records of the waiting checkouts, and of the draws between them. */
@@ -125,6 +112,12 @@ public final class QueueFeature implements OrderFeature {
     }
     room.leavesDraw(record).forEach(checkout -> joined.note(record.number(), checkout, false));
     room.add(record);
+  }
+
+  /** A queue keeps the slots of those who have left until its draws are sorted. */
+  @Override
+  public void afterReplayedPage() {
+    room.sort();
   }
 
   @Override

@@ -131,7 +131,7 @@ class NetSalesInSqlTest {
       for (String clause : List.of("", " WHERE name = 'none'", " WHERE journal_number = -1")) {
         String sql = "SELECT COUNT(*) FROM refunds" + clause;
         assertThatThrownBy(() -> migrated.read(file -> Database.queryNumber(file, sql)))
-            .hasStackTraceContaining("The older refunds have no rows yet");
+            .hasStackTraceContaining("The older refunds have no rows yet. Start this node");
       }
     }
 

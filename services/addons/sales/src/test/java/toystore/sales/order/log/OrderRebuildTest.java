@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.CheckedLogFiles;
 import toystore.db.storage.Database;
+import toystore.db.storage.RowChecksums;
 import toystore.internal.id.Uuids;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.BackupManifest;
@@ -37,6 +39,7 @@ import toystore.order.log.table.RemainingRows;
 import toystore.protocol.api.Basket;
 import toystore.replica.ReplicaRebuild;
 import toystore.runtime.notes.Rescues;
+import toystore.tests.support.disk.ChangedRows;
 
 /** Rebuilds the only order replica from a backup, a damaged H2 file and a part of its log. */
 class OrderRebuildTest {
@@ -198,6 +201,36 @@ class OrderRebuildTest {
     assertEqual(rebuild(backup, null, store.files(3, ALL)), store);
     assertThatThrownBy(() -> rebuild(backup, null, store.files(7, ALL)))
         .hasMessageEndingWith(Rescues.RESTORE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DELETE FROM tombstones",
+        "UPDATE log_position SET index = index + 3",
+        "UPDATE log_time SET now_ms = now_ms + 1000"
+      })
+  @DisplayName("A rebuild copies no tombstones, position or time that differ from their checksums")
+  void copiesNoDamagedProgress(String damage) throws Exception {
+    InstantLog store = empty();
+    RowChecksums.open(store.database());
+    Path backup = backUp(sell(store, 1));
+    UUID released = Uuids.fresh();
+    store.commit(
+        new OrderLogCommand.Resolve(nowMs, List.of(new Hold.InDoubt(released, Uuids.fresh()))));
+    sell(store, 1).restart();
+    assertThat(new RemainingRows(store.database()).progress()).isPresent();
+    buy(store, released);
+    sell(store, 1);
+    opened.removeLast().close();
+    Path file = store.database().file();
+    ChangedRows.execute(file, damage);
+
+    try (Database old =
+        Database.open(file, OrderTables.MIGRATIONS, new Database.Sizes(1024, 1), _ -> {})) {
+      assertEqual(rebuild(backup, old, store.files(0, ALL)), store);
+      assertThat(opened.getLast().unhashed()).isEqualTo(store.unhashed());
+    }
   }
 
   @Test

@@ -88,10 +88,8 @@ class DamagedRowTest {
       history.state().persist().join();
       file = history.log.database().file();
     }
-    // A start gives checksums to the tables of the archive.
-    try (Replica replica = new Replica(file)) {
-      replica.start();
-    }
+    assertThat(ChangedRows.rows(file, "SELECT table_name FROM row_checksums"))
+        .contains("ARCHIVED_ORDERS");
   }
 
   private static void take(RandomHistory history, Step... steps) throws Exception {

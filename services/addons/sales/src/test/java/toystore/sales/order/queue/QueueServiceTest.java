@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -49,8 +50,11 @@ import toystore.internal.stored.step.BasketHold;
 import toystore.internal.stored.step.CheckoutStep;
 import toystore.internal.stored.step.QueueRound;
 import toystore.internal.time.Deadline;
+import toystore.order.journal.JournalReplay;
 import toystore.order.log.InstantLog;
+import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
+import toystore.order.log.TestFeatures;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
@@ -311,14 +315,40 @@ class QueueServiceTest {
     for (int start = 0; start < 3; start++) {
       log.restart();
       check.accept(log.state().feature(QueueFeature.class).room());
-      assertThat(new JoinedDraws(log.state().journal()).areKnown()).isEqualTo(start != 1);
       if (start == 0) {
         log.execute(
-            "DROP TABLE joined_draws; RUNSCRIPT FROM 'classpath:/toystore/order/log/table/V10__joined_draws.sql'");
+            """
+            DROP TABLE joined_draws;
+            RUNSCRIPT FROM 'classpath:/toystore/order/log/table/V10__joined_draws.sql';
+            RUNSCRIPT FROM 'classpath:/toystore/order/log/table/V14__row_checksums.sql'
+            """);
       } else {
         log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS + start));
       }
     }
+  }
+
+  @Test
+  @DisplayName("An upgrade sorts the draws that it replays, so that the queues can shrink")
+  void upgradeSortsTheDraws() throws Exception {
+    catalog.hall.onHand = 0;
+    openAsIfForTheFirstTime(3);
+    log.restart();
+    log.execute("RUNSCRIPT FROM 'classpath:/toystore/order/log/table/V14__row_checksums.sql'");
+    List<OrderFeature> replayed = new ArrayList<>();
+
+    JournalReplay.finish(
+        log.database(),
+        journal -> {
+          replayed.addAll(TestFeatures.of(journal));
+          return replayed;
+        });
+
+    assertThat(replayed)
+        .filteredOn(QueueFeature.class::isInstance)
+        .singleElement()
+        .extracting("room.queues.Hall.unsorted", InstanceOfAssertFactories.COLLECTION)
+        .isEmpty();
   }
 
   @Test
