@@ -812,7 +812,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns for each restore the time whose sales, refunds and admissions are lost, oldest first.
+         * Returns for each restore the time whose sales, refunds and admissions may be lost, oldest first.
          * @description Needs the role `door`.
          */
         get: operations["listLostPeriods"];

@@ -1833,7 +1833,7 @@ paths:
     get:
       operationId: listLostPeriods
       tags: [orders]
-      summary: Returns for each restore the time whose sales, refunds and admissions are lost, oldest first.
+      summary: Returns for each restore the time whose sales, refunds and admissions may be lost, oldest first.
       description: Needs the role `door`.
       responses:
         "200":

@@ -83,7 +83,7 @@ public record Archiver(
     awaitCopies(end);
     BackupFiles archive =
         new BackupCreator(config, client, timeout, BackupCreator.ORDERS_PER_FILE, progress)
-            .create(directory, directory, config);
+            .create(directory, directory, config, Long.MAX_VALUE);
     progress.accept("reading the archive back");
     Map<Long, String> steps = new LinkedHashMap<>();
     long _ =

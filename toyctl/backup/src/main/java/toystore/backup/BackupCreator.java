@@ -56,9 +56,6 @@ public final class BackupCreator {
   private final Consumer<String> progress;
   private final RowProgress rows = new RowProgress();
 
-  /** Whether a majority of the order replicas has the rows that were written last. */
-  private boolean confirmed;
-
   /**
    * @param timeout the time limit of each step, for example reading one page of orders
    * @param ordersPerFile {@link #ORDERS_PER_FILE}, or less in tests
@@ -82,19 +79,16 @@ public final class BackupCreator {
    *
    * @param archive provides the archived orders if no earlier backup has them
    * @param original the settings of the running store, or of the store of which it is a copy
+   * @param committedIndex the original of a copy may never have committed the entries of the order
+   *     log after this one. It is {@link Long#MAX_VALUE} for a store that is no copy
    * @throws ToyctlException if the store does not answer, or if neither directory has the archived
    *     orders
    */
   public BackupFiles create(
-      BackupDirectory directory, BackupDirectory archive, StoreConfig original)
+      BackupDirectory directory, BackupDirectory archive, StoreConfig original, long committedIndex)
       throws IOException, InterruptedException {
-    BackupFiles created =
-        directory.create(
-            Instant.now(), incomplete -> write(incomplete, directory, archive, original));
-    if (!confirmed) {
-      new BackupMarks(directory, created).noteUnconfirmed(0, 0);
-    }
-    return created;
+    return directory.create(
+        Instant.now(), target -> write(target, directory, archive, original, committedIndex));
   }
 
   /** How far the copy has come. Any thread may ask. */
@@ -129,7 +123,11 @@ public final class BackupCreator {
   }
 
   private Map<String, Path> write(
-      Path target, BackupDirectory directory, BackupDirectory archive, StoreConfig original)
+      Path target,
+      BackupDirectory directory,
+      BackupDirectory archive,
+      StoreConfig original,
+      long committedIndex)
       throws IOException, InterruptedException {
     Consumer<String> warnings = directory.warnings();
     // These are listed first, so that none of them ends after the fence.
@@ -181,7 +179,8 @@ public final class BackupCreator {
       var head =
           new OrderHead(
               fence.index(), fence.orders(), orders.hash(), fence.records(), records.hash());
-      confirmed = new OrderMajority(config.nodes(Role.ORDER), client).confirms(head);
+      boolean confirmed = new OrderMajority(config.nodes(Role.ORDER), client).confirms(head);
+      BackupMarks.noteUnconfirmed(target, confirmed ? committedIndex : 0);
       BackupWriter.writeManifest(
           target,
           new Moment.State(cut.timeMs(), head, changes.count(), edits.lastOf(changes.count())),

@@ -73,7 +73,7 @@ public final class BackupRestorer {
    * @return the names of the restored replicas
    * @throws ToyctlException if the directory is not empty, or if the backup cannot be restored
    */
-  public List<String> restore(BackupFiles backup, Path data, Addition meanwhile)
+  public List<String> restore(BackupFiles backup, Path data, Step meanwhile)
       throws IOException, InterruptedException {
     requireEmpty(data, backup);
     List<Node> replicas = NodePorts.local(config.replicas());
@@ -93,8 +93,8 @@ public final class BackupRestorer {
       moveIn(
           work,
           data,
-          () -> requireEmpty(data, backup),
-          () -> RestoreDirectory.moveEntries(work, data));
+          _ -> requireEmpty(data, backup),
+          _ -> RestoreDirectory.moveEntries(work, data));
       DurableFiles.syncDirectory(data.resolve(".."));
     } finally {
       if (isNew) {
@@ -164,8 +164,8 @@ public final class BackupRestorer {
     moveIn(
         work,
         data,
-        () -> requireLost(catalogs, data),
-        () -> {
+        _ -> requireLost(catalogs, data),
+        _ -> {
           for (Node catalog : catalogs) {
             RestoreDirectory.move(work.resolve(catalog.name()), data.resolve(catalog.name()));
           }
@@ -259,7 +259,7 @@ public final class BackupRestorer {
   }
 
   /** Restores replicas to a temporary directory beside the target, and returns this directory. */
-  private Path prepare(BackupFiles backup, Path target, List<Node> replicas, Addition meanwhile)
+  private Path prepare(BackupFiles backup, Path target, List<Node> replicas, Step meanwhile)
       throws IOException, InterruptedException {
     RestoreDirectory.deleteAbandoned(target);
     Path work = RestoreDirectory.of(target);
@@ -275,8 +275,8 @@ public final class BackupRestorer {
       Map<Role, Node> first = new EnumMap<>(Role.class);
       replicas.forEach(replica -> first.putIfAbsent(replica.role(), replica));
       List<Node> others = replicas.stream().filter(node -> !first.containsValue(node)).toList();
-      restoreReplicas(backup, work, first.values(), Map.of(), () -> meanwhile.writeTo(work));
-      restoreReplicas(backup, work, others, first, () -> {});
+      restoreReplicas(backup, work, first.values(), Map.of(), meanwhile);
+      restoreReplicas(backup, work, others, first, _ -> {});
       DurableFiles.syncAll(work);
       complete = true;
       return work;
@@ -292,14 +292,11 @@ public final class BackupRestorer {
 
   /** A part of a restore. */
   @FunctionalInterface
-  private interface Step {
-    void run() throws IOException;
-  }
-
-  /** Writes further files, which appear in the data directory together with the replicas. */
-  @FunctionalInterface
-  public interface Addition {
-    void writeTo(Path directory) throws IOException;
+  public interface Step {
+    /**
+     * @param work the temporary directory whose files the restore moves to the data directory
+     */
+    void run(Path work) throws IOException;
   }
 
   /**
@@ -310,9 +307,9 @@ public final class BackupRestorer {
       throws IOException, InterruptedException {
     boolean partlyMoved = false;
     try (Closeable _ = new RunFiles(data).lock(Deadline.in(LOCK_TIME))) {
-      check.run();
+      check.run(work);
       partlyMoved = true;
-      move.run();
+      move.run(work);
       partlyMoved = false;
     } finally {
       if (!partlyMoved) {
@@ -361,7 +358,7 @@ public final class BackupRestorer {
         processes.add(
             launcher.launchRestore(replica, backup.directory(), restored.get(replica.role())));
       }
-      meanwhile.run();
+      meanwhile.run(data);
       Deadline deadline = Deadline.in(RESTORE_TIME);
       for (NodeProcess process : processes) {
         String failure = process.awaitTask(deadline);

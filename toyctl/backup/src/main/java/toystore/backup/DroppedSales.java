@@ -91,7 +91,7 @@ public record DroppedSales(
 
   static Evidence evidence(BackupDirectory directory, Moment end, KeptRows kept, Set<String> known)
       throws IOException {
-    long confirmed = new BackupMarks(directory, end.backup()).confirmedIndex(end.piece());
+    long confirmed = BackupMarks.confirmedIndex(directory, end);
     Reader reader = read(new Reader(directory, kept, confirmed), List.of(end), known);
     return new Evidence(reader.sales(), reader.sameStore, reader.histories);
   }

@@ -3,7 +3,9 @@ package toystore.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import toystore.internal.stored.journal.WentBack;
 import toystore.protocol.api.Restore;
 import toystore.settings.Role;
@@ -14,19 +16,37 @@ import toystore.toyctl.cluster.nodes.NodeClient;
  * Decides what the moments prove that a running store does not continue
  * (docs/internals/design/backups.md).
  *
- * @param notes those of the store's data directory on this host
+ * <p>It reads each moment only once, so it serves one comparison. Not thread-safe.
  */
-public record LossProof(
-    BackupDirectory directory,
-    BackupNotes notes,
-    StoreConfig config,
-    NodeClient client,
-    Duration timeout) {
-  /** Leaves out the moments of which the store lacks only rows that may never have been its own. */
+public final class LossProof {
+  private final BackupDirectory directory;
+  private final BackupNotes notes;
+  private final StoreConfig config;
+  private final NodeClient client;
+  private final Duration timeout;
+  private final Map<Moment, DroppedSales.Evidence> read = new HashMap<>();
+
+  /**
+   * @param notes those of the store's data directory on this host
+   */
+  public LossProof(
+      BackupDirectory directory,
+      BackupNotes notes,
+      StoreConfig config,
+      NodeClient client,
+      Duration timeout) {
+    this.directory = directory;
+    this.notes = notes;
+    this.config = config;
+    this.client = client;
+    this.timeout = timeout;
+  }
+
+  /** Keeps a moment if the store lacks a row of it that a majority of the replicas once had. */
   public List<Moment> confirmed(List<Moment> ends) throws IOException, InterruptedException {
     List<Moment> confirmed = new ArrayList<>();
     for (Moment end : ends) {
-      if (new BackupMarks(directory, end.backup()).confirmedIndex(end.piece()) == Long.MAX_VALUE
+      if (BackupMarks.confirmedIndex(directory, end) == Long.MAX_VALUE
           || !evidence(end).lost().isEmpty()) {
         confirmed.add(end);
       }
@@ -45,7 +65,7 @@ public record LossProof(
           && lost.doubts().isEmpty()
           && BackupSettings.sharesAddress(directory.fetch(end.backup()), config)
           && (found.histories().contains(state.history())
-              || (found.sameStore() && isUncovered(end, stop.restores())))) {
+              || (found.sameStore() && provesAcrossRestore(end, stop.restores())))) {
         WentBack loss = new WentBack(lost.firstReused(List.of(end)), false);
         stop.report(new WentBack.Report(state.history(), loss));
         return;
@@ -54,30 +74,37 @@ public record LossProof(
   }
 
   /**
-   * Whether no rescue can have covered a moment from the other side of a restore, and it is not the
-   * moment of a trial or of a trial's original.
+   * Whether a moment proves a loss although a restore lies between it and the store. That needs two
+   * things: the store itself has written the moment, and the operator has yet to learn of the loss.
    *
    * @param rescues the store's restores, recoveries, heals and accepted losses
    */
-  private boolean isUncovered(Moment end, List<Restore> rescues)
+  private boolean provesAcrossRestore(Moment end, List<Restore> rescues)
       throws IOException, InterruptedException {
     long endMs = end.state().timeMs();
-    if (rescues.stream().noneMatch(rescue -> rescue.timeMs() >= endMs)) {
+    List<Restore> later = rescues.stream().filter(rescue -> rescue.timeMs() >= endMs).toList();
+    if (later.isEmpty()) {
       // A trial runs in a data directory of its own.
-      return new BackupMarks(directory, end.backup()).hasOrigin(notes.data());
+      return BackupMarks.hasOrigin(directory, end.backup(), notes.data());
     }
-    // Only the host of the last rescue knows what that has listed, and only if it was a restore.
+    // Any rescue after the moment may have listed the loss. This host knows only its own restore.
     // The original of a trial goes on after the restore, so its moments are later.
     BackupNotes.Restored own = notes.restored();
     return own != null
         && endMs < own.timeMs()
-        && rescues.stream().filter(rescue -> rescue.timeMs() >= own.timeMs()).count() == 1
+        && later.size() == 1
+        && later.getFirst().timeMs() >= own.timeMs()
         && new OrderMajority(config.nodes(Role.ORDER), client).has(own.head());
   }
 
   private DroppedSales.Evidence evidence(Moment end) throws IOException, InterruptedException {
-    KeptRows kept =
-        new LeftBehind(directory, notes::stillComparing).keptRows(config, client, timeout);
-    return DroppedSales.evidence(directory, end, kept, notes.knownRows());
+    DroppedSales.Evidence found = read.get(end);
+    if (found == null) {
+      KeptRows kept =
+          new LeftBehind(directory, notes::stillComparing).keptRows(config, client, timeout);
+      found = DroppedSales.evidence(directory, end, kept, notes.knownRows());
+      read.put(end, found);
+    }
+    return found;
   }
 }

@@ -35,15 +35,23 @@ final class OrderMajority {
     this.history = new StoreHistory(client, ANSWER_TIME);
   }
 
-  /** Whether a majority has these rows now. */
-  boolean has(OrderHead head) throws InterruptedException {
+  /**
+   * Whether a majority has these rows now.
+   *
+   * @throws IOException if the answer depends on replicas that do not answer
+   */
+  boolean has(OrderHead head) throws IOException, InterruptedException {
     int holders = 0;
+    int unknown = 0;
     for (Node replica : replicas) {
       try {
         holders += history.isAncestor(head, replica) ? 1 : 0;
       } catch (IOException _) {
-        // The others can still be a majority.
+        unknown++;
       }
+    }
+    if (!isMajority(holders) && isMajority(holders + unknown)) {
+      throw new IOException("too few order replicas answer; see 'toyctl status'");
     }
     return isMajority(holders);
   }

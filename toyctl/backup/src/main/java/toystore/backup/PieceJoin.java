@@ -150,6 +150,7 @@ final class PieceJoin implements PieceFile.Sink {
     return directory.create(
         Instant.now(),
         target -> {
+          BackupMarks.noteUnconfirmed(target, BackupMarks.confirmedIndex(directory, moment));
           for (String name :
               List.of(
                   stated.products().name(),

@@ -64,9 +64,8 @@ record PieceWriter(StoreConfig config, NodeClient client, Duration timeout, Mome
             edits.whole() || withSettings ? BackupSettings.text(config, _ -> {}) : null);
     Moment next = new Moment(last.backup(), last.piece() + 1, state, edits.mark());
     if (!confirmed) {
-      BackupMarks marks = new BackupMarks(directory, last.backup());
-      marks.noteUnconfirmed(
-          next.piece(), Math.min(last.head().index(), marks.confirmedIndex(last.piece())));
+      long index = Math.min(last.head().index(), BackupMarks.confirmedIndex(directory, last));
+      BackupMarks.noteUnconfirmed(directory, next, index);
     }
     boolean added =
         directory

@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
 import toystore.backup.BackupCheck;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupHistory;
-import toystore.backup.BackupMarks;
 import toystore.backup.BackupNotes;
 import toystore.backup.Moment;
 import toystore.backup.MomentChoice;
@@ -128,13 +127,8 @@ public final class BackupCommand {
           .use(
               place.path(),
               context.timeout(),
-              (copies, committedIndex) -> {
-                BackupFiles files = making.create(context, place, copies, config);
-                if (committedIndex < Long.MAX_VALUE) {
-                  new BackupMarks(place, files).noteUnconfirmed(0, committedIndex);
-                }
-                return files;
-              });
+              (copies, committedIndex) ->
+                  making.create(context, place, copies, config, committedIndex));
     }
 
     @Override
@@ -151,7 +145,9 @@ public final class BackupCommand {
           stopped
               ? ofStopped(place, config)
               : BackupMaking.noted(
-                  context, place, () -> making.create(context, place, config, config));
+                  context,
+                  place,
+                  () -> making.create(context, place, config, config, Long.MAX_VALUE));
       Backup backup = Backup.of(place, files);
       output.outcome(
           backup,

@@ -79,16 +79,20 @@ final class BackupMaking {
         });
     notes.succeeded(place, files);
     try {
-      new BackupMarks(place, files).noteOrigin(context.dataDirectory());
+      BackupMarks.noteOrigin(place, files, context.dataDirectory());
     } catch (IOException | ToyctlException e) {
       place.warnings().accept("the backup lacks its origin: " + FailureText.reasonWithPath(e));
     }
     return files;
   }
 
-  /** Copies a running store, which can be the copy of another one. */
+  /** Copies a running store, which can be the copy of another one; see {@link BackupCreator}. */
   BackupFiles create(
-      CommandContext context, BackupDirectory place, StoreConfig source, StoreConfig original)
+      CommandContext context,
+      BackupDirectory place,
+      StoreConfig source,
+      StoreConfig original,
+      long committedIndex)
       throws IOException, InterruptedException {
     BackupCreator creator =
         new BackupCreator(
@@ -99,7 +103,10 @@ final class BackupMaking {
             context.output()::progress);
     context.output().describeProgress(creator::progress);
     return withRoom(
-        context, place, source, () -> creator.create(place, archive.open(context), original));
+        context,
+        place,
+        source,
+        () -> creator.create(place, archive.open(context), original, committedIndex));
   }
 
   /** Deletes expired backups first if the disk is too full for a new one. */

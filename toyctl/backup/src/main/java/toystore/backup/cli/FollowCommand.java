@@ -206,7 +206,8 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   public BackupFiles create(BackupDirectory place, StoreConfig config)
       throws IOException, InterruptedException {
     BackupFiles created =
-        BackupMaking.noted(context, place, () -> making.create(context, place, config, config));
+        BackupMaking.noted(
+            context, place, () -> making.create(context, place, config, config, Long.MAX_VALUE));
     making.deleteOld(context, place, created);
     return created;
   }

@@ -201,7 +201,8 @@ public final class HealCommand extends ToyctlCommand {
     }
     result.warnings().forEach(output::warn);
     long orders = result.sales().orders();
-    RestoreReport.of(result.effects(), orders, config, "after the last intact entry").print(output);
+    RestoreReport.of(result.effects(), orders, config, "after the last intact entry", null)
+        .print(output);
     ReadyNode ready =
         cluster.start(beside(wanted, config), wait.deadline()).stream()
             .filter(one -> one.node().equals(wanted.name()))

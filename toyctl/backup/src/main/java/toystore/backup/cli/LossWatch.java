@@ -49,7 +49,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    *
    * @param confirmed see {@link LossProof#confirmed}
    */
-  public record Found(List<Moment> ends, List<Moment> confirmed, LossList list) {}
+  public record Found(List<Moment> ends, List<Moment> confirmed, LossList list, LossProof proof) {}
 
   /** The directory of the last backups, or null. A bucket would need its key. */
   private static @Nullable String lastFolder(CommandContext context) {
@@ -133,7 +133,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   boolean stopIfProven(Found found) throws InterruptedException {
     try {
       if (found.list().sales().concernsMoney()) {
-        proof().stopIfProven(found.confirmed());
+        found.proof().stopIfProven(found.confirmed());
       }
       return true;
     } catch (IOException e) {
@@ -174,13 +174,14 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   public Found list(List<Moment> ends) throws IOException, InterruptedException {
     Set<String> known = ends.isEmpty() ? Set.of() : notes().knownRows();
     DroppedSales news = sales(ends, known);
+    LossProof proof = proof();
     if (news.isEmpty()) {
       mark(ends);
-      return new Found(List.of(), List.of(), new LossList(context, news));
+      return new Found(List.of(), List.of(), new LossList(context, news), proof);
     }
     // The choice between the store and the backup needs the whole difference.
     DroppedSales all = known.isEmpty() ? news : sales(ends, Set.of());
-    return new Found(ends, proof().confirmed(ends), new LossList(context, all));
+    return new Found(ends, proof.confirmed(ends), new LossList(context, all), proof);
   }
 
   private DroppedSales sales(List<Moment> ends, Set<String> known)

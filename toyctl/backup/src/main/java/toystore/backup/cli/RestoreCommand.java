@@ -102,6 +102,7 @@ public final class RestoreCommand extends ToyctlCommand {
       long begunMs = System.currentTimeMillis();
       files = which.choose(context, place, all -> all).files();
       announce(files);
+      // The choice of the newest moment has failed already if it would drop something.
       List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
       dropped = DroppedSales.byRestoring(files, place, ends);
       Path settings = BackupSettings.forRestore(files, context.configFile(), output::warn);
@@ -112,7 +113,8 @@ public final class RestoreCommand extends ToyctlCommand {
       replicas =
           new BackupRestorer(config, settings, context.distribution())
               .restore(files, data, later::saveChanges);
-      report = RestoreReport.of(later, files.manifest().orders().count(), config);
+      long orders = files.manifest().orders().count();
+      report = RestoreReport.of(later.effects(), orders, config, "after the backup", later);
       BackupCommand.notes(context).succeeded(place, files);
       Instant lastSale = BackupHistory.lastSale(files);
       output.warn(
@@ -120,7 +122,8 @@ public final class RestoreCommand extends ToyctlCommand {
               + (lastSale == null ? "" : " after " + TimeText.format(lastSale, config.zoneId()))
               + "; compare later payments with the orders");
       tell(new LossList(context, dropped), ends, place, data, config.zoneId());
-      // From now on, what is not on the list stops the store, so this note comes after the list.
+      // With this note, a comparison stops the store for each lost sale that the restore has not
+      // listed. A restore that is killed before it has saved its list must therefore leave no note.
       BackupCommand.notes(context).note(new BackupNotes.Restored(begunMs, files.manifest().head()));
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import toystore.backup.OtherHistories;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.internal.stored.journal.RestoreEffects;
@@ -31,30 +32,14 @@ public record RestoreReport(
    *
    * @param orders the number of orders that were kept
    * @param when ends a sentence about the changes that are lost
+   * @param later what a restore has kept from the other backups, or null for any other rescue
    */
   public static RestoreReport of(
-      RestoreEffects effects, long orders, StoreConfig config, String when) throws IOException {
-    String codes = "admissions, replacements of tickets and cancellations " + when + " are lost";
-    return of(effects, orders, config, when, List.of(codes + ", so such codes work again"));
-  }
-
-  /** Describes the effects of a restore, which has read the other backups. */
-  static RestoreReport of(OtherHistories later, long orders, StoreConfig config)
-      throws IOException {
-    List<String> codes = new ArrayList<>();
-    codes.add(
-        "cancellations after the backup are lost, as are admissions and replacements of tickets"
-            + " that reached no backup, so such codes work again");
-    if (later.changedTickets() > 0) {
-      codes.add(
-          "the store keeps the later admissions and replaced codes that the backups have for "
-              + Plural.of(later.changedTickets(), "ticket", "tickets"));
-    }
-    return of(later.effects(), orders, config, "after the backup", codes);
-  }
-
-  private static RestoreReport of(
-      RestoreEffects effects, long orders, StoreConfig config, String when, List<String> codes)
+      RestoreEffects effects,
+      long orders,
+      StoreConfig config,
+      String when,
+      @Nullable OtherHistories later)
       throws IOException {
     List<String> tokens = config.security().encrypted() ? tokens(effects, config) : List.of();
     int closed = effects.closed().size();
@@ -65,7 +50,17 @@ public record RestoreReport(
             + " are lost, and order numbers from "
             + orders
             + " on may be given again");
-    warnings.addAll(codes);
+    String lost =
+        later == null
+            ? "admissions, replacements of tickets and cancellations " + when + " are lost"
+            : "cancellations after the backup are lost, as are admissions and replacements of tickets"
+                + " that reached no backup";
+    warnings.add(lost + ", so such codes work again");
+    if (later != null && later.changedTickets() > 0) {
+      warnings.add(
+          "the store keeps the later admissions and replaced codes that the backups have for "
+              + Plural.of(later.changedTickets(), "ticket", "tickets"));
+    }
     if (effects.keepsCodes() == null) {
       warnings.add(
           "these data are from before the store had its secret, so the codes of all tickets change;"

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.backup.BackupDirectory;
 import toystore.backup.place.FakeBucket;
+import toystore.internal.stored.journal.JournalEntry;
 import toystore.toyctl.cli.CliHarness;
 
 /** Backups in a bucket that behaves as those of real providers can. */
@@ -88,6 +89,21 @@ class BucketFaultsTest extends FakeBackupSource {
 
     bucket.fault = _ -> false;
     assertThat(add(2)).isFalse();
+  }
+
+  @Test
+  @DisplayName("A backup with unconfirmed rows never appears without the file that says so")
+  void unconfirmedWithoutMark() throws Exception {
+    append(new JournalEntry.Begun());
+    lacking.putAll(Map.of("order-1", 0, "order-2", 0));
+    applied = 0;
+    bucket.fault =
+        request -> request.is("PUT", ".*/unconfirmed.*") && request.refuse(403, "AccessDenied", "");
+
+    assertThat(inBucket("create").err()).contains("unconfirmed");
+    try (BackupDirectory place = open()) {
+      assertThat(place.all()).isEmpty();
+    }
   }
 
   @ParameterizedTest

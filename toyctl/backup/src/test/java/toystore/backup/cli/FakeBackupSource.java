@@ -302,7 +302,8 @@ public abstract class FakeBackupSource {
           .create(
               new BackupDirectory(directory.resolve(name), warnings::add),
               new BackupDirectory(directory.resolve("archive"), warning -> {}),
-              cli.config());
+              cli.config(),
+              Long.MAX_VALUE);
     }
   }
 

@@ -249,7 +249,8 @@ abstract class FakeFollowedStore extends FakeBackupSource {
                     .create(
                         place,
                         new BackupDirectory(directory.resolve("archive"), told::add),
-                        config);
+                        config,
+                        Long.MAX_VALUE);
               }
 
               @Override

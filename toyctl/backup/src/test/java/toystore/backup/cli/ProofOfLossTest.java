@@ -1,7 +1,9 @@
 package toystore.backup.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.backup.BackupDirectory;
 import toystore.backup.BackupUpdater;
 import toystore.backup.Moment;
+import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.calloff.CallOffChoices;
 import toystore.internal.stored.checkout.RequestKey;
 import toystore.internal.stored.journal.JournalEntry;
@@ -25,12 +29,29 @@ import toystore.internal.stored.journal.WentBack;
 import toystore.protocol.api.CallOffState;
 import toystore.tests.support.files.FileTrees;
 import toystore.toyctl.cli.CliHarness;
+import toystore.toyctl.cli.FakeServer.Reply;
+import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.cluster.ExitCode;
 
 /**
  * Which backups stop the sales of a store that lacks their rows, and which only cause a warning.
  */
 class ProofOfLossTest extends FakeFollowedStore {
+  /** Whether the followers fall silent when the comparison comes to the restores. */
+  private volatile boolean silentAfterRestores;
+
+  private volatile boolean silent;
+  private volatile boolean withoutOrders;
+
+  @Override
+  synchronized Reply answer(String node, Request request) {
+    silent |= silentAfterRestores && request.path().equals(ApiPaths.RESTORES);
+    return (silent && !node.equals(leader))
+            || (withoutOrders && request.path().equals(ApiPaths.LOG))
+        ? Reply.problem(500, "busy")
+        : super.answer(node, request);
+  }
+
   private void payOut() {
     UUID key = new UUID(1, journal.size());
     append(new PaidOut(new RequestKey(key, key), 0, 100, "cash", null));
@@ -95,8 +116,8 @@ class ProofOfLossTest extends FakeFollowedStore {
 
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({"unseen, true", "recovered since, false", "trial, false"})
-  @DisplayName("A restore covers no backup that it has not seen, but a later recovery does")
+  @CsvSource({"unseen, true", "recovered since, false", "accepted before, false", "trial, false"})
+  @DisplayName("A restore covers no backup that it has not seen, but any other rescue does")
   void unseenByRestore(String story, boolean stops) throws Exception {
     place(2, "a");
     var _ = create();
@@ -110,9 +131,15 @@ class ProofOfLossTest extends FakeFollowedStore {
     } else {
       place(1, "a");
       hidden = create("hidden").directory();
+      goBack(2, 1);
+      if (story.equals("accepted before")) {
+        pause();
+        append(new WentBack(2, true));
+        var _ = create();
+      }
       restore();
     }
-    goBack(2, 1);
+    goBack(2, journal.size());
     beginAgain();
     if (story.equals("recovered since")) {
       beginAgain();
@@ -123,6 +150,51 @@ class ProofOfLossTest extends FakeFollowedStore {
 
     compare();
     assertThat(goingBack().stopped()).isEqualTo(stops);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("The backup of a trial that the restore has seen stops nothing")
+  void trialSeenByRestore() throws Exception {
+    place(2, "a");
+    beginAgain();
+    place(1, "trial");
+    var _ = create();
+    goBack(2, 1);
+    place(5, "a");
+    String newest = BackupDirectory.name(create());
+
+    // A restore without a name lists nothing, so it must refuse to choose.
+    assertThat(backup("restore").err()).contains("lacks data of");
+    assertThat(restore(newest).err()).contains("drops 1 sale");
+    beginAgain();
+
+    backup("compare").succeeded();
+    assertThat(goingBack().stopped()).isFalse();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("If too few replicas answer to prove a loss, the next comparison tries again")
+  void silentMajority() throws Exception {
+    place(2, "a");
+    var _ = create();
+    place(1, "a");
+    Path hidden = create("hidden").directory();
+    restore();
+    goBack(2, 1);
+    beginAgain();
+    Files.move(hidden, backups().resolve(hidden.getFileName()));
+
+    silentAfterRestores = true;
+    String warning = compare();
+    assertThat(goingBack().stopped()).isFalse();
+    silentAfterRestores = false;
+    silent = false;
+
+    backup("create").succeeded();
+    assertThat(goingBack().stopped()).isTrue();
+    assertThat(warning).contains("sales were not stopped");
   }
 
   @Test
@@ -213,6 +285,38 @@ class ProofOfLossTest extends FakeFollowedStore {
     goBack(2, 1);
 
     assertThat(compare()).contains("gone back", "1 sale", "1 payout");
+    assertThat(goingBack().stopped()).isTrue();
+  }
+
+  @Test
+  @DisplayName("An unconfirmed end proves nothing after its pieces were joined either")
+  void joinedUnconfirmed() throws Exception {
+    BackupUpdater updater = updater(2);
+    sell(updater, 2);
+    payOut();
+    lacking.putAll(Map.of("order-1", 1, "order-2", 1));
+    applied = 0;
+    var _ = updater.copy();
+    await().until(() -> openPlace().all().size() == 2);
+    goBack(2, 1);
+
+    assertThat(compare()).contains("never have been acknowledged");
+    assertThat(goingBack().stopped()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A confirmed piece is proof, also if an unconfirmed one with its number has failed")
+  void failedUnconfirmed() throws Exception {
+    BackupUpdater updater = updater();
+    sell(updater, 1);
+    place(1, "a");
+    withoutOrders = true;
+    assertThatException().isThrownBy(updater::copy);
+    withoutOrders = false;
+    var _ = updater.copy();
+    goBack(1, 1);
+
+    assertThat(compare()).contains("gone back");
     assertThat(goingBack().stopped()).isTrue();
   }
 }

@@ -86,7 +86,7 @@ const Head = ({place, catalog, count, offline, lost, changed}) => h('header', {}
   h('p', {class: 'trouble', role: 'status'},
     isSignedOut() ? ['You are signed out. ', h(Button, {onPress: () => location.reload()}, 'Sign in')]
       : offline && 'No connection to the store. Trying again…'),
-  h(LostNotice, {periods: lost, changed, advice: 'Tickets bought then are unknown, and tickets scanned then get in again. Send these guests to the box office.'}));
+  h(LostNotice, {periods: lost, changed, advice: 'Tickets bought then are unknown, and tickets scanned then may get in again. Send these guests to the box office.'}));
 
 /** @param {Door} door */
 const Finder = ({camera}) => h('div', {class: 'finder', 'data-camera': camera.state},

@@ -174,7 +174,8 @@ public final class RecoverCommand extends ToyctlCommand {
                 result.effects(),
                 result.sales().orders(),
                 config,
-                "since this host was last in touch");
+                "since this host was last in touch",
+                null);
     if (report != null) {
       report.print(output);
     }
