@@ -293,9 +293,7 @@ public final class BackupRestorer {
   /** A part of a restore. */
   @FunctionalInterface
   public interface Step {
-    /**
-     * @param work the temporary directory whose files the restore moves to the data directory
-     */
+    /** Works in the temporary directory whose files the restore moves to the data directory. */
     void run(Path work) throws IOException;
   }
 

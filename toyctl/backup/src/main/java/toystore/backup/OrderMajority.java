@@ -101,8 +101,8 @@ final class OrderMajority {
 
   private long appliedIndex(Node replica) throws IOException, InterruptedException {
     if (client.probe(replica, ANSWER_TIME) instanceof ProbeResult.Answered answer
-        && answer.status().appliedIndex() instanceof Long index) {
-      return index;
+        && answer.status().appliedIndex() != null) {
+      return answer.status().appliedIndex();
     }
     throw new IOException(replica.name() + " does not answer");
   }

@@ -50,7 +50,7 @@ public final class JournalReplay {
    */
   public static void finish(
       Database database, Function<Journal, ? extends List<? extends DerivedTables>> features) {
-    Backlog left = requireNonNull(database.readForLog(connection -> BACKLOG.find(connection, "")));
+    Backlog left = database.readForLog(connection -> requireNonNull(BACKLOG.find(connection, "")));
     long end = left.endNumber();
     if (left.nextNumber() >= end) {
       return;

@@ -54,6 +54,8 @@ public final class ReplicaCopies {
   @FunctionalInterface
   public interface Use<T> {
     /**
+     * Works with the running copies.
+     *
      * @param committedIndex the originals may never have committed the entries of the order log
      *     after this one. It is {@link Long#MAX_VALUE} if their group has one member
      */

@@ -152,6 +152,6 @@ public final class TicketRepetition {
               entry.by(),
               original));
     }
-    return steps;
+    return List.copyOf(steps);
   }
 }
