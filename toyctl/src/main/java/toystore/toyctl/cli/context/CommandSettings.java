@@ -108,7 +108,8 @@ public final class CommandSettings {
         || new StartObstacles(options.data).hasMembers()) {
       return config;
     }
-    if (starts && !output.isQuiet()) {
+    // A program would take this message for a warning. It can ask for the zone with GET /seller.
+    if (starts && !output.isQuiet() && options.output.isForPeople()) {
       output.warnOnce("the new store takes the time zone of this host, " + zone.get());
     }
     return config.withZone(zone.get());
