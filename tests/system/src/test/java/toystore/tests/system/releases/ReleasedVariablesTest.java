@@ -47,6 +47,8 @@ class ReleasedVariablesTest {
         .forEachEntry((key, value) -> addSettings(key, value, released));
     Map<String, String> environment = new TreeMap<>();
     released.forEach((key, value) -> environment.put(variable(key), value));
+    // An empty zone gives a new store the zone of its host, which is UTC in the tests.
+    released.replace("zone", "", "UTC");
 
     String warnings =
         new ToyctlProcess(environment, "--data=" + data)
