@@ -24,7 +24,7 @@ import toystore.settings.StoreConfig;
 /** The parts that change and publish the products while this catalog leads. */
 record CatalogLeader(
     Replica<CatalogState> replica,
-    CatalogService service,
+    CatalogOperations operations,
     CatalogOpening opening,
     OrderComparison comparison,
     SaleClock clock,
@@ -52,13 +52,13 @@ record CatalogLeader(
     AccountedOrders accounted = new AccountedOrders();
     SaleClock clock =
         new SaleClock(replica.state().products(), proposer, System::currentTimeMillis);
-    CatalogService service =
-        new CatalogService(
+    CatalogOperations operations =
+        CatalogOperations.assemble(
             replica.state(), proposer, opening, publisher, accounted, clock, node.metrics());
     OrderComparison comparison =
         new OrderComparison(
-            service, opening, replica.state(), accounted, orders, replica::requireHeal);
-    service.onUnknownHold(comparison::start);
+            operations, opening, replica.state(), accounted, orders, replica::requireHeal);
+    operations.holds().onUnknownHold(comparison::start);
     replica.onLeadership(opening);
     replica.onLeadership(comparison);
     replica.onLeadership(
@@ -67,9 +67,8 @@ record CatalogLeader(
     node.onStop(
         "maintenance",
         new CatalogMaintenance(
-            service,
+            operations,
             opening,
-            proposer,
             replica.state(),
             comparison,
             orders,
@@ -78,7 +77,7 @@ record CatalogLeader(
             publisher,
             config.catalog(),
             node.metrics()));
-    return new CatalogLeader(replica, service, opening, comparison, clock, sessions, publisher);
+    return new CatalogLeader(replica, operations, opening, comparison, clock, sessions, publisher);
   }
 
   private static List<ProductCsv.Item> readFirstProducts(Node node) throws IOException {
@@ -101,9 +100,9 @@ record CatalogLeader(
     ProductViews views = new ProductViews(replica.state().products(), publisher);
     NodeRoutes routes =
         new CatalogRoutes(
-                replica, service, opening, comparison, views, clock, sessions, config, log)
+                replica, operations, opening, comparison, views, clock, sessions, config, log)
             .routes();
-    return new PoolRoutes(replica, service, opening, clock, config).addTo(routes);
+    return new PoolRoutes(replica, operations, opening, clock, config).addTo(routes);
   }
 
   NodeStatus status() {
@@ -112,7 +111,7 @@ record CatalogLeader(
         !comparison.hasRuledOutLoss() && SharedProcess.isActive() && replica.haltsAtLoss();
     boolean ready = opening.isReady() && !mayHalt;
     NodeStatus status = replica.status(ready, "catalog", "catalog", null, null, null);
-    return status.withDetails(status.details().withRestock(service.lastRestock()));
+    return status.withDetails(status.details().withRestock(operations.restocker().lastRestock()));
   }
 
   void showMetrics(MeterRegistry metrics) {

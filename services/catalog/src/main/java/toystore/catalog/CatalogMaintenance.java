@@ -51,7 +51,7 @@ final class CatalogMaintenance implements AutoCloseable {
    */
   private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(9);
 
-  private final CatalogService service;
+  private final CatalogOperations operations;
   private final CatalogOpening opening;
   private final CatalogProposer proposer;
   private final CatalogState state;
@@ -77,9 +77,8 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   CatalogMaintenance(
-      CatalogService service,
+      CatalogOperations operations,
       CatalogOpening opening,
-      CatalogProposer proposer,
       CatalogState state,
       OrderComparison comparison,
       LeaderClient orders,
@@ -88,9 +87,9 @@ final class CatalogMaintenance implements AutoCloseable {
       ChangePublisher publisher,
       CatalogSettings settings,
       MeterRegistry metrics) {
-    this.service = service;
+    this.operations = operations;
     this.opening = opening;
-    this.proposer = proposer;
+    this.proposer = operations.proposer();
     this.state = state;
     this.orders = orders;
     this.settings = settings;
@@ -116,7 +115,7 @@ final class CatalogMaintenance implements AutoCloseable {
     every(settings.restockInterval(), "restocking", this::restock);
     // Without restocking, as in the store of a backup's check, the products stay as they are.
     if (settings.restockTo() > 0) {
-      every(METRICS_INTERVAL, "ending default refills", service::endDefaultRefills);
+      every(METRICS_INTERVAL, "ending default refills", operations.defaultRefills()::end);
     }
     Duration tenth = Collections.max(List.of(SHORTEST_PERIOD, settings.doubtAfter().dividedBy(10)));
     this.resolveTimer =
@@ -160,13 +159,13 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   private void logLeaseLength() throws Exception {
-    if (service.hasSafeDefaults()) {
+    if (operations.journal().hasSafeDefaults()) {
       opening.logFirstLeaseLength();
     }
   }
 
   private void restock() throws Exception {
-    if (service.restock(settings.restockTo(), RESTOCK_PATIENCE)) {
+    if (operations.restocker().restock(settings.restockTo(), RESTOCK_PATIENCE)) {
       restocks.increment();
     }
   }
@@ -181,7 +180,8 @@ final class CatalogMaintenance implements AutoCloseable {
             .holds()
             .doubtful(
                 Math.max(
-                    service.doubtBeforeMs(), proposer.timeMs() - settings.doubtAfter().toMillis()),
+                    operations.holds().doubtBeforeMs(),
+                    proposer.timeMs() - settings.doubtAfter().toMillis()),
                 MAX_DOUBTFUL);
     if (doubtful.isEmpty()) {
       return;
@@ -199,7 +199,7 @@ final class CatalogMaintenance implements AutoCloseable {
       // The journal has taken these holds, and its moves are on their way.
       return;
     }
-    service.hold(new Hold.Batch(List.of(), outcomes));
+    operations.holds().hold(new Hold.Batch(List.of(), outcomes));
     settled.increment(outcomes.settled().size());
     released.increment(outcomes.released().size());
     LOG.log(
@@ -211,7 +211,7 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   private void prune() throws Exception {
-    service.prune(proposer.timeMs() - settings.retention().toMillis());
+    operations.holds().prune(proposer.timeMs() - settings.retention().toMillis());
   }
 
   @Override

@@ -46,6 +46,13 @@ record CatalogProposer(CatalogState state, ReplicatedLog log) {
     return await(submit(command));
   }
 
+  /**
+   * Proposes a fence and returns its index. Every replica keeps a copy of its stock at that index.
+   */
+  long fence() throws Exception {
+    return apply(new CatalogCommand.Fence(timeMs())).index();
+  }
+
   /** Waits until a submitted command is applied. */
   static ReplicatedLog.Applied await(CompletableFuture<ReplicatedLog.Applied> submitted)
       throws Exception {

@@ -51,7 +51,10 @@ final class CatalogRoutes {
   private static final HeaderName ETAG = HeaderNames.ETAG;
 
   private final Replica<CatalogState> replica;
-  private final CatalogService service;
+  private final HoldService holds;
+  private final ProductEditor editor;
+  private final ConfirmedLeadership confirmed;
+  private final CatalogProposer proposer;
   private final CatalogOpening opening;
   private final OrderComparison comparison;
   private final ProductViews views;
@@ -70,7 +73,7 @@ final class CatalogRoutes {
 
   CatalogRoutes(
       Replica<CatalogState> replica,
-      CatalogService service,
+      CatalogOperations operations,
       CatalogOpening opening,
       OrderComparison comparison,
       ProductViews views,
@@ -80,7 +83,10 @@ final class CatalogRoutes {
       RequestLog requestLog) {
     this.requestLog = requestLog;
     this.replica = replica;
-    this.service = service;
+    this.holds = operations.holds();
+    this.editor = operations.editor();
+    this.confirmed = operations.commits().confirmed();
+    this.proposer = operations.proposer();
     this.opening = opening;
     this.comparison = comparison;
     this.views = views;
@@ -154,13 +160,13 @@ final class CatalogRoutes {
 
   private Hold.Answers holds(Hold.Batch batch) throws Exception {
     opening.awaitOpen(timeout);
-    List<Hold.Answer> answers = service.hold(batch);
+    List<Hold.Answer> answers = holds.hold(batch);
     return new Hold.Answers(replica.state().logTimeMs(), answers);
   }
 
   private BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
     opening.awaitOpen(timeout);
-    return service.baskets(batch);
+    return holds.baskets(batch);
   }
 
   private static boolean wantsFull(ServerRequest request) {
@@ -181,7 +187,7 @@ final class CatalogRoutes {
   }
 
   private ProductReadRequest.Answers productReads(ProductReadRequest reads) throws Exception {
-    var _ = service.confirmed().by(this::confirmLeadership);
+    var _ = confirmed.by(this::confirmLeadership);
     List<ProductReadRequest.Answer> answers = reads.names().stream().map(views::read).toList();
     answers.forEach(answer -> logRead(answer.product()));
     return new ProductReadRequest.Answers(answers);
@@ -231,7 +237,7 @@ final class CatalogRoutes {
 
   private ProductChanges.Changed changeProducts(ProductChanges changes) throws Exception {
     opening.awaitOpen(timeout);
-    return refused.decide(changes, () -> service.edit(changes, encrypted));
+    return refused.decide(changes, () -> editor.edit(changes, encrypted));
   }
 
   /** The record of all changes of products. */
@@ -259,7 +265,7 @@ final class CatalogRoutes {
 
   private CacheLeaseMessages.Grant lease(CacheLeaseMessages.Renewal renewal) throws Exception {
     opening.awaitOpen(timeout);
-    Duration deduction = service.confirmed().leaseDeduction(cache, this::confirmLeadership);
+    Duration deduction = confirmed.leaseDeduction(cache, this::confirmLeadership);
     return sessions.renew(renewal, deduction);
   }
 
@@ -297,7 +303,7 @@ final class CatalogRoutes {
   }
 
   private void fence(ServerRequest request, ServerResponse response) throws Exception {
-    ApiResponses.sendJson(request, response, new Stock.Fence(service.fence()));
+    ApiResponses.sendJson(request, response, new Stock.Fence(proposer.fence()));
   }
 
   /**

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import toystore.catalog.product.ProductRow;
+import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.CheckoutPaths;
@@ -44,7 +46,9 @@ final class OrderComparison implements LeadershipListener {
    */
   static final int ENOUGH = 10_000;
 
-  private final CatalogService service;
+  private final CatalogProposer proposer;
+  private final CatalogCommits commits;
+  private final JournalFollower journal;
   private final CatalogOpening opening;
   private final CatalogState state;
   private final AccountedOrders accounted;
@@ -61,13 +65,15 @@ final class OrderComparison implements LeadershipListener {
   private volatile boolean lossRuledOut;
 
   OrderComparison(
-      CatalogService service,
+      CatalogOperations operations,
       CatalogOpening opening,
       CatalogState state,
       AccountedOrders accounted,
       LeaderClient orders,
       Consumer<String> onLoss) {
-    this.service = service;
+    this.proposer = operations.proposer();
+    this.commits = operations.commits();
+    this.journal = operations.journal();
     this.opening = opening;
     this.state = state;
     this.accounted = accounted;
@@ -168,13 +174,13 @@ final class OrderComparison implements LeadershipListener {
               MessageCodec.toCbor(new StockMove.Since(from)),
               Deadline.in(REQUEST_TIMEOUT));
       StockMove.Page page = decode(reply, StockMove.Page.class);
-      service.observe(page);
+      journal.observe(page);
       end = Math.min(end, page.count());
       if (page.count() < from) {
         reportLoss(from + " records of the journal", page.count());
-        service.rewind(page.count());
+        journal.rewind(page.count());
       } else if (!page.moves().isEmpty()) {
-        var _ = service.follow(page, List.of(), List.of());
+        var _ = journal.follow(page, List.of(), List.of());
       }
     }
   }
@@ -220,7 +226,7 @@ final class OrderComparison implements LeadershipListener {
       List<OrdersSince.Sale> missing = state.holds().notEnded(accounted.missing(page.sales()));
       long reached = from + page.sales().size();
       if (!missing.isEmpty()) {
-        int found = service.account(missing, reached);
+        int found = account(missing, reached);
         if (found > 0) {
           LOG.log(
               Level.WARNING,
@@ -263,8 +269,22 @@ final class OrderComparison implements LeadershipListener {
   private synchronized void remember() throws Exception {
     long below = accounted.below();
     if (state.ordersBelow() != below) {
-      service.account(List.of(), below);
+      account(List.of(), below);
     }
+  }
+
+  /**
+   * Makes the stock count the pieces of these orders as sold, and publishes the changed products.
+   *
+   * @param ordersBelow after this command, the stock accounts for all orders with numbers below
+   *     this value
+   * @return how many of the orders had a hold that the catalog had never made
+   */
+  private int account(List<OrdersSince.Sale> sales, long ordersBelow) throws Exception {
+    CatalogCommand.Result result =
+        commits.commit(
+            new CatalogCommand.Account(proposer.timeMs(), sales, ordersBelow), Set.of());
+    return result.unknown().size();
   }
 
   /** The order log no longer contains orders that the stock may lack. */

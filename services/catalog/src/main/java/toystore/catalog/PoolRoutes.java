@@ -31,7 +31,7 @@ final class PoolRoutes {
   private static final Duration LENGTHS_PATIENCE = Duration.ofSeconds(1);
 
   private final Replica<CatalogState> replica;
-  private final CatalogService service;
+  private final PoolChangeReader pools;
   private final CatalogOpening opening;
   private final SaleClock clock;
   private final Duration timeout;
@@ -42,12 +42,12 @@ final class PoolRoutes {
 
   PoolRoutes(
       Replica<CatalogState> replica,
-      CatalogService service,
+      CatalogOperations operations,
       CatalogOpening opening,
       SaleClock clock,
       StoreConfig config) {
     this.replica = replica;
-    this.service = service;
+    this.pools = operations.pools();
     this.opening = opening;
     this.clock = clock;
     this.timeout = config.http().requestDeadline();
@@ -81,7 +81,7 @@ final class PoolRoutes {
       lengths.tell(told);
     }
     opening.awaitOpen(timeout);
-    return service.poolChanges(since);
+    return pools.poolChanges(since);
   }
 
   private void nextOpening(ServerRequest request, ServerResponse response) {

@@ -143,7 +143,7 @@ class OrderComparisonTest {
   private CatalogState state;
   private DirectLog log;
   private ChangePublisher publisher;
-  private CatalogService service;
+  private CatalogOperations operations;
   private OrderComparison comparison;
   private Supplier<OrderComparison> newComparison;
 
@@ -193,8 +193,8 @@ class OrderComparisonTest {
             sessions,
             List.of(new ProductCsv.Item("Tux", new Price(1599), STOCKED)),
             () -> {});
-    service =
-        new CatalogService(
+    operations =
+        CatalogOperations.assemble(
             state,
             proposer,
             opening,
@@ -206,7 +206,7 @@ class OrderComparisonTest {
     newComparison =
         () ->
             new OrderComparison(
-                service,
+                operations,
                 opening,
                 state,
                 accounted,
@@ -248,7 +248,7 @@ class OrderComparisonTest {
    */
   private void sell(int count, int open, boolean withNumbers) throws Exception {
     List<Hold> holds = IntStream.range(0, count).mapToObj(i -> hold(1 + i % 3)).toList();
-    assertThat(service.hold(new Hold.Batch(holds, Hold.Report.NONE))).hasSize(count);
+    assertThat(operations.holds().hold(new Hold.Batch(holds, Hold.Report.NONE))).hasSize(count);
     List<Hold.Settled> settled = new ArrayList<>();
     for (Hold hold : holds) {
       settled.add(
@@ -256,7 +256,7 @@ class OrderComparisonTest {
       order(hold);
     }
     var _ =
-        service.hold(
+        operations.holds().hold(
             new Hold.Batch(
                 List.of(), new Hold.Report(settled.subList(0, count - open), List.of())));
   }
@@ -300,7 +300,7 @@ class OrderComparisonTest {
 
     // A batch that is late carries an outdated number.
     tested.leadershipEnded();
-    var _ = service.hold(new Hold.Batch(List.of(), Hold.Report.NONE));
+    var _ = operations.holds().hold(new Hold.Batch(List.of(), Hold.Report.NONE));
 
     assertThat(state.ordersBelow()).isEqualTo(7);
     assertThatThrownBy(tested::storeAccounted).hasMessageContaining("not yet compared");
@@ -314,13 +314,13 @@ class OrderComparisonTest {
     orderLeaderResponds = false;
     comparison.start();
     long later = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
-    service.prune(later);
+    operations.holds().prune(later);
     orderLeaderResponds = true;
     accounted.awaitCompared(SOON);
 
     assertExact();
     long before = log.bytes();
-    service.prune(later);
+    operations.holds().prune(later);
     assertThat(log.bytes()).isGreaterThan(before);
   }
 

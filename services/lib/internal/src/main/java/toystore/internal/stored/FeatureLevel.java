@@ -7,7 +7,7 @@ package toystore.internal.stored;
  * <p>A replica halts at an entry that it cannot read, so a release that logs anything new needs a
  * level. Add the next number, and make it {@link #NEWEST}. Return it from {@code
  * CheckoutRequest.level}, or let the order leader call {@code LevelUpgrade.require} before it
- * proposes the new entry. For a change of products, wait for it in {@code CatalogService.edit}. The
+ * proposes the new entry. For a change of products, wait for it in {@code ProductEditor.edit}. The
  * catalog does not store the level, so its leader must put into the command whatever depends on
  * one.
  */

@@ -77,7 +77,7 @@ import toystore.tests.support.polling.Background;
  * leader have expired.
  */
 @Timeout(90)
-class CatalogServiceTest {
+class CatalogOperationsTest {
   private static final Duration LONG = Duration.ofMinutes(10);
   private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -133,7 +133,10 @@ class CatalogServiceTest {
   private ReplicatedLog log;
   private ChangePublisher publisher;
   private CatalogOpening opening;
-  private CatalogService service;
+  private HoldService holdService;
+  private Restocker restocker;
+  private ProductEditor editor;
+  private PoolChangeReader pools;
 
   private CompletableFuture<NodeReply> receive(
       String url, byte @Nullable [] body, Duration timeout) {
@@ -185,8 +188,8 @@ class CatalogServiceTest {
             state, proposer, publisher, sessions, products, timesOpened::incrementAndGet);
     AccountedOrders accounted = new AccountedOrders();
     accounted.begin(0).complete(null);
-    service =
-        new CatalogService(
+    CatalogOperations operations =
+        CatalogOperations.assemble(
             state,
             proposer,
             opening,
@@ -194,6 +197,10 @@ class CatalogServiceTest {
             accounted,
             new SaleClock(state.products(), proposer, wallMs::get),
             metrics);
+    holdService = operations.holds();
+    restocker = operations.restocker();
+    editor = operations.editor();
+    pools = operations.pools();
     for (CatalogCommand command : earlier) {
       var _ = proposer.apply(command);
     }
@@ -241,7 +248,7 @@ class CatalogServiceTest {
   }
 
   private CompletableFuture<Hold.Answer> hold(String name, int quantity) {
-    return Background.call(() -> service.hold(batch(name, quantity)).getFirst());
+    return Background.call(() -> holdService.hold(batch(name, quantity)).getFirst());
   }
 
   private void assertPublished(long quantity, long version, boolean cacheable) {
@@ -273,17 +280,19 @@ class CatalogServiceTest {
   @DisplayName("Refusals add nothing to the log, and the hold of the last units stays granted")
   void refusesWithoutAnEntry() throws Exception {
     Hold.Batch last = batch("Tux", 100);
-    List<Hold.Answer> granted = service.hold(last);
+    List<Hold.Answer> granted = holdService.hold(last);
     long before = log.status().commitIndex();
 
-    assertThat(service.hold(batch("Tux", 101)))
+    assertThat(holdService.hold(batch("Tux", 101)))
         .containsExactly(new Hold.InsufficientStock(0, null));
-    assertThat(service.doubtBeforeMs()).isZero();
-    assertThat(service.hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
-    assertThat(service.doubtBeforeMs()).as("old holds get resolved").isPositive();
-    assertThat(service.hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
+    assertThat(holdService.doubtBeforeMs()).isZero();
+    assertThat(holdService.hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
+    assertThat(holdService.doubtBeforeMs()).as("old holds get resolved").isPositive();
+    assertThat(holdService.hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
     assertThat(log.status().commitIndex()).isEqualTo(before);
-    assertThat(service.hold(last)).isEqualTo(granted).containsExactly(new Hold.Granted(1599, 2));
+    assertThat(holdService.hold(last))
+        .isEqualTo(granted)
+        .containsExactly(new Hold.Granted(1599, 2));
   }
 
   /** Asks for units of Tux as an order leader that knows all holds. */
@@ -302,7 +311,7 @@ class CatalogServiceTest {
             null,
             null);
     StockMove.Page none = new StockMove.Page(0, List.of(), 0);
-    return service
+    return holdService
         .baskets(new BasketHold.Batch(none, List.of(), List.of(hold), Long.MAX_VALUE))
         .answers()
         .getFirst();
@@ -315,14 +324,14 @@ class CatalogServiceTest {
     assertThat(basket(2)).isInstanceOf(BasketHold.Granted.class);
 
     assertUndecided(basket(1, new BasketHold.Claim(0, 0, 2)));
-    assertThat(service.doubtBeforeMs()).isZero();
+    assertThat(holdService.doubtBeforeMs()).isZero();
     assertUndecided(basket(2));
-    assertThat(service.doubtBeforeMs()).isPositive();
+    assertThat(holdService.doubtBeforeMs()).isPositive();
   }
 
   private List<BasketHold.Answer> baskets(
       StockMove.Page moves, List<UUID> released, BasketHold... holds) throws Exception {
-    return service
+    return holdService
         .baskets(new BasketHold.Batch(moves, released, List.of(holds), Long.MAX_VALUE))
         .answers();
   }
@@ -449,10 +458,10 @@ class CatalogServiceTest {
   @DisplayName("A hold gets the units of a release that is committed, but not yet applied")
   void refusalWaitsForCommittedEntries() throws Exception {
     Hold.Batch last = batch("Tux", 100);
-    var _ = service.hold(last);
+    var _ = holdService.hold(last);
     gated.shut();
     Hold.Report release = new Hold.Report(List.of(), List.of(last.holds().getFirst().holdId()));
-    var _ = Background.call(() -> service.hold(new Hold.Batch(List.of(), release)));
+    var _ = Background.call(() -> holdService.hold(new Hold.Batch(List.of(), release)));
     soon().until(gated::isReached);
 
     CompletableFuture<Hold.Answer> answer = hold("Tux", 1);
@@ -522,11 +531,11 @@ class CatalogServiceTest {
   @DisplayName("Caches are invalidated before the effect of a release is published")
   void invalidatesCachesBeforePublishingARelease() throws Exception {
     Hold.Batch held = batch("Tux", 10);
-    assertThat(service.hold(held)).containsExactly(new Hold.Granted(1599, 2));
+    assertThat(holdService.hold(held)).containsExactly(new Hold.Granted(1599, 2));
     startFrontEnd();
     CompletableFuture<List<Hold.Answer>> released =
         Background.call(() ->
-            service.hold(
+            holdService.hold(
                 new Hold.Batch(
                     List.of(),
                     new Hold.Report(List.of(), List.of(held.holds().getFirst().holdId())))));
@@ -569,7 +578,7 @@ class CatalogServiceTest {
     Thread client =
         Thread.ofPlatform()
             .start(() ->
-                assertThatThrownBy(() -> service.hold(batch("Tux", 10)))
+                assertThatThrownBy(() -> holdService.hold(batch("Tux", 10)))
                     .isInstanceOf(InterruptedException.class));
     soon().until(gated::isReached);
     client.interrupt();
@@ -578,7 +587,7 @@ class CatalogServiceTest {
     soon().until(() -> onHand() == 90);
     assertPublished(100, 1, true);
 
-    assertThat(service.restock(100, Duration.ZERO)).isFalse();
+    assertThat(restocker.restock(100, Duration.ZERO)).isFalse();
     assertPublished(90, 2, true);
   }
 
@@ -591,11 +600,11 @@ class CatalogServiceTest {
     }
     restartWith(items);
 
-    assertThat(service.restock(7, Duration.ZERO)).isTrue();
+    assertThat(restocker.restock(7, Duration.ZERO)).isTrue();
     assertThat(state.products().all()).hasSize(2_500).allMatch(product -> product.onHand() == 7);
     assertThat(Objects.requireNonNull(publisher.product("Toy 2499")).product().quantity())
         .isEqualTo(7);
-    assertThat(service.restock(7, Duration.ZERO)).isFalse();
+    assertThat(restocker.restock(7, Duration.ZERO)).isFalse();
   }
 
   private static final String TOYS =
@@ -619,13 +628,13 @@ class CatalogServiceTest {
             "ada",
             Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
             null);
-    var _ = service.edit(request, false);
+    var _ = editor.edit(request, false);
     return request;
   }
 
   /** Runs a restock, and returns the products that have got units so far. */
   private String refilled() throws Exception {
-    var _ = service.restock(7, Duration.ZERO);
+    var _ = restocker.restock(7, Duration.ZERO);
     return String.join(
         " ",
         state.products().all().stream().filter(p -> p.onHand() > 0).map(p -> p.name()).toList());
@@ -659,7 +668,7 @@ class CatalogServiceTest {
     reachLevel(FeatureLevel.SAFE_DEFAULTS);
 
     assertThat(refilled()).isEqualTo(TOYS.replace("Giraffe", "Sand Air"));
-    assertThat(service.edit(keyed, false).products()).hasSize(2);
+    assertThat(editor.edit(keyed, false).products()).hasSize(2);
     state.persist().join();
     var ended =
         state.file().changesAfter(-1, Long.MAX_VALUE, 99).stream()
@@ -695,19 +704,19 @@ class CatalogServiceTest {
 
   private void sellOut(String name) throws Exception {
     Hold.Batch all = batch(name, 100);
-    var _ = service.hold(all);
+    var _ = holdService.hold(all);
     settle(all);
   }
 
   private void settle(Hold.Batch held) throws Exception {
     var sold = new Hold.Settled(held.holds().getFirst().holdId(), Hold.Settled.UNKNOWN);
-    var _ = service.hold(new Hold.Batch(List.of(), new Hold.Report(List.of(sold), List.of())));
+    var _ = holdService.hold(new Hold.Batch(List.of(), new Hold.Report(List.of(sold), List.of())));
   }
 
   private void reachLevel(int level) throws Exception {
     var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null, null);
     var page = new StockMove.Page(0, List.of(none), 1, level);
-    var _ = service.baskets(new BasketHold.Batch(page, List.of(), List.of(), 0));
+    var _ = holdService.baskets(new BasketHold.Batch(page, List.of(), List.of(), 0));
   }
 
   @Test
@@ -715,9 +724,9 @@ class CatalogServiceTest {
   void restockSkipsHeldProducts() throws Exception {
     reachLevel(FeatureLevel.BASE);
     sellOut("Fox");
-    var _ = service.hold(batch("Tux", 100));
+    var _ = holdService.hold(batch("Tux", 100));
 
-    assertThat(service.restock(7, Duration.ZERO)).isTrue();
+    assertThat(restocker.restock(7, Duration.ZERO)).isTrue();
     assertThat(onHand()).isZero();
     assertThat(Objects.requireNonNull(publisher.product("Fox")).product().quantity()).isEqualTo(7);
   }
@@ -736,7 +745,7 @@ class CatalogServiceTest {
           baskets(new StockMove.Page(from, List.of(move), ++from, FeatureLevel.NEWEST), List.of());
 
       boolean isSold = way == StockMove.Way.RESERVED_TO_SOLD;
-      assertThat(service.restock(7, Duration.ZERO)).as("%s", way).isEqualTo(isSold);
+      assertThat(restocker.restock(7, Duration.ZERO)).as("%s", way).isEqualTo(isSold);
       assertThat(onHand()).isEqualTo(isSold ? 7 : 0);
     }
   }
@@ -747,8 +756,8 @@ class CatalogServiceTest {
   void restockAwaitsTheLastHold() throws Exception {
     reachLevel(FeatureLevel.NEWEST);
     Hold.Batch last = batch("Tux", 100);
-    var _ = service.hold(last);
-    FutureTask<Boolean> restock = new FutureTask<>(() -> service.restock(7, LONG));
+    var _ = holdService.hold(last);
+    FutureTask<Boolean> restock = new FutureTask<>(() -> restocker.restock(7, LONG));
     Thread timer = Thread.ofPlatform().daemon().start(restock);
     soon().until(() -> restock.isDone() || timer.getState() == Thread.State.TIMED_WAITING);
     assertThat(onHand()).isZero();
@@ -789,7 +798,7 @@ class CatalogServiceTest {
   private void edit(ProductChanges.Action action, String... names) throws Exception {
     List<ProductChanges.Change> changes =
         Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1599, 10)).toList();
-    var _ = service.edit(new ProductChanges(Uuids.fresh(), "ada", changes, null), false);
+    var _ = editor.edit(new ProductChanges(Uuids.fresh(), "ada", changes, null), false);
   }
 
   @Test
@@ -1045,7 +1054,7 @@ class CatalogServiceTest {
   void failsCommandsThatSpanATakeover() throws Exception {
     gated.shut();
     Hold.Batch tux = batch("Tux", 10);
-    CompletableFuture<List<Hold.Answer>> answer = Background.call(() -> service.hold(tux));
+    CompletableFuture<List<Hold.Answer>> answer = Background.call(() -> holdService.hold(tux));
     soon().until(gated::isReached);
     opening.leadershipEnded();
     opening.leadershipStarted(3);
@@ -1057,7 +1066,7 @@ class CatalogServiceTest {
     assertPublished(100, 1, true);
     third.expireLeases();
     // A repeated request for the same hold gets the original answer.
-    assertThat(service.hold(tux)).containsExactly(new Hold.Granted(1599, 2));
+    assertThat(holdService.hold(tux)).containsExactly(new Hold.Granted(1599, 2));
     assertPublished(90, 2, true);
   }
 
@@ -1078,7 +1087,7 @@ class CatalogServiceTest {
                 new BasketHold(
                     Uuids.fresh(), Uuids.fresh(), List.of(new Basket.Line(name, 1)), true, null))
             .toList();
-    return service
+    return holdService
         .baskets(
             new BasketHold.Batch(
                 new StockMove.Page(0, List.of(begun), 1, FeatureLevel.SAFE_DEFAULTS),
@@ -1105,7 +1114,7 @@ class CatalogServiceTest {
             ProductChanges.Action.SET, "Tux", 0, 0, null, null, null, null, IN_HALL);
     var edit =
         Background.call(() ->
-            service.edit(new ProductChanges(Uuids.fresh(), "ada", List.of(joins), null), false));
+            editor.edit(new ProductChanges(Uuids.fresh(), "ada", List.of(joins), null), false));
     Invalidation invalidation = next();
     soon().until(() -> Objects.requireNonNull(state.products().get("Tux")).shared());
     assertThat(views.product("Tux").product().product().quantity()).isEqualTo(100);
@@ -1138,9 +1147,9 @@ class CatalogServiceTest {
     wallMs.set(closeMs - 1);
     assertThat(holdWithPools("Tux")).hasOnlyElementsOfType(BasketHold.Granted.class);
     long before = log.status().commitIndex();
-    var _ = service.poolChanges(new PoolChanges.Since(null, 0, true, List.of(), false, null));
+    var _ = pools.poolChanges(new PoolChanges.Since(null, 0, true, List.of(), false, null));
     wallMs.set(closeMs);
-    var _ = service.poolChanges(new PoolChanges.Since(null, 0, false, List.of(), false, null));
+    var _ = pools.poolChanges(new PoolChanges.Since(null, 0, false, List.of(), false, null));
     assertThat(log.status().commitIndex()).isEqualTo(before);
 
     assertThat(holdWithPools("Tux"))

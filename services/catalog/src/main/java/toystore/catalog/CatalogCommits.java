@@ -1,0 +1,150 @@
+package toystore.catalog;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.state.CatalogCommand;
+import toystore.catalog.state.CatalogState;
+import toystore.db.log.IndeterminateException;
+import toystore.db.log.NotLeaderException;
+import toystore.db.log.ReplicatedLog;
+import toystore.internal.http.ShortProduct;
+import toystore.node.cache.ChangePublisher;
+
+/**
+ * Commits the commands that change products, and publishes the changed products before clients get
+ * the answers. Thread-safe.
+ */
+final class CatalogCommits {
+  private final CatalogState state;
+  private final CatalogProposer proposer;
+  private final CatalogOpening opening;
+  private final ChangePublisher publisher;
+  private final ConfirmedLeadership confirmed = new ConfirmedLeadership(Ticker.systemTicker());
+
+  /** Whether the log may have applied a command whose changes are not published yet. */
+  private volatile boolean unpublished;
+
+  CatalogCommits(
+      CatalogState state,
+      CatalogProposer proposer,
+      CatalogOpening opening,
+      ChangePublisher publisher) {
+    this.state = state;
+    this.proposer = proposer;
+    this.opening = opening;
+    this.publisher = publisher;
+  }
+
+  ConfirmedLeadership confirmed() {
+    return confirmed;
+  }
+
+  /**
+   * Proposes a command, and publishes the products that the command changes. While the command
+   * commits, caches are told to drop the announced products. So a client waits for the commit or
+   * for the caches, whichever takes longer, and not for one after the other.
+   *
+   * <p>If the outcome is unknown, this method publishes nothing, and front ends may again cache the
+   * announced products in their last published state. This is safe even if the command is applied
+   * later, because no answer has described its effect yet. The catalog publishes the effect before
+   * it sends the first answer that describes this effect ({@link CatalogCommand.Result#visible}).
+   *
+   * <p>The catalog must be open, and must lead without interruption until the command is applied.
+   * If another catalog led during this time, it may have granted leases that this catalog does not
+   * know.
+   */
+  CatalogCommand.Result commit(CatalogCommand command, Set<String> announced) throws Exception {
+    return confirmed.by(() -> commitAndPublish(command, announced));
+  }
+
+  private CatalogCommand.Result commitAndPublish(CatalogCommand command, Set<String> announced)
+      throws Exception {
+    CompletableFuture<Void> leadership = openLeadership();
+    List<String> cacheable = announced.stream().filter(name -> !isUncached(name)).toList();
+    try (ChangePublisher.Announcement change = publisher.announce(cacheable)) {
+      CompletableFuture<ReplicatedLog.Applied> applied = proposer.submit(command);
+      try {
+        if (!applied.isCompletedExceptionally()) {
+          change.invalidate();
+        }
+        CatalogCommand.Result result =
+            (CatalogCommand.Result) CatalogProposer.await(applied).result();
+        if (!opening.isCurrent(leadership)) {
+          throw new IndeterminateException(
+              "the leader has changed since the request arrived", null);
+        }
+        change.publish(ProductViews.toPublish(result.visible().values()), CatalogProposer.TIMEOUT);
+        return result;
+      } catch (Exception e) {
+        // The command might still be applied. Its changes are then not published yet.
+        applied.whenComplete((done, failure) -> unpublished = true);
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Refuses holds without a log entry. A refusal changes nothing, so it is a read.
+   *
+   * @return null unless all holds are refused
+   */
+  CatalogCommand.@Nullable Result refuse(Supplier<CatalogCommand.@Nullable Result> refusals)
+      throws Exception {
+    return confirmed.by(() -> {
+      CompletableFuture<Void> leadership = openLeadership();
+      proposer.confirmLeadership();
+      CatalogCommand.Result result = refusals.get();
+      if (result == null || !opening.isCurrent(leadership)) {
+        return null;
+      }
+      publish(result.visible().values());
+      return result;
+    });
+  }
+
+  CompletableFuture<Void> openLeadership() throws NotLeaderException {
+    CompletableFuture<Void> leadership = opening.currentLeadership();
+    if (!CatalogOpening.isOpen(leadership)) {
+      throw new NotLeaderException(proposer.leader());
+    }
+    return leadership;
+  }
+
+  /** Waits until no cache can show an older state of these products. */
+  void publish(Collection<ProductRow> rows) throws Exception {
+    publisher.publish(ProductViews.toPublish(rows), CatalogProposer.TIMEOUT);
+  }
+
+  /**
+   * Publishes the changes of commands that had an unknown outcome but were applied. Only {@link
+   * JournalFollower#publishMissed} calls this method, because a second caller that does not hold
+   * its lock would return before the first one has published.
+   */
+  void publishLate() throws Exception {
+    if (unpublished) {
+      unpublished = false;
+      try {
+        publish(state.products().all());
+      } catch (Exception e) {
+        unpublished = true;
+        throw e;
+      }
+    }
+  }
+
+  boolean isUncached(String name) {
+    return ProductViews.isUncached(publisher.product(name));
+  }
+
+  /** Whether the published state of the product has at least this quantity. */
+  boolean isPublished(String name, int quantity) {
+    ShortProduct.Versioned published = publisher.product(name);
+    return published != null && published.product().quantity() >= quantity;
+  }
+}

@@ -1,0 +1,62 @@
+package toystore.catalog;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.state.CatalogState;
+import toystore.db.log.NotLeaderException;
+import toystore.internal.message.PoolChanges;
+
+/** Answers the order leader's call for the shared rows. Thread-safe. */
+final class PoolChangeReader {
+  private final CatalogState state;
+  private final CatalogProposer proposer;
+  private final CatalogOpening opening;
+  private final CatalogCommits commits;
+  private final HoldService holds;
+  private final AccountedOrders accounted;
+  private final SaleClock clock;
+
+  PoolChangeReader(
+      CatalogState state,
+      CatalogProposer proposer,
+      CatalogOpening opening,
+      CatalogCommits commits,
+      HoldService holds,
+      AccountedOrders accounted,
+      SaleClock clock) {
+    this.state = state;
+    this.proposer = proposer;
+    this.opening = opening;
+    this.commits = commits;
+    this.holds = holds;
+    this.accounted = accounted;
+    this.clock = clock;
+  }
+
+  /** Publishes what the answer describes before it returns. */
+  PoolChanges.Page poolChanges(PoolChanges.Since since) throws Exception {
+    CompletableFuture<Void> leadership = commits.openLeadership();
+    if (since.contended()) {
+      holds.doubtOldHolds();
+    }
+    if (since.current()) {
+      accounted.awaitCompared(CatalogProposer.TIMEOUT);
+      proposer.confirmLeadership();
+      clock.advance();
+    }
+    PoolChanges.Page page = state.products().poolChanges(since, UUID::randomUUID);
+    if (!opening.isCurrent(leadership)) {
+      throw new NotLeaderException(proposer.leader());
+    }
+    List<ProductRow> described =
+        Stream.concat(page.rows().stream(), page.asked().stream())
+            .map(row -> state.products().get(row.name()))
+            .flatMap(Stream::ofNullable)
+            .toList();
+    commits.publish(described);
+    return page;
+  }
+}

@@ -1,0 +1,113 @@
+package toystore.catalog;
+
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.stream.Collectors;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.state.CatalogCommand;
+import toystore.catalog.state.CatalogState;
+import toystore.internal.http.ApiException;
+import toystore.internal.stored.catalog.ProductChanges;
+import toystore.internal.stored.checkout.KeyIds;
+import toystore.protocol.api.Refusal;
+import toystore.replica.StartupWait;
+
+/** Checks and commits the changes of products that people request. Thread-safe. */
+final class ProductEditor {
+  private static final System.Logger LOG = System.getLogger(ProductEditor.class.getName());
+
+  /** If a request has more changes than this, the log message says only how many. */
+  private static final int MAX_NAMED = 10;
+
+  private final CatalogState state;
+  private final CatalogProposer proposer;
+  private final CatalogCommits commits;
+  private final JournalFollower journal;
+  private final DefaultRefills defaultRefills;
+  private final AccountedOrders accounted;
+  private final SaleClock clock;
+  private final AdditionChecks additions;
+  private final StartupWait gate = new StartupWait();
+
+  ProductEditor(
+      CatalogState state,
+      CatalogProposer proposer,
+      CatalogCommits commits,
+      JournalFollower journal,
+      DefaultRefills defaultRefills,
+      AccountedOrders accounted,
+      SaleClock clock) {
+    this.state = state;
+    this.proposer = proposer;
+    this.commits = commits;
+    this.journal = journal;
+    this.defaultRefills = defaultRefills;
+    this.accounted = accounted;
+    this.clock = clock;
+    this.additions = new AdditionChecks(state.products());
+  }
+
+  /**
+   * Changes products as a person has requested, and waits until the changes are published.
+   *
+   * @param identified whether the user is the name of a token or certificate
+   * @throws ApiException if one of the changes is impossible; then nothing has changed
+   */
+  ProductChanges.Changed edit(ProductChanges request, boolean identified) throws Exception {
+    boolean needsLevel =
+        request.mayChangeUses() || request.changes().stream().anyMatch(this::addsRetired);
+    if (needsLevel || !request.areBasic()) {
+      // A correction needs a stock that is right.
+      accounted.awaitCompared(CatalogProposer.TIMEOUT);
+    }
+    if (needsLevel) {
+      gate.await(journal::hasSafeDefaults, () -> "one runs an older version or does not answer");
+    }
+    // The log finds a repetition under the client's own id only once it follows the journal.
+    boolean ownKey =
+        identified && KeyIds.isShared(request.id()) && gate.opens(() -> state.followed() > 0);
+    if (request.changes().stream().anyMatch(change -> change.action().adds())) {
+      // A store that has just started gets its level in a moment.
+      var _ = gate.opens(journal::hasSafeDefaults);
+    }
+    journal.publishMissed();
+    Set<String> names =
+        request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());
+    CatalogCommand.Result result = defaultRefills.duringEdit(() -> commit(request, ownKey, names));
+    if (result.refusal() != null) {
+      throw ApiException.refused(
+          result.refusal(), result.reason() == null ? null : Refusal.of(result.reason()));
+    }
+    if (request.changes().size() > MAX_NAMED) {
+      LOG.log(Level.INFO, "{0} changed {1} products", request.user(), names.size());
+    } else {
+      request
+          .changes()
+          .forEach(change ->
+              LOG.log(Level.INFO, "{0}: {1} {2}", request.user(), change.action(), change.name()));
+    }
+    return new ProductChanges.Changed(result.edited());
+  }
+
+  private CatalogCommand.Result commit(ProductChanges request, boolean ownKey, Set<String> names)
+      throws Exception {
+    CatalogCommand.Edit edit =
+        new CatalogCommand.Edit(
+            proposer.timeMs(),
+            request.id(),
+            request.user(),
+            request.changes(),
+            ownKey ? true : null,
+            request.changes().stream().anyMatch(change -> change.terms() != null)
+                ? clock.nowMs()
+                : null,
+            journal.hasSafeDefaults() ? true : null,
+            request.mayOversell());
+    return additions.before(edit.changes(), () -> commits.commit(edit, names));
+  }
+
+  private boolean addsRetired(ProductChanges.Change change) {
+    ProductRow row = state.products().get(change.name());
+    return change.action().adds() && row != null && row.retired();
+  }
+}
