@@ -9,7 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import toystore.catalog.state.CatalogState;
+import toystore.db.log.NotLeaderException;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
@@ -30,7 +33,7 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(CatalogMaintenance.class.getName());
   private static final int MAX_DOUBTFUL = 1_000;
   private static final int PRUNES_PER_RETENTION = 1_440;
-  private static final long MEMORY_CHECK_MS = 1_000;
+  private static final Duration MEMORY_CHECK = Duration.ofSeconds(1);
   private static final Duration RESOLVE_INTERVAL = Duration.ofMillis(100);
   private static final Duration CLOCK_INTERVAL = Duration.ofMillis(100);
 
@@ -101,15 +104,16 @@ final class CatalogMaintenance implements AutoCloseable {
     this.timer =
         new ScheduledThreadPoolExecutor(
             2, Thread.ofPlatform().daemon().name("catalog-maintenance").factory());
-    timer.scheduleWithFixedDelay(
-        opening::releaseFirstProducts, MEMORY_CHECK_MS, MEMORY_CHECK_MS, TimeUnit.MILLISECONDS);
+    PeriodicTask freeing = PeriodicTask.named("freeing the first products");
+    schedule(MEMORY_CHECK, () -> freeing.run(opening::releaseFirstProducts));
+    BooleanSupplier advancing = asLeader("logging sale times", clock::advance);
     this.clockTimer =
         new RestingTimer(
             "sale-clock",
             CLOCK_INTERVAL,
             REST,
             () ->
-                runAsLeader("logging sale times", clock::advance)
+                advancing.getAsBoolean()
                     && state.products().isDue(clock.nowMs() + REST.toMillis()));
     clockTimer.start();
     every(settings.restockInterval(), "restocking", this::restock);
@@ -118,14 +122,13 @@ final class CatalogMaintenance implements AutoCloseable {
       every(METRICS_INTERVAL, "ending default refills", operations.defaultRefills()::end);
     }
     Duration tenth = Collections.max(List.of(SHORTEST_PERIOD, settings.doubtAfter().dividedBy(10)));
+    BooleanSupplier resolving = asLeader("resolving doubtful holds", this::resolve);
     this.resolveTimer =
         new RestingTimer(
             "doubtful-holds",
             Collections.min(List.of(RESOLVE_INTERVAL, tenth)),
             Collections.min(List.of(REST, tenth)),
-            () ->
-                runAsLeader("resolving doubtful holds", this::resolve)
-                    && state.holds().openCount() > 0);
+            () -> resolving.getAsBoolean() && state.holds().openCount() > 0);
     resolveTimer.start();
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
     every(REST, "logging the length of leases", this::logLeaseLength);
@@ -134,26 +137,29 @@ final class CatalogMaintenance implements AutoCloseable {
     every(settings.retention().dividedBy(PRUNES_PER_RETENTION), "pruning", this::prune);
   }
 
-  @FunctionalInterface
-  private interface Task {
-    void run() throws Exception;
+  private void every(Duration period, String name, PeriodicTask.Step step) {
+    schedule(period, asLeader(name, step)::getAsBoolean);
   }
 
-  private void every(Duration period, String name, Task task) {
+  private void schedule(Duration period, Runnable task) {
     long periodMs = Math.max(SHORTEST_PERIOD.toMillis(), period.toMillis());
-    timer.scheduleWithFixedDelay(
-        () -> runAsLeader(name, task), periodMs, periodMs, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(task, periodMs, periodMs, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns false, without running the task, unless this node leads. */
-  private boolean runAsLeader(String name, Task task) {
+  /** Returns a task that runs the step only while this node leads, and tells whether it leads. */
+  private BooleanSupplier asLeader(String name, PeriodicTask.Step step) {
+    PeriodicTask task = PeriodicTask.named(name);
+    return () -> task.call(() -> runAsLeader(step), true);
+  }
+
+  private boolean runAsLeader(PeriodicTask.Step step) throws Exception {
     if (!opening.leads()) {
       return false;
     }
     try {
-      task.run();
-    } catch (Exception e) {
-      CatalogProposer.logUnlessDeposed(name, e);
+      step.run();
+    } catch (NotLeaderException _) {
+      // The next leader does this work.
     }
     return true;
   }

@@ -2,9 +2,8 @@ package toystore.frontend;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.time.Deadline;
 import toystore.node.rpc.LeaderClient;
@@ -15,8 +14,8 @@ import toystore.node.rpc.LeaderClient;
  */
 final class PurchaseReadiness implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(PurchaseReadiness.class.getName());
-  private static final long INTERVAL_UNTIL_READY_MS = 50;
-  private static final long INTERVAL_MS = 500;
+  private static final Duration INTERVAL_UNTIL_READY = Duration.ofMillis(50);
+  private static final Duration INTERVAL = Duration.ofMillis(500);
 
   /**
    * The renewals of the lease show that the catalog answers. In an idle store, the order leader has
@@ -32,7 +31,7 @@ final class PurchaseReadiness implements AutoCloseable {
   private final LeaderClient catalog;
   private final LeaderClient orders;
   private final BooleanSupplier busy;
-  private final ScheduledThreadPoolExecutor timer;
+  private final PeriodicTask timer = PeriodicTask.named("readiness");
   private volatile boolean ready;
   private volatile boolean wasReady;
   private Deadline nextQuestion = Deadline.in(Duration.ZERO);
@@ -41,27 +40,22 @@ final class PurchaseReadiness implements AutoCloseable {
     this.busy = busy;
     this.catalog = catalog;
     this.orders = orders;
-    this.timer =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("readiness").factory());
-    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    timer.execute(this::check);
+    timer.start(
+        Thread.ofPlatform(),
+        Duration.ZERO,
+        () -> ready ? INTERVAL : INTERVAL_UNTIL_READY,
+        this::check);
+  }
+
+  private boolean leadersAnswer() throws InterruptedException {
+    Duration patience = busy.getAsBoolean() ? PATIENCE_IN_RUSH : PATIENCE;
+    return ready
+        ? catalog.stillReachesLeader(patience) && stillReachesOrders(patience)
+        : catalog.findLeader() && orders.findLeader();
   }
 
   private void check() {
-    Duration patience = busy.getAsBoolean() ? PATIENCE_IN_RUSH : PATIENCE;
-    boolean found = false;
-    try {
-      found =
-          ready
-              ? catalog.stillReachesLeader(patience) && stillReachesOrders(patience)
-              : catalog.findLeader() && orders.findLeader();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return;
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "could not search for the leaders", e);
-    }
+    boolean found = timer.call(this::leadersAnswer, false);
     if (found != ready) {
       // toyctl requests the status when the log grows, so the status must change first.
       ready = found;
@@ -71,10 +65,6 @@ final class PurchaseReadiness implements AutoCloseable {
           found
               ? "ready: the catalog leader and the order leader answer"
               : "not ready: the catalog leader or the order leader does not answer");
-    }
-    if (!timer.isShutdown()) {
-      timer.schedule(
-          this::check, found ? INTERVAL_MS : INTERVAL_UNTIL_READY_MS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -97,6 +87,6 @@ final class PurchaseReadiness implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdown();
+    timer.close();
   }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.GroupContact;
@@ -15,6 +14,7 @@ import toystore.db.log.LogListener;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.patience.Patience;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.db.log.watch.CommitStallDetector;
 import toystore.db.raft.core.Raft;
 
@@ -42,13 +42,11 @@ final class LeadershipMonitor implements AutoCloseable {
   private final LeadershipTransferPolicy transferPolicy;
   private final LeaderFailureDetector failureDetector;
   private final CommitStallDetector stallDetector;
-  private final ScheduledThreadPoolExecutor executor =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("raft-watch").factory());
+  private final PeriodicTask timer = PeriodicTask.named("raft-watch");
 
   /** The members that declined leadership when they were last asked, and have run since then. */
   private final Set<String> refused = new HashSet<>();
 
-  private volatile boolean closed;
   private volatile @Nullable String transferObstacle;
 
   LeadershipMonitor(RaftNode node, Member self, LogSettings settings, LogListener listener) {
@@ -63,8 +61,7 @@ final class LeadershipMonitor implements AutoCloseable {
   }
 
   void start() {
-    executor.scheduleWithFixedDelay(
-        this::check, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    timer.start(Thread.ofPlatform(), INTERVAL, this::check);
   }
 
   CommitStallDetector stallDetector() {
@@ -76,31 +73,22 @@ final class LeadershipMonitor implements AutoCloseable {
     return failureDetector.isConnected();
   }
 
-  private void check() {
-    if (closed) {
-      return;
+  private void check() throws IOException {
+    GroupView view = node.view();
+    boolean leads = node.leads();
+    if (stallDetector.checkStalled(leads && majorityKeepsUp(view))) {
+      listener.fatal(CommitStallDetector.FAILURE, null);
     }
-    try {
-      GroupView view = node.view();
-      boolean leads = node.leads();
-      if (stallDetector.checkStalled(leads && majorityKeepsUp(view))) {
-        listener.fatal(CommitStallDetector.FAILURE, null);
-      }
-      if (leads) {
-        transferIfDue(view);
-      } else {
-        transferPolicy.reset();
-        refused.clear();
-        transferObstacle = null;
-      }
-      failureDetector.watch(
-          view.role() == Raft.Role.FOLLOWER ? node.otherMember(view.leader()) : null);
-      node.learnMembers();
-    } catch (IOException | RuntimeException e) {
-      if (!closed) {
-        LOG.log(Level.WARNING, "a check of the Raft log failed", e);
-      }
+    if (leads) {
+      transferIfDue(view);
+    } else {
+      transferPolicy.reset();
+      refused.clear();
+      transferObstacle = null;
     }
+    failureDetector.watch(
+        view.role() == Raft.Role.FOLLOWER ? node.otherMember(view.leader()) : null);
+    node.learnMembers();
   }
 
   /** Whether this leader and the followers that respond and keep up are a majority. */
@@ -185,8 +173,7 @@ final class LeadershipMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
-    executor.shutdown();
+    timer.close();
     failureDetector.close();
   }
 }

@@ -29,6 +29,7 @@ import toystore.db.log.LogStorageException;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.patience.Patience;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.db.log.watch.CommitStallDetector;
 
 /**
@@ -110,8 +111,12 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   void start() {
+    PeriodicTask task = PeriodicTask.interruptible("ratis-monitor");
     timer.scheduleWithFixedDelay(
-        this::check, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        () -> task.run(this::check),
+        INTERVAL.toMillis(),
+        INTERVAL.toMillis(),
+        TimeUnit.MILLISECONDS);
   }
 
   void setAbleToServe(boolean able) {

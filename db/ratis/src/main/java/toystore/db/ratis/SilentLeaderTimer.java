@@ -15,6 +15,7 @@ import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.patience.Patience;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Begins an election when the leader has been silent for the election timeout. Ratis 3.3.1 looks
@@ -35,6 +36,7 @@ final class SilentLeaderTimer implements AutoCloseable {
   private final long minMs;
   private final long maxMs;
   private final Patience patience;
+  private final PeriodicTask checks = PeriodicTask.interruptible("election-timer");
   private final Thread thread;
 
   /** Ratis's count of outstanding operations that includes this timer, or null. */
@@ -65,7 +67,7 @@ final class SilentLeaderTimer implements AutoCloseable {
         patience.observeDelay(lateNanos);
         // Pauses that follow each other must not put the decision off for ever.
         paused = TimeUnit.NANOSECONDS.toMillis(lateNanos) > MAX_OVERSLEEP_MS && !paused;
-        sleepMs = paused ? MAX_OVERSLEEP_MS : check();
+        sleepMs = paused ? MAX_OVERSLEEP_MS : checks.call(this::check, minMs);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.patience.Patience;
 import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.db.log.tls.PeerRole;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
@@ -61,6 +62,7 @@ public final class Rehearsal implements AutoCloseable {
   private final RehearsalWatch.Own own;
   private final RehearsalAgenda agenda;
   private final Semaphore demands = new Semaphore(0);
+  private final PeriodicTask checks = PeriodicTask.interruptible("rehearsal");
   private final Thread thread;
 
   /** Set before the last question to the others, so that of two front ends one sees the other. */
@@ -136,11 +138,15 @@ public final class Rehearsal implements AutoCloseable {
       // Two front ends that have both stood back must not meet again.
       long pause = POLL.toMillis() - ThreadLocalRandom.current().nextLong(500);
       var _ = demands.tryAcquire(pause, TimeUnit.MILLISECONDS);
-      if (agenda.demanded() != null || (agenda.isDue() && isIdleBeforeOpening())) {
-        attempt();
-      } else {
-        agenda.noOccasion();
-      }
+      checks.run(this::attemptIfDue);
+    }
+  }
+
+  private void attemptIfDue() throws InterruptedException {
+    if (agenda.demanded() != null || (agenda.isDue() && isIdleBeforeOpening())) {
+      attempt();
+    } else {
+      agenda.noOccasion();
     }
   }
 

@@ -3,9 +3,7 @@ package toystore.frontend.token;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.frontend.leader.NodeErrors;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
@@ -23,31 +21,31 @@ public final class TokenPoller implements AutoCloseable {
   /** The lease counts from the start of a poll, so a later answer would leave little of it. */
   private static final Duration SLOW_TIMEOUT = TokenMessages.LEASE.minus(TIMEOUT);
 
-  private static final long PAUSE_MS = 500;
+  private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** After a failure or a change, and before the takeover, somebody may wait for the next poll. */
-  private static final long SHORT_PAUSE_MS = 100;
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(100);
 
   private final String frontEnd;
   private final TokenRegistry tokens;
   private final LeaderClient orders;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTask timer = PeriodicTask.named("tokens");
+  private Deadline nextPoll = Deadline.in(Duration.ZERO);
   private boolean accepting;
 
   public TokenPoller(String frontEnd, TokenRegistry tokens, LeaderClient orders) {
     this.frontEnd = frontEnd;
     this.tokens = tokens;
     this.orders = orders;
-    Daemons.platform("tokens", this::run).start();
+    timer.start(Thread.ofPlatform(), Duration.ZERO, () -> nextPoll.left(), this::step);
   }
 
-  private void run() throws InterruptedException {
-    long pauseMs;
-    do {
-      // The pause counts from the start of a poll, as the lease does.
-      Deadline next = Deadline.in(Duration.ofMillis(PAUSE_MS));
-      pauseMs = poll() ? next.left().toMillis() : SHORT_PAUSE_MS;
-    } while (!closed.await(pauseMs, TimeUnit.MILLISECONDS));
+  private void step() {
+    // The pause counts from the start of a poll, as the lease does.
+    nextPoll = Deadline.in(PAUSE);
+    if (!poll()) {
+      nextPoll = Deadline.in(SHORT_PAUSE);
+    }
   }
 
   /** Returns whether this front end already had the tokens of the log. */
@@ -74,6 +72,6 @@ public final class TokenPoller implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    timer.close();
   }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import jdk.management.VirtualThreadSchedulerMXBean;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Adds carriers for a moment if no virtual thread runs any more.
@@ -39,14 +39,8 @@ final class CarrierRescue {
   private CarrierRescue() {}
 
   static void start() {
-    Daemons.platform("carrier-rescue", CarrierRescue::run).start();
-  }
-
-  private static void run() throws InterruptedException {
-    while (true) {
-      check(PATIENCE);
-      Thread.sleep(INTERVAL);
-    }
+    PeriodicTask.named("carrier-rescue")
+        .start(Thread.ofPlatform(), Duration.ZERO, () -> INTERVAL, () -> check(PATIENCE));
   }
 
   /** Waits until a new virtual thread has run. This thread needs no class from a jar for that. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.db.log.tls.ProcessCertificate;
 import toystore.node.requestlog.RequestLog;
 import toystore.runtime.call.OwnCertificate;
@@ -71,6 +72,7 @@ public final class Node {
     this.directory = arguments.data().resolve(self.name());
     this.copy = endCopy != null;
     this.ending = new NodeEnding(self, shutdown, endCopy);
+    PeriodicTask.haltWith(ending::halt);
     this.certificate = certificate;
     this.requestLog = config.logs().requests() ? RequestLog.ofNode() : RequestLog.OFF;
     this.nodeList =

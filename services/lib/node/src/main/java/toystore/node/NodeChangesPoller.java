@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import toystore.db.log.LogStorageException;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.NodeReply;
 import toystore.runtime.call.NodeCaller;
@@ -47,7 +48,7 @@ final class NodeChangesPoller implements AutoCloseable {
   private final Supplier<StoreConfig> settings;
   private final NodeListMonitor list;
   private final Function<Duration, SocketNodeCaller> callers;
-  private final Thread thread;
+  private final PeriodicTask timer = PeriodicTask.interruptible("node-changes");
   private final Set<Topology.Node> silent = ConcurrentHashMap.newKeySet();
   private final Map<Topology.Node, String> refusals = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
@@ -63,11 +64,10 @@ final class NodeChangesPoller implements AutoCloseable {
     this.settings = settings;
     this.list = list;
     this.callers = callers;
-    this.thread = Thread.ofVirtual().name("node-changes").unstarted(this::run);
   }
 
   NodeChangesPoller start() {
-    thread.start();
+    timer.start(Thread.ofVirtual(), Duration.ZERO, () -> INTERVAL, this::poll);
     return this;
   }
 
@@ -82,7 +82,8 @@ final class NodeChangesPoller implements AutoCloseable {
     firstRound.join();
   }
 
-  private void run() {
+  /** Ends only with a failure, after which the timer calls this method again. */
+  private void poll() throws InterruptedException {
     try {
       // A store on one host needs no caller, which has a thread of its own.
       while (sources().isEmpty()) {
@@ -97,8 +98,6 @@ final class NodeChangesPoller implements AutoCloseable {
           askAll(caller, nextSources());
         }
       }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
     } finally {
       firstRound.complete(null);
     }
@@ -116,7 +115,10 @@ final class NodeChangesPoller implements AutoCloseable {
   private void askAll(NodeCaller caller, List<Topology.Node> sources) throws InterruptedException {
     List<Thread> calls =
         sources.stream()
-            .map(one -> Thread.ofVirtual().name("node-changes").start(() -> ask(caller, one)))
+            .map(one ->
+                Thread.ofVirtual()
+                    .name("node-changes")
+                    .start(() -> timer.run(() -> ask(caller, one))))
             .toList();
     for (Thread call : calls) {
       call.join();
@@ -175,6 +177,7 @@ final class NodeChangesPoller implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    timer.close();
+    firstRound.complete(null);
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.settings.ConfigException;
 import toystore.settings.NodeChanges;
 import toystore.settings.RecordedSettings;
@@ -31,12 +31,9 @@ final class NodeListMonitor implements AutoCloseable {
   private final Path data;
   private final @Nullable Path settings;
   private final Consumer<StoreConfig> onChange;
-  private final Thread thread;
+  private final PeriodicTask timer = PeriodicTask.interruptible("node-list");
   private StoreConfig config;
   private @Nullable FileTime seen;
-
-  /** The reason why the file could not be read last time, or null if it was read. */
-  private @Nullable String failure;
 
   /**
    * Starts a thread that reads the file when it has changed.
@@ -59,8 +56,7 @@ final class NodeListMonitor implements AutoCloseable {
     this.config = config;
     this.onChange = onChange;
     // Each sleep of a virtual thread would wake several other threads.
-    this.thread = Daemons.platform("node-list", Daemons.every(INTERVAL, this::check));
-    thread.start();
+    timer.start(Thread.ofPlatform(), INTERVAL, this::check);
   }
 
   /**
@@ -91,27 +87,19 @@ final class NodeListMonitor implements AutoCloseable {
     }
   }
 
-  private synchronized void check() {
-    try {
-      if (Files.exists(NodeChanges.file(data))) {
-        learn(NodeChanges.NONE);
-      }
-      FileTime changed = lastChange(data);
-      if (changed == null || changed.equals(seen)) {
-        return;
-      }
-      RecordedSettings recorded = RecordedSettings.read(data);
-      if (recorded != null) {
-        adopt(recorded.withRecordedReplicas(StoreConfig.load(settings, recorded)).nodes());
-      }
-      seen = changed;
-      failure = null;
-    } catch (IOException | ConfigException e) {
-      if (!e.toString().equals(failure)) {
-        failure = e.toString();
-        LOG.log(Level.WARNING, "cannot read which nodes the store has now; trying again", e);
-      }
+  private synchronized void check() throws IOException {
+    if (Files.exists(NodeChanges.file(data))) {
+      learn(NodeChanges.NONE);
     }
+    FileTime changed = lastChange(data);
+    if (changed == null || changed.equals(seen)) {
+      return;
+    }
+    RecordedSettings recorded = RecordedSettings.read(data);
+    if (recorded != null) {
+      adopt(recorded.withRecordedReplicas(StoreConfig.load(settings, recorded)).nodes());
+    }
+    seen = changed;
   }
 
   private void adopt(List<Topology.Node> recorded) {
@@ -139,6 +127,6 @@ final class NodeListMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    timer.close();
   }
 }

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.db.log.tls.ProcessCertificate;
 import toystore.internal.codec.Json;
 import toystore.node.access.ListenerEncryption;
@@ -42,6 +43,8 @@ public final class NodeStart {
    */
   public static void run(String[] args, Role role, Node.Assembly assembly) {
     TerminalWatch.start();
+    // A few tasks begin before the node exists.
+    PeriodicTask.haltWith((_, e) -> NodeEnding.abortStart(null, ProcessExit.FAILED, e));
     Node node = null;
     try {
       // The initialiser of Json loads hundreds of classes. Virtual threads that waited for it could

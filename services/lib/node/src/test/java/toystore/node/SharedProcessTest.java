@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.node.overload.HeapShare;
 import toystore.node.overload.MemoryBudget;
 import toystore.runtime.logs.OutputRotation;
@@ -70,6 +72,14 @@ class SharedProcessTest {
           SECOND.complete(Thread.currentThread());
           node.ending().halt("a consequence", null);
         }
+        case "error order-1" ->
+            PeriodicTask.named("planned")
+                .start(
+                    Thread.ofVirtual(),
+                    Duration.ofMillis(1),
+                    () -> {
+                      throw new NoClassDefFoundError("a class is missing");
+                    });
         case "remove order-1" -> node.learn(NodeChanges.removing(node.self()));
         default -> {
           LOG.log(
@@ -182,5 +192,13 @@ class SharedProcessTest {
     assertThat(log("order-1")).contains("was removed from the store").doesNotContain("toystore: ");
     assertThat(log("catalog") + log("frontend")).doesNotContain(" stops");
     assertThat(process.isAlive()).isTrue();
+  }
+
+  @Test
+  @DisplayName("An Error in a periodic task halts the process, and its node gives the reason")
+  void errorInPeriodicTask() throws Exception {
+    assertThat(start("error").waitFor()).isEqualTo(ProcessExit.FAILED);
+
+    assertThat(log("order-1")).contains("toystore: the task planned failed: a class is missing");
   }
 }

@@ -1,9 +1,7 @@
 package toystore.replica;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import toystore.db.storage.Database;
@@ -28,7 +26,6 @@ final class FileCompaction implements AutoCloseable {
   /** A large step also follows after this number of small steps, which take ten minutes. */
   static final int MAX_SMALL_STEPS = 2_400;
 
-  private static final System.Logger LOG = System.getLogger(FileCompaction.class.getName());
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
   /** An idle file still gets steps, because H2 frees replaced data only after a later sync. */
@@ -70,19 +67,12 @@ final class FileCompaction implements AutoCloseable {
    * @return whether further steps may find something to rewrite
    */
   boolean step() {
-    try {
-      idleSteps = rewrite(SMALL_STEP_BYTES) ? 0 : idleSteps + 1;
-      smallSteps++;
-      if (idleSteps == IDLE_STEPS || smallSteps == MAX_SMALL_STEPS) {
-        idleSteps = 0;
-        smallSteps = 0;
-        finished = !rewrite(LARGE_STEP_BYTES);
-      }
-    } catch (CompletionException e) {
-      // Unless the node is stopping, it halts, because the writer thread also reports this failure.
-      if (!timer.isClosed()) {
-        LOG.log(Level.WARNING, "cannot compact the database", e.getCause());
-      }
+    idleSteps = rewrite(SMALL_STEP_BYTES) ? 0 : idleSteps + 1;
+    smallSteps++;
+    if (idleSteps == IDLE_STEPS || smallSteps == MAX_SMALL_STEPS) {
+      idleSteps = 0;
+      smallSteps = 0;
+      finished = !rewrite(LARGE_STEP_BYTES);
     }
     return !finished;
   }

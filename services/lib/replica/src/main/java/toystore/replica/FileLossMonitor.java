@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogStorageException;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
@@ -58,7 +58,7 @@ final class FileLossMonitor implements AutoCloseable {
   private final Supplier<@Nullable String> missing;
   private final NodeCaller caller;
   private final Consumer<String> leave;
-  private final Thread thread = Daemons.platform("file-loss", this::run);
+  private final PeriodicTask timer = PeriodicTask.interruptible("file-loss");
   private volatile @Nullable String ownLoss;
   private volatile @Nullable Received received;
 
@@ -82,7 +82,7 @@ final class FileLossMonitor implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
+    timer.start(Thread.ofPlatform(), INTERVAL, this::step);
   }
 
   /** Why this replica must refuse changes, or null. Makes no system call. */
@@ -110,10 +110,10 @@ final class FileLossMonitor implements AutoCloseable {
     }
   }
 
-  private void run() throws InterruptedException {
-    do {
-      Thread.sleep(INTERVAL);
-    } while (check());
+  private void step() throws InterruptedException {
+    if (!check()) {
+      timer.close();
+    }
   }
 
   /** Returns whether this replica stays. */
@@ -173,6 +173,6 @@ final class FileLossMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    timer.close();
   }
 }

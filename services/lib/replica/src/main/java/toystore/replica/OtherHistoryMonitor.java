@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.runtime.cluster.MemberGroup;
 
 /**
@@ -21,7 +21,7 @@ final class OtherHistoryMonitor implements AutoCloseable {
   private final Supplier<MemberGroup> own;
   private final BooleanSupplier hasLeader;
   private final Supplier<Collection<MemberGroup>> others;
-  private final Thread thread = Daemons.platform("history", Daemons.every(INTERVAL, this::check));
+  private final PeriodicTask timer = PeriodicTask.interruptible("history");
 
   private volatile boolean doubtful;
 
@@ -35,7 +35,7 @@ final class OtherHistoryMonitor implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
+    timer.start(Thread.ofPlatform(), INTERVAL, this::check);
   }
 
   /** Whether this member has seen another history since it last had a leader. */
@@ -61,6 +61,6 @@ final class OtherHistoryMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    timer.close();
   }
 }

@@ -8,8 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.http.ApiPaths;
 import toystore.node.Node;
 import toystore.node.rpc.LeaderClient;
@@ -45,9 +44,11 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
   private final Consumer<Boolean> report;
   private final List<Service> needed;
   private final Duration interval;
-  private final Thread thread;
+  private final PeriodicTask timer = PeriodicTask.interruptible("reachability");
   private final Runnable findOtherLeader;
   private volatile boolean leads;
+  private String missingBefore = "";
+  private int failures;
 
   /** Starts to check the other group and the front ends. */
   public static ReachabilityMonitor start(
@@ -85,8 +86,8 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     this.report = report;
     this.needed = List.copyOf(needed);
     this.interval = interval;
-    this.thread = Daemons.virtual("reachability", this::run);
-    thread.start();
+    // The first check waits too, so that it does not slow down the start of the node.
+    timer.start(Thread.ofVirtual(), pause(), this::pause, this::check);
   }
 
   /** A service that answers if at least one of its nodes does, whatever the answer is. */
@@ -128,50 +129,40 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     leads = false;
   }
 
-  private void run() throws InterruptedException {
-    String missingBefore = "";
-    int failures = 0;
-    while (true) {
-      // The first check waits too, so that it does not slow down the start of the node.
-      Thread.sleep(leads || failures > 0 ? interval : interval.multipliedBy(PATIENCE));
-      String missing = findMissing();
-      if (missing == null) {
-        continue;
+  private Duration pause() {
+    return leads || failures > 0 ? interval : interval.multipliedBy(PATIENCE);
+  }
+
+  private void check() throws InterruptedException {
+    String missing = findMissing();
+    failures = missing.isEmpty() ? 0 : Math.min(failures + 1, PATIENCE);
+    boolean reportsFailure = !leads || failures == PATIENCE || !missingBefore.isEmpty();
+    if (missing.isEmpty() || reportsFailure) {
+      if (!missing.equals(missingBefore)) {
+        LOG.log(
+            Level.INFO,
+            missing.isEmpty()
+                ? "this node reaches all services that a leader needs"
+                : "this node cannot serve clients as the leader: no answer from " + missing);
       }
-      failures = missing.isEmpty() ? 0 : Math.min(failures + 1, PATIENCE);
-      boolean reportsFailure = !leads || failures == PATIENCE || !missingBefore.isEmpty();
-      if (missing.isEmpty() || reportsFailure) {
-        if (!missing.equals(missingBefore)) {
-          LOG.log(
-              Level.INFO,
-              missing.isEmpty()
-                  ? "this node reaches all services that a leader needs"
-                  : "this node cannot serve clients as the leader: no answer from " + missing);
-        }
-        missingBefore = missing;
-        report.accept(missing.isEmpty());
-      }
+      missingBefore = missing;
+      report.accept(missing.isEmpty());
     }
   }
 
-  /** The names of the services that do not answer, or null if a check has failed. */
-  private @Nullable String findMissing() throws InterruptedException {
-    try {
-      StringBuilder missing = new StringBuilder();
-      for (Service service : needed) {
-        if (!service.probe().answers()) {
-          missing.append(missing.isEmpty() ? "" : " and ").append(service.name());
-        }
+  /** The names of the services that do not answer. */
+  private String findMissing() throws InterruptedException {
+    StringBuilder missing = new StringBuilder();
+    for (Service service : needed) {
+      if (!service.probe().answers()) {
+        missing.append(missing.isEmpty() ? "" : " and ").append(service.name());
       }
-      return missing.toString();
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "could not check the services that a leader needs", e);
-      return null;
     }
+    return missing.toString();
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    timer.close();
   }
 }

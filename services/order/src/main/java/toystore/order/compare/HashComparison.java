@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.codec.Json;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiException;
@@ -40,7 +38,7 @@ public final class HashComparison implements AutoCloseable {
   private final Node node;
   private final Replica<OrderLog> replica;
   private final PeerReader peers;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTask timer = PeriodicTask.named("hash-comparison");
 
   private HashComparison(Node node, Replica<OrderLog> replica, PeerReader peers) {
     this.node = node;
@@ -55,7 +53,9 @@ public final class HashComparison implements AutoCloseable {
         "toystore.orders.diverged",
         "1 if this replica has other orders or journal records than the majority, otherwise 0.",
         () -> replica.differs() ? 1 : 0);
-    Daemons.virtual("hash-comparison", comparison::run).start();
+    HashVote vote = new HashVote(node.name(), comparison::hashes);
+    comparison.timer.start(
+        Thread.ofVirtual(), FIRST, () -> INTERVAL, () -> comparison.compare(vote));
     return comparison;
   }
 
@@ -103,7 +103,7 @@ public final class HashComparison implements AutoCloseable {
 
   private @Nullable ReplicaHashes hashes(String member, @Nullable Position at) {
     if (member.equals(node.name())) {
-      return closed.getCount() == 0 ? null : own(at);
+      return timer.isClosed() ? null : own(at);
     }
     String query = at == null ? "" : "?orders=" + at.orders() + "&records=" + at.records();
     try {
@@ -114,37 +114,24 @@ public final class HashComparison implements AutoCloseable {
     }
   }
 
-  private void run() throws InterruptedException {
-    HashVote vote = new HashVote(node.name(), this::hashes);
-    for (Duration pause = FIRST;
-        !closed.await(pause.toMillis(), TimeUnit.MILLISECONDS);
-        pause = INTERVAL) {
-      compare(vote);
-    }
-  }
-
   private void compare(HashVote vote) {
     List<String> others =
         node.config().nodes(Role.ORDER).stream()
             .map(Topology.Node::name)
             .filter(name -> !name.equals(node.name()))
             .toList();
-    try {
-      boolean differs = vote.differsFrom(others);
-      if (differs && !replica.differs()) {
-        LOG.log(Level.ERROR, "{0} {1}; see ''toyctl status''", node.name(), ReplicaHashes.ALARM);
-      } else if (!differs && replica.differs()) {
-        LOG.log(Level.INFO, "no majority contradicts {0} any more", node.name());
-      }
-      replica.setDiffers(differs);
-    } catch (RuntimeException e) {
-      LOG.log(closed.getCount() == 0 ? Level.DEBUG : Level.WARNING, "cannot compare hashes", e);
+    boolean differs = vote.differsFrom(others);
+    if (differs && !replica.differs()) {
+      LOG.log(Level.ERROR, "{0} {1}; see ''toyctl status''", node.name(), ReplicaHashes.ALARM);
+    } else if (!differs && replica.differs()) {
+      LOG.log(Level.INFO, "no majority contradicts {0} any more", node.name());
     }
+    replica.setDiffers(differs);
   }
 
   /** Does not interrupt the thread, which may be reading the H2 file. */
   @Override
   public void close() {
-    closed.countDown();
+    timer.close();
   }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -810,6 +811,23 @@ class OrderLogTest {
           .isInstanceOf(DamagedFileException.class)
           .hasMessageContaining("order 5 does not match");
       await().untilAsserted(() -> assertThat(found).hasSize(1));
+    }
+  }
+
+  @Test
+  @DisplayName("The scrub continues after a step that has failed unexpectedly")
+  void theScrubSurvivesAFailedStep() {
+    AtomicLong calls = new AtomicLong();
+    LongSupplier written =
+        () -> {
+          // The constructor makes the first call.
+          if (calls.incrementAndGet() == 2) {
+            throw new IllegalStateException("a planned failure");
+          }
+          return 0;
+        };
+    try (var _ = new OrderLogScrub(orders.log.verification(), written, 3, Duration.ZERO, _ -> {})) {
+      await().until(() -> calls.get() > 2);
     }
   }
 

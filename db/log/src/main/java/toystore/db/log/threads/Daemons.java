@@ -1,7 +1,5 @@
 package toystore.db.log.threads;
 
-import java.time.Duration;
-
 /** Creates daemon threads that have not started. An interrupt ends such a thread silently. */
 public final class Daemons {
   /** The work of a thread. */
@@ -18,16 +16,6 @@ public final class Daemons {
 
   public static Thread virtual(String name, Task task) {
     return Thread.ofVirtual().name(name).unstarted(() -> run(task));
-  }
-
-  /** A task that sleeps and then runs the step, again and again. */
-  public static Task every(Duration pause, Task step) {
-    return () -> {
-      while (true) {
-        Thread.sleep(pause);
-        step.run();
-      }
-    };
   }
 
   private static void run(Task task) {

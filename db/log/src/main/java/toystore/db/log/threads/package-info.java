@@ -1,4 +1,4 @@
-/** Creates the threads that do periodic work until their owner interrupts them. */
+/** The background threads of a node, and what happens when their periodic work fails. */
 @NullMarked
 package toystore.db.log.threads;
 

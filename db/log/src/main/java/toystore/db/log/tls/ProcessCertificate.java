@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * The certificate with which this process identifies itself, and the authorities that it trusts.
@@ -155,7 +155,7 @@ public final class ProcessCertificate {
    * @param interval the time between two looks
    */
   public void watch(Duration interval) {
-    Daemons.virtual("certificate", Daemons.every(interval, this::newest)).start();
+    PeriodicTask.named("certificate").start(Thread.ofVirtual(), interval, this::newest);
   }
 
   private void warnBeforeExpiry(long now) {

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.time.Duration;
 import toystore.db.log.patience.Patience;
 import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Notices that a write or a sync of a log does not end, for example because the disk hangs. Such a
@@ -35,6 +36,7 @@ public final class HungDiskDetector implements Closeable {
   private final Duration checkTime;
   private final Patience patience;
   private final Runnable onHang;
+  private final PeriodicTask checks = PeriodicTask.interruptible("raft-disk-watch");
   private final Thread thread;
 
   /**
@@ -63,7 +65,7 @@ public final class HungDiskDetector implements Closeable {
     // The first comparison spares a healthy node from reading the load of the machine.
     while (failedChecks < MAX_CHECKS
         || failedChecks < MAX_CHECKS + patience.extraBeforeHalt().dividedBy(checkTime)) {
-      boolean ended = writes.endWithin(checkTime);
+      boolean ended = checks.call(() -> writes.endWithin(checkTime), true);
       // On a slow disk under load, there may always be a write in progress. But then the number
       // of synced entries grows.
       long synced = writes.syncedIndex();

@@ -2,10 +2,9 @@ package toystore.db.raft.log;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Consumer;
-import toystore.db.log.LogStorageException;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Reads the full segments of a log again, one after the other, and reports damage. Most entries of
@@ -13,15 +12,13 @@ import toystore.db.log.LogStorageException;
  * damage only then, when other members may have damaged files too.
  */
 public final class LogScrubber implements Closeable {
-  private static final System.Logger LOG = System.getLogger(LogScrubber.class.getName());
-
   /** The time between two segments. One segment needs a few milliseconds. */
   public static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private final RaftLog log;
   private final Duration interval;
   private final Consumer<IOException> onDamage;
-  private final Thread thread;
+  private final PeriodicTask timer = PeriodicTask.interruptible("raft-scrub");
 
   /**
    * Creates a scrubber that has not started.
@@ -32,37 +29,23 @@ public final class LogScrubber implements Closeable {
     this.log = log;
     this.interval = interval;
     this.onDamage = onDamage;
-    this.thread = Thread.ofVirtual().name("raft-scrub").unstarted(this::run);
   }
 
   public void start() {
-    thread.start();
+    timer.start(Thread.ofVirtual(), interval, this::verifyNextSegment);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(interval);
-        verifyNextSegment();
-      }
-    } catch (IOException e) {
-      onDamage.accept(e);
-    } catch (InterruptedException e) {
-      // The member is being closed.
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void verifyNextSegment() throws IOException {
+  private void verifyNextSegment() {
     try {
       log.verifyNextSegment();
-    } catch (LogStorageException e) {
-      LOG.log(Level.WARNING, "a segment of the Raft log could not be checked", e);
+    } catch (IOException e) {
+      onDamage.accept(e);
+      close();
     }
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    timer.close();
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.text.FailureText;
 
 /**
@@ -40,6 +41,7 @@ final class Poller implements AutoCloseable {
   private final @Nullable Supplier<Duration> idleInterval;
   private final BooleanSupplier needed;
   private final Task task;
+  private final PeriodicTask runs;
   private final Semaphore wakeUps = new Semaphore(0);
   private @Nullable Thread thread;
   private boolean failing;
@@ -73,6 +75,7 @@ final class Poller implements AutoCloseable {
     this.idleInterval = idleInterval;
     this.needed = needed;
     this.task = task;
+    this.runs = PeriodicTask.interruptible("read-" + name);
   }
 
   /** Starts the thread, which runs the task after the idle interval. */
@@ -98,7 +101,7 @@ final class Poller implements AutoCloseable {
         continue;
       }
       long begun = System.nanoTime();
-      if (!runTask()) {
+      if (!runs.call(this::runTask, false)) {
         Thread.sleep(MIN_PAUSE_MS);
         long pause = pauseMs(System.nanoTime() - begun) - MIN_PAUSE_MS;
         var _ = wakeUps.tryAcquire(pause, TimeUnit.MILLISECONDS);

@@ -7,13 +7,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Ends waits whose deadline has passed. A single thread checks all waits, and sleeps while there
  * are none.
  */
 final class OverdueWaits {
-  private static final System.Logger LOG = System.getLogger(Deadline.class.getName());
+  private static final PeriodicTask CHECKS = PeriodicTask.named("overdue");
   private static final long CHECK_INTERVAL_MS = 20;
   private static final Set<Wait<?>> WAITS = ConcurrentHashMap.newKeySet();
 
@@ -91,10 +92,6 @@ final class OverdueWaits {
     }
   }
 
-  /**
-   * Ends all overdue waits. Catches every exception: without the checking thread, no overdue wait
-   * would end.
-   */
   private static void endOverdue() {
     long now = System.nanoTime();
     if (now - ORIGIN < EARLIEST.get()) {
@@ -104,15 +101,16 @@ final class OverdueWaits {
     try {
       WAITS.forEach(wait -> wait.endIfOverdue(now));
     } catch (RuntimeException | Error e) {
+      // The next check must look at all waits again.
       EARLIEST.set(0);
-      LOG.log(System.Logger.Level.WARNING, "cannot end overdue waits; will retry", e);
+      throw e;
     }
   }
 
   private static void run() {
     try {
       while (true) {
-        endOverdue();
+        CHECKS.run(OverdueWaits::endOverdue);
         if (WAITS.isEmpty()) {
           parked = true;
           // Check WAITS again after setting the flag "parked". A thread that adds a wait either

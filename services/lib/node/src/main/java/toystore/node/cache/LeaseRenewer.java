@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.CacheLeaseMessages;
@@ -26,7 +24,10 @@ public final class LeaseRenewer implements AutoCloseable {
   private final LeaderClient catalog;
   private final String url;
   private final Duration lease;
-  private final ScheduledThreadPoolExecutor timer;
+  private final PeriodicTask timer = PeriodicTask.named("lease");
+
+  /** The time counts from the request, as the lease does. A slow answer leaves no gap then. */
+  private Deadline nextRenewal = Deadline.in(Duration.ZERO);
 
   /**
    * Whether the catalog accepted the last renewal. Only the thread of the timer uses this field.
@@ -46,33 +47,19 @@ public final class LeaseRenewer implements AutoCloseable {
     this.catalog = catalog;
     this.url = url;
     this.lease = lease;
-    this.timer =
-        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("lease").factory());
-    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-    timer.execute(this::renewAndRepeat);
-  }
-
-  /** The time counts from the request, as the lease does. A slow answer leaves no gap then. */
-  private void renewAndRepeat() {
-    long dueNanos = System.nanoTime() + lease.toNanos() / 3;
-    try {
-      renew();
-    } finally {
-      countLoss();
-      timer.schedule(this::renewAndRepeat, dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-    }
+    timer.start(Thread.ofPlatform(), Duration.ZERO, () -> nextRenewal.left(), this::renew);
   }
 
   private void countLoss() {
     boolean hasLease = cache.leaseValid();
-    if (hadLease && !hasLease && !timer.isShutdown()) {
+    if (hadLease && !hasLease && !timer.isClosed()) {
       cache.lostLeases.increment();
     }
     hadLease = hasLease;
   }
 
   private void renew() {
+    nextRenewal = Deadline.in(lease.dividedBy(3));
     try {
       // The cache reads the clock before the first attempt. If the call is repeated, the lease ends
       // earlier here than necessary, but never too late.
@@ -94,8 +81,8 @@ public final class LeaseRenewer implements AutoCloseable {
       }
     } catch (ApiException | IOException e) {
       LOG.log(Level.DEBUG, "the lease could not be renewed", e);
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "the lease could not be renewed", e);
+    } finally {
+      countLoss();
     }
   }
 
@@ -105,7 +92,7 @@ public final class LeaseRenewer implements AutoCloseable {
    */
   @Override
   public void close() {
-    timer.shutdown();
+    timer.close();
     UUID session = cache.session.id;
     cache.drop();
     try {

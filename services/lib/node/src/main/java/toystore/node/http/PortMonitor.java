@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Detects when a listener of this process no longer listens. If Helidon cannot accept a connection,
@@ -35,6 +36,7 @@ public final class PortMonitor implements AutoCloseable {
   private final Map<SocketAddress, Integer> refusals = new HashMap<>();
   private final Duration interval;
   private final Consumer<SocketAddress> onClosed;
+  private final PeriodicTask checks = PeriodicTask.interruptible("port-monitor");
   private final Thread thread;
 
   /**
@@ -63,7 +65,7 @@ public final class PortMonitor implements AutoCloseable {
       while (true) {
         boolean suspicious = refusals.values().stream().anyMatch(count -> count > 0);
         Thread.sleep(suspicious ? interval.dividedBy(SOONER) : interval);
-        check();
+        checks.run(this::check);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -72,21 +74,13 @@ public final class PortMonitor implements AutoCloseable {
     }
   }
 
-  /**
-   * Checks all addresses once. Catches all exceptions and errors, because the checks must continue
-   * when memory is short.
-   */
   private void check() {
-    try {
-      refusals.replaceAll((address, before) -> refused(address) ? before + 1 : 0);
-      refusals.forEach((address, count) -> {
-        if (count >= MIN_REFUSALS) {
-          onClosed.accept(address);
-        }
-      });
-    } catch (RuntimeException | Error e) {
-      LOG.log(Level.WARNING, "cannot check the listeners of this node", e);
-    }
+    refusals.replaceAll((address, before) -> refused(address) ? before + 1 : 0);
+    refusals.forEach((address, count) -> {
+      if (count >= MIN_REFUSALS) {
+        onClosed.accept(address);
+      }
+    });
   }
 
   private static void close(@Nullable SocketChannel channel) {

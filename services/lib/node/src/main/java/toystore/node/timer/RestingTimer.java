@@ -1,11 +1,11 @@
 package toystore.node.timer;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import toystore.db.log.threads.Daemons;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Repeats a task on a thread of its own: often while the task has work, and rarely while it has
@@ -14,8 +14,6 @@ import toystore.db.log.threads.Daemons;
  * <p>The timer never interrupts its thread, so the task may use H2.
  */
 public final class RestingTimer implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(RestingTimer.class.getName());
-
   /** Work comes in bursts, so the timer rests only after this number of runs without any. */
   public static final int RUNS_BEFORE_REST = 10;
 
@@ -29,6 +27,7 @@ public final class RestingTimer implements AutoCloseable {
   private final Duration period;
   private final Duration rest;
   private final Task task;
+  private final PeriodicTask runs;
   private final Thread thread;
   private final Semaphore wakeUps = new Semaphore(0);
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -43,6 +42,7 @@ public final class RestingTimer implements AutoCloseable {
     this.period = period;
     this.rest = rest;
     this.task = task;
+    this.runs = PeriodicTask.named(name);
     this.thread = Daemons.platform(name, this::run);
   }
 
@@ -69,28 +69,19 @@ public final class RestingTimer implements AutoCloseable {
         return;
       }
       boolean woken = wakeUps.drainPermits() > 0;
-      runsLeft = runTask() || woken ? RUNS_BEFORE_REST : Math.max(0, runsLeft - 1);
+      boolean hasWork = runs.call(task::run, false);
+      runsLeft = hasWork || woken ? RUNS_BEFORE_REST : Math.max(0, runsLeft - 1);
     }
   }
 
-  private boolean runTask() {
-    try {
-      return task.run();
-    } catch (RuntimeException e) {
-      if (!isClosed()) {
-        LOG.log(Level.WARNING, "the task " + thread.getName() + " failed, and will run again", e);
-      }
-      return false;
-    }
-  }
-
-  public boolean isClosed() {
+  private boolean isClosed() {
     return closed.getCount() == 0;
   }
 
   /** Starts no further run. Does not wait for a run that is in progress. */
   @Override
   public void close() {
+    runs.close();
     closed.countDown();
     wakeUps.release();
   }

@@ -6,12 +6,14 @@ import static toystore.node.timer.RestingTimer.RUNS_BEFORE_REST;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import toystore.db.log.threads.PeriodicTask;
 
 @Timeout(120)
 class RestingTimerTest {
@@ -70,6 +72,27 @@ class RestingTimerTest {
       // After the run with work, the timer waits for its period.
       awaitRestAfter(4);
     }
+  }
+
+  @Test
+  @DisplayName("An Error in a task halts the node that has created the timer")
+  void errorHalts() throws Exception {
+    Error error = new NoClassDefFoundError("a planned failure");
+    IntPredicate hasWork =
+        _ -> {
+          throw error;
+        };
+    CompletableFuture<Throwable> halted = new CompletableFuture<>();
+    var node =
+        new FutureTask<RestingTimer>(() -> {
+          PeriodicTask.haltWith((_, cause) -> halted.complete(cause));
+          return timer(NEVER, SHORT, hasWork);
+        });
+    Thread.ofPlatform().start(node);
+    try (var _ = node.get()) {
+      poll().until(halted::isDone);
+    }
+    assertThat(halted.join()).isSameAs(error);
   }
 
   @Test

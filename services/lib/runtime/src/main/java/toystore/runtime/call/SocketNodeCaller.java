@@ -9,13 +9,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.patience.Patience;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.message.MessageFrames;
 import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
@@ -73,7 +72,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private final Patience patience;
   private final Map<String, Callee> callees = new ConcurrentHashMap<>();
   private final Set<PersistentConnection> busy = ConcurrentHashMap.newKeySet();
-  private final ScheduledThreadPoolExecutor guard;
+  private final PeriodicTask guard = PeriodicTask.interruptible("call-guard");
   private volatile boolean closed;
 
   /**
@@ -96,11 +95,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     this.patience = patience;
     this.connectTimeout = connectTimeout;
     this.context = context;
-    guard =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("call-guard").factory());
-    guard.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-    scheduleGuard();
+    guard.start(Thread.ofPlatform(), guardPause(), this::guardPause, this::closeOverdue);
   }
 
   /** Creates a caller with connections of its own, which shares the patience of this one. */
@@ -108,14 +103,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     return new SocketNodeCaller(connectTimeout, context, patience);
   }
 
-  private void scheduleGuard() {
-    guard.schedule(
-        () -> {
-          closeOverdue();
-          scheduleGuard();
-        },
-        busy.isEmpty() ? GUARD_REST_MS : GUARD_INTERVAL_MS,
-        TimeUnit.MILLISECONDS);
+  private Duration guardPause() {
+    return Duration.ofMillis(busy.isEmpty() ? GUARD_REST_MS : GUARD_INTERVAL_MS);
   }
 
   /**
@@ -252,7 +241,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    guard.shutdownNow();
+    guard.close();
     busy.forEach(PersistentConnection::close);
     callees.values().forEach(Callee::closeAll);
   }

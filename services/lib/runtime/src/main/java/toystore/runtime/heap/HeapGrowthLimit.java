@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Keeps a heap small although its maximum is large. With the JVM profile {@code small}, the maximum
@@ -37,6 +38,7 @@ public final class HeapGrowthLimit implements AutoCloseable {
   private final Runnable collect;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("heap-limit").factory());
+  private final PeriodicTask checks = PeriodicTask.named("heap-limit");
   private long usedAfterCollection;
   private long seenCollections;
   private int busyChecks;
@@ -86,15 +88,14 @@ public final class HeapGrowthLimit implements AutoCloseable {
     HeapGrowthLimit limit =
         new HeapGrowthLimit(HeapGrowthLimit::oldGenerationBytes, collections, System::gc);
     limit.timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-    limit.timer.scheduleWithFixedDelay(
+    PeriodicTask.Step check =
         () -> {
           if (!rush.getAsBoolean()) {
             limit.enforce();
           }
-        },
-        INTERVAL_MS,
-        INTERVAL_MS,
-        TimeUnit.MILLISECONDS);
+        };
+    limit.timer.scheduleWithFixedDelay(
+        () -> limit.checks.run(check), INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     return limit;
   }
 
@@ -105,7 +106,7 @@ public final class HeapGrowthLimit implements AutoCloseable {
 
   /** Runs a task on the thread of the checks. */
   public void execute(Runnable task) {
-    timer.execute(task);
+    timer.execute(() -> checks.run(task::run));
   }
 
   /** The number of bytes in the old generation of the serial garbage collector, or 0. */

@@ -1,13 +1,13 @@
 package toystore.runtime.logs;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.settings.LogFileSettings;
 
 /**
@@ -19,7 +19,6 @@ public final class OutputRotation {
   /** The environment variable with the path of the file that receives the output of a process. */
   public static final String LOG_FILE = "TOYCTL_LOG_FILE";
 
-  private static final System.Logger LOG = System.getLogger(OutputRotation.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final Path file;
@@ -48,31 +47,16 @@ public final class OutputRotation {
     String file = System.getenv(LOG_FILE);
     if (file != null) {
       OutputRotation rotation = new OutputRotation(Path.of(file), settings);
-      var _ = Thread.ofPlatform().daemon().name("log-rotation").start(() -> rotation.run(interval));
+      PeriodicTask.named("log-rotation").start(Thread.ofPlatform(), interval, rotation::check);
     }
   }
 
-  private void run(Duration interval) {
-    String failure = "";
-    while (true) {
-      try {
-        Thread.sleep(interval);
-        if (!Files.exists(file) || log.isFull(settings)) {
-          continueIn(log.createNext());
-        } else if (!Objects.equals(identity(file), written)) {
-          // logrotate has moved the file, and has created another one.
-          continueIn(file);
-        }
-        failure = "";
-      } catch (InterruptedException _) {
-        return;
-      } catch (IOException e) {
-        // The disk may work again later.
-        if (!failure.equals(e.toString())) {
-          failure = e.toString();
-          LOG.log(Level.WARNING, "the log cannot be continued in a new file", e);
-        }
-      }
+  private void check() throws IOException {
+    if (!Files.exists(file) || log.isFull(settings)) {
+      continueIn(log.createNext());
+    } else if (!Objects.equals(identity(file), written)) {
+      // logrotate has moved the file, and has created another one.
+      continueIn(file);
     }
   }
 

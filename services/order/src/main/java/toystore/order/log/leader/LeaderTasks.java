@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.http.ApiException;
 import toystore.node.timer.RestingTimer;
 import toystore.replica.LeadershipListener;
@@ -38,8 +39,10 @@ public final class LeaderTasks implements LeadershipListener, AutoCloseable {
 
   /** Runs one task up to ten times a second while this replica leads, and the other otherwise. */
   public void repeat(Task leading, Runnable following) {
+    PeriodicTask task = PeriodicTask.named("leader-tasks");
     RestingTimer timer =
-        new RestingTimer("leader-tasks", PERIOD, REST, () -> run(leading, following));
+        new RestingTimer(
+            "leader-tasks", PERIOD, REST, () -> task.call(() -> run(leading, following), true));
     timers.add(timer);
     timer.wake();
     timer.start();
@@ -54,10 +57,11 @@ public final class LeaderTasks implements LeadershipListener, AutoCloseable {
       following.run();
       return false;
     } catch (Exception e) {
+      if (e instanceof RuntimeException unexpected && !(e instanceof ApiException)) {
+        throw unexpected;
+      }
       // A missing leader has its own messages.
-      boolean unexpected = e instanceof RuntimeException && !(e instanceof ApiException);
-      LOG.log(
-          unexpected ? Level.WARNING : Level.DEBUG, "work of the leader will be tried again", e);
+      LOG.log(Level.DEBUG, "work of the leader will be tried again", e);
       return true;
     }
   }

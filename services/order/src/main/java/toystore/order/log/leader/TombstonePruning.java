@@ -1,10 +1,8 @@
 package toystore.order.log.leader;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.order.log.OrderLog;
 
 /**
@@ -18,7 +16,7 @@ public final class TombstonePruning implements AutoCloseable {
   private final OrderProposer proposer;
   private final OrderLog log;
   private final Duration retention;
-  private final ScheduledThreadPoolExecutor timer;
+  private final PeriodicTask timer = PeriodicTask.named("pruning");
 
   public TombstonePruning(
       ReplicatedLog replicated, OrderLog log, OrderProposer proposer, Duration retention) {
@@ -26,26 +24,17 @@ public final class TombstonePruning implements AutoCloseable {
     this.log = log;
     this.proposer = proposer;
     this.retention = retention;
-    this.timer =
-        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("pruning").factory());
-    long periodMs = retention.toMillis() / RUNS_PER_RETENTION;
-    timer.scheduleWithFixedDelay(this::prune, periodMs, periodMs, TimeUnit.MILLISECONDS);
+    timer.start(Thread.ofPlatform(), retention.dividedBy(RUNS_PER_RETENTION), this::prune);
   }
 
-  private void prune() {
-    if (!replicated.leads() || log.tombstones() == 0) {
-      return;
-    }
-    try {
+  private void prune() throws Exception {
+    if (replicated.leads() && log.tombstones() > 0) {
       proposer.prune(proposer.timeMs() - retention.toMillis());
-    } catch (Exception e) {
-      System.getLogger(TombstonePruning.class.getName())
-          .log(Level.INFO, "cannot prune tombstones now, will try again later", e);
     }
   }
 
   @Override
   public void close() {
-    timer.shutdown();
+    timer.close();
   }
 }

@@ -8,11 +8,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.db.storage.Database;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
@@ -22,9 +21,9 @@ import toystore.order.journal.Journal;
 /** The indexes of the orders and of the journal of a file. */
 public record LogIndex(TableIndex orders, TableIndex journal) {
   /** Lets a node that has just started compile its sales first. */
-  private static final long FIRST_FILL_MS = 2_000;
+  private static final Duration FIRST_FILL = Duration.ofSeconds(2);
 
-  private static final long FILL_EVERY_MS = 10_000;
+  private static final Duration FILL_EVERY = Duration.ofSeconds(10);
 
   /** Leaves the processor to sales between two blocks. */
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -51,22 +50,15 @@ public record LogIndex(TableIndex orders, TableIndex journal) {
 
   /** Builds the missing blocks on a thread of its own, until the result is closed. */
   public AutoCloseable fillInBackground() {
-    var timer =
-        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("index").factory());
-    Runnable fill =
+    PeriodicTask timer = PeriodicTask.named("index");
+    PeriodicTask.Step fill =
         () -> {
-          try {
-            while (!timer.isShutdown() && fillNext()) {
-              LockSupport.parkNanos(PAUSE.toNanos());
-            }
-          } catch (RuntimeException e) {
-            // Readers need no block, and the database has reported any damage.
-            System.getLogger(LogIndex.class.getName())
-                .log(System.Logger.Level.DEBUG, "cannot index rows now, will try again", e);
+          while (!timer.isClosed() && fillNext()) {
+            LockSupport.parkNanos(PAUSE.toNanos());
           }
         };
-    var _ = timer.scheduleWithFixedDelay(fill, FIRST_FILL_MS, FILL_EVERY_MS, TimeUnit.MILLISECONDS);
-    return timer::shutdown;
+    timer.start(Thread.ofPlatform(), FIRST_FILL, () -> FILL_EVERY, fill);
+    return timer;
   }
 
   /**

@@ -1,11 +1,9 @@
 package toystore.order.log.table;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.StorageException;
 
@@ -15,7 +13,6 @@ import toystore.db.storage.StorageException;
  * position regularly, so that it reaches the last row even if the replica restarts often.
  */
 public final class OrderLogScrub implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(OrderLogScrub.class.getName());
   private static final int STEPS_BETWEEN_SAVES = 30;
 
   /** After the last row, the scrub pauses. Otherwise it would read a short log each second. */
@@ -28,8 +25,7 @@ public final class OrderLogScrub implements AutoCloseable {
   private final LongSupplier written;
   private final int rows;
   private final Consumer<StorageException> onDamage;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("scrub").factory());
+  private final PeriodicTask timer = PeriodicTask.named("scrub");
 
   private volatile LogPrefix reached;
   private long saved;
@@ -62,14 +58,11 @@ public final class OrderLogScrub implements AutoCloseable {
     this.saved = reached.orders();
     this.journalReached = verification.journalScrubbed();
     if (rowsPerSecond > 0) {
-      timer.scheduleWithFixedDelay(this::step, delay.toMillis(), 1000, TimeUnit.MILLISECONDS);
+      timer.start(Thread.ofPlatform(), delay, () -> Duration.ofSeconds(1), this::step);
     }
   }
 
-  /**
-   * The timer calls this method periodically. An exception must not escape: it would silently
-   * cancel the timer.
-   */
+  /** The timer calls this method periodically. */
   public void step() {
     long added = written.getAsLong() - writtenBefore;
     writtenBefore += added;
@@ -86,10 +79,8 @@ public final class OrderLogScrub implements AutoCloseable {
       checkNextRows();
       stepsToPause = reached.orders() == 0 && journalReached == 0 ? PAUSED_STEPS : 0;
     } catch (DamagedFileException e) {
-      timer.shutdown();
+      timer.close();
       onDamage.accept(e);
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "the scrub cannot read rows now, will try again", e);
     }
   }
 
@@ -114,6 +105,6 @@ public final class OrderLogScrub implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdown();
+    timer.close();
   }
 }

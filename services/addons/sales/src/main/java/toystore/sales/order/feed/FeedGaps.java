@@ -2,12 +2,11 @@ package toystore.sales.order.feed;
 
 import static java.util.Objects.requireNonNull;
 
-import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.OrderCancelled;
 import toystore.order.journal.Journal;
@@ -22,10 +21,10 @@ public final class FeedGaps implements AutoCloseable {
   static final int STEP = 256;
 
   private static final long OUTSIDE = -1;
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final Journal.View journal;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("feed-gaps").factory());
+  private final PeriodicTask timer = PeriodicTask.named("feed-gaps");
 
   /** The number of the last record of each known gap, by that of its first one. */
   private final ConcurrentSkipListMap<Long, Long> gaps = new ConcurrentSkipListMap<>();
@@ -43,25 +42,13 @@ public final class FeedGaps implements AutoCloseable {
 
   /** Searches the journal in the background, and then its new records each second. */
   public void start() {
-    timer.scheduleWithFixedDelay(
-        () -> {
-          try {
-            search();
-          } catch (RuntimeException e) {
-            // Readers need no gap, and the scrub reports damage.
-            System.getLogger(FeedGaps.class.getName())
-                .log(Level.DEBUG, "cannot search the journal now, will try again", e);
-          }
-        },
-        0,
-        1,
-        TimeUnit.SECONDS);
+    timer.start(Thread.ofPlatform(), Duration.ZERO, () -> INTERVAL, this::search);
   }
 
   /** Continues up to the newest record. Only one thread calls this method. */
   void search() {
     long end = journal.count();
-    while (next < end && !timer.isShutdown()) {
+    while (next < end && !timer.isClosed()) {
       if (first == OUTSIDE) {
         probe();
       } else {
@@ -110,6 +97,6 @@ public final class FeedGaps implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdown();
+    timer.close();
   }
 }
