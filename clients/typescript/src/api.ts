@@ -1,6 +1,5 @@
 import { callOptions, checkedOptions, fields } from './arguments.js';
 import { Connections } from './connections.js';
-import { UnknownOutcomeError } from './errors.js';
 import { eventNames } from './generated.js';
 import { headerText, read, write, type Parts } from './request.js';
 import { Retries, type Reply } from './retries.js';
@@ -65,13 +64,7 @@ export class Api {
     options: T.PostOptions<P>,
   ): Promise<T.Answer<T.PostBody<P>>> {
     const parts = checkedOptions(options as Parts);
-    const request = write(route, parts);
-    const reply = await this.#retries.send(request, parts);
-    if (route === '/orders/{number}/cancellations' && !hasAmount(reply)) {
-      const why = `${request.name}: a front end of release 1.5.0 has answered without the amount`;
-      throw new UnknownOutcomeError(why, request.key, undefined);
-    }
-    return answer(reply);
+    return answer(await this.#retries.send(write(route, parts), parts));
   }
 
   /** The items of all pages of a list. The time limit applies to each page. */
@@ -130,10 +123,6 @@ export class Api {
 
 function partsOfRead(options: unknown): Parts {
   return checkedOptions(options as Parts);
-}
-
-function hasAmount({ body }: Reply): boolean {
-  return (body as { data?: { amount?: unknown } }).data?.amount !== undefined;
 }
 
 function answer<Body>({ response: { headers }, body }: Reply): T.Answer<Body> {

@@ -36,6 +36,7 @@ export type {
   Pool,
   Product,
   ProductChange,
+  ProductSummary,
   Purchase,
   Refund,
   RefundRequest,

@@ -35,20 +35,10 @@ export interface Parts extends OrderWriteOptions {
   idempotencyKey?: unknown;
 }
 
-/** Without these views, a front end of release 1.5.0 leaves out fields and refunds. */
-const VIEWS: Record<string, string | undefined> = {
-  '/events': 'all',
-  '/streams/events': 'all',
-  '/orders/{number}/cancellations': 'all',
-  '/checkouts': 'full',
-  '/product-changes': 'full',
-};
-
 export function read(route: string, parts: Parts, headers: Record<string, string> = {}): Request {
-  const query = { ...(VIEWS[route] && { view: VIEWS[route] }), ...fields('query', parts.query) };
   return {
     method: 'GET',
-    target: target(route, { path: parts.path, query }),
+    target: target(route, parts),
     name: `GET ${route}`,
     headers: {
       Accept: 'application/json',

@@ -23,12 +23,21 @@ export interface FeedOptions {
   signal?: AbortSignal | undefined;
 }
 
-/** A client of a store, with a method for each daily task. Reads return all fields. */
+/** A client of a store, with a method for each daily task. */
 export class ToyStore extends Api {
+  /** Returns all fields of a product. The catalog answers each call. */
   async product(name: string, options?: T.CallOptions): Promise<T.Product> {
     return data(
       this.get('/products/{name}', { ...callOptions(options), path: { name }, query: full }),
     );
+  }
+
+  /**
+   * Returns the name, price and quantity of a product. The front end answers from its cache, unless
+   * the product uses a pool. The cache is never out of date.
+   */
+  async productSummary(name: string, options?: T.CallOptions): Promise<T.ProductSummary> {
+    return data(this.get('/products/{name}', { ...callOptions(options), path: { name } }));
   }
 
   async products(options?: T.GroupOptions): Promise<T.Product[]> {
@@ -385,8 +394,9 @@ export class ToyStore extends Api {
       if (!(error instanceof StoreError && error.status === 410)) {
         throw error;
       }
-      // Only the message tells the two causes apart.
-      const archived = error.message.includes('is archived');
+      // The error names the archived order. A store of release 2.0.0 does so only in its message.
+      const archived =
+        error.details?.requested !== undefined || error.message.includes('is archived');
       const restores = archived ? [] : await data(this.get('/restores', { signal }));
       throw new PlaceLostError(error, restores);
     }

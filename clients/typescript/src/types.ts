@@ -18,6 +18,7 @@ export type Payouts = Schemas['Payouts'];
 export type Pool = Schemas['Pool'];
 export type Product = Schemas['Product'];
 export type ProductChange = Schemas['ProductChange'];
+export type ProductSummary = Pick<Product, 'name' | 'price' | 'quantity'>;
 export type Refund = Schemas['Cancellation'];
 export type Restore = Schemas['Restore'];
 export type SalesRow = Schemas['SalesRow'];

@@ -95,17 +95,11 @@ suite('retries', { concurrency: true }, () => {
     assert.equal(front.requests[1]?.url, '/cancelled-units?orders=7');
   });
 
-  test('a front end of release 1.5.0 gives no refund without its amount', async (t) => {
-    const front = await frontEnd(t, ok({ order_number: 7, quantity: 1, remaining: 0 }), ok([]));
-    const store = new ToyStore(front.url, patient);
-    const cancel = store.cancel(7, { quantity: 1, restock: true }, { key: 'k' });
-    assert.equal((await failure(UnknownOutcomeError, cancel)).key, 'k');
-    await store.get('/events');
-    await store.refunds(7);
-    assert.deepEqual(
-      front.requests.map(({ url, body }) => body || url),
-      ['{"quantity":1,"restock":true}', '/events?view=all', '/orders/7/cancellations?view=all'],
-    );
+  test('the summary of a product is the query that the cache answers', async (t) => {
+    const front = await frontEnd(t, ok({ name: 'A b', price: 15.99, quantity: 3 }));
+    const summary = await new ToyStore(front.url, patient).productSummary('A b');
+    assert.deepEqual(summary, { name: 'A b', price: '15.99', quantity: 3 });
+    assert.equal(front.requests[0]?.url, '/products/A%20b');
   });
 
   test('the errors of a second copy of the client are instances of their classes', async () => {
@@ -532,11 +526,12 @@ suite('the feed and streams', { concurrency: true }, () => {
       { first_order: 3, time_ms: 1 },
       { first_order: 9, time_ms: 2 },
     ];
-    for (const [message, reported] of [
-      ['a restore has lost it', restores],
-      ['order 4 is archived', []],
+    for (const [details, reported] of [
+      [{ message: 'a restore has lost it' }, restores],
+      [{ message: 'in any words', requested: '4' }, []],
+      [{ message: 'order 4 is archived' }, []],
     ] as const) {
-      const front = await frontEnd(t, error(410, { message }), ok(restores));
+      const front = await frontEnd(t, error(410, details), ok(restores));
       const lost = await failure(
         PlaceLostError,
         collect(new ToyStore(front.url, patient).allEvents({ after: 'a' })),
@@ -559,7 +554,7 @@ suite('the feed and streams', { concurrency: true }, () => {
     assert.deepEqual(await collect(store.allEvents({ follow: false })), [
       { id: 'b', type: admitted },
     ]);
-    assert.equal(front.requests[1]?.url, '/events?view=all&after=a&limit=1000');
+    assert.equal(front.requests[1]?.url, '/events?after=a&limit=1000');
     const names = (await collect(store.stream('/streams/events'))).map((e) => e.event);
     assert.deepEqual(names, [admitted, 'end']);
   });

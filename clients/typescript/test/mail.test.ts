@@ -46,7 +46,7 @@ async function start(t: TestContext, server?: string) {
     '/checkouts/b/tickets': [{ ...ticket, state: 'valid', admissions: [] }],
     '/products?view=full': [{ name: 'p', title: HOSTILE, group: `${HOSTILE}!`, uses }],
     '/pools': [...evenings, { name: 'Public share', part_of: 'Friday' }],
-    '/events?view=all&limit=1000': [],
+    '/events?limit=1000': [],
     '/seller': { zone: 'Europe/Berlin' },
   };
   const front = await frontEnd(t, (response, request) =>

@@ -11,7 +11,7 @@ const FREE = {
   state: 'confirmed', reference: 'counter:free',
   lines: [{order_number: 41, proof: 'of 41', quantity: 3, unit_price: '30.00'}, {order_number: 42, quantity: 1, unit_price: '0.00'}],
 };
-const LOWERED = {...account({}, {amount: '50.00'}), tickets: ['13.33', '13.33', '13.34'].map((value, i) => ({unit: i + 1, state: 'valid', value, admissions: []}))};
+const LOWERED = {...account({}, {amount: '50.00'}), tickets: ['13.33', '13.33', '13.34'].map((value, i) => ({unit: i + 1, state: 'valid', value, shop_took: value, staff_took: '0.00', admissions: []}))};
 
 const sent = (...form) => JSON.parse(JSON.stringify(wishIn(...form).body));
 

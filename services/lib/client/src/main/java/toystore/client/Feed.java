@@ -76,7 +76,7 @@ public final class Feed {
       first.forEach(event -> fetched.remove());
       return first;
     }
-    String path = Calls.query("/events?view=all", "after", after, "limit", limit);
+    String path = Calls.query("/events", "after", after, "limit", limit);
     try {
       Page<FeedEvent> page = calls.get(path, Feed::page);
       // Also an empty page has a link, which turns "now" into a place.

@@ -15,7 +15,8 @@ public final class PlaceLostException extends StoreException {
 
   /** Whether the next events are archived. Otherwise, a restore has lost the reader's last one. */
   public boolean archived() {
-    // Only the message tells the two causes apart.
-    return failure().message().contains("is archived");
+    // The error names the archived order. A store of release 2.0.0 does so only in its message.
+    return failure() instanceof StoreResult.Refused<?> refused
+        && (refused.error().has("requested") || refused.message().contains("is archived"));
   }
 }

@@ -7,7 +7,6 @@ import static toystore.client.Calls.page;
 import static toystore.client.Calls.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -16,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiJson;
-import toystore.client.internal.StoreResult.Refused;
 import toystore.client.internal.TimeLimit;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Booking;
@@ -135,7 +132,7 @@ public final class Sales {
       int limit)
       throws InterruptedException {
     String list =
-        query("/checkouts?view=full", "customer", customer, "reference", reference, "state", state);
+        query("/checkouts", "customer", customer, "reference", reference, "state", state);
     return calls.get(query(list, "after", after, "limit", limit), page(Checkout.class));
   }
 
@@ -156,15 +153,7 @@ public final class Sales {
       throws InterruptedException {
     var body = Calls.given("quantity", quantity, "restock", restock, "reason", reason);
     String path = "/orders/" + order + "/cancellations";
-    JsonNode answer = calls.write(path, body, proof, key, one(JsonNode.class));
-    try {
-      return ApiJson.read(answer, Refund.class);
-    } catch (IOException e) {
-      // A front end of 1.5.0 answers this body without the amount, whatever the view.
-      String why =
-          "the units are cancelled, but the front end names no amount; repeat the call with the same key after its upgrade";
-      throw new StoreException(path, new Refused<>(503, why, null, answer));
-    }
+    return calls.write(path, body, proof, key, one(Refund.class));
   }
 
   /** Tickets, the door, exchanges, and refunds of chosen tickets or amounts. */

@@ -124,7 +124,7 @@ public final class Tickets {
 
   /** All refunds of an order, oldest first. */
   public List<Refund> refunds(long order) throws InterruptedException {
-    return calls.all(order(order) + "/cancellations?view=all", Refund.class);
+    return calls.all(order(order) + "/cancellations", Refund.class);
   }
 
   /** What staff owe for an order, and what they have paid. */

@@ -14,6 +14,7 @@ import toystore.client.internal.PurchaseOutcome;
 import toystore.client.internal.Transport;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.ProductSummary;
 import toystore.protocol.api.Purchase;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.UnsendableTextException;
@@ -130,9 +131,25 @@ public final class ToyStore implements AutoCloseable {
     return calls.all(query("/products?view=full", "group", group), Product.class);
   }
 
-  /** Returns a product, or nothing if no product has this name. */
+  /**
+   * Returns all fields of a product, or nothing if no product has this name. The catalog answers
+   * each call, so {@link #productSummary} is faster.
+   */
   public Optional<Product> product(String name) throws InterruptedException {
-    return find(Calls.below("/products", name, "the name of a product"), Product.class);
+    return find(productPath(name) + "?view=full", Product.class);
+  }
+
+  /**
+   * Returns the name, price and quantity of a product, or nothing if no product has this name. The
+   * front end answers from its cache, unless the product uses a pool. The cache is never out of
+   * date.
+   */
+  public Optional<ProductSummary> productSummary(String name) throws InterruptedException {
+    return find(productPath(name), ProductSummary.class);
+  }
+
+  private static String productPath(String name) {
+    return Calls.below("/products", name, "the name of a product");
   }
 
   /**
@@ -140,7 +157,7 @@ public final class ToyStore implements AutoCloseable {
    * order is archived.
    */
   public Optional<Order> order(long number) throws InterruptedException {
-    Optional<Order> order = find("/orders/" + number, Order.class);
+    Optional<Order> order = find("/orders/" + number + "?view=full", Order.class);
     if (order.isEmpty() || order.get().cancelled() != null) {
       return order;
     }
@@ -152,7 +169,7 @@ public final class ToyStore implements AutoCloseable {
 
   private <T> Optional<T> find(String path, Class<T> type) throws InterruptedException {
     try {
-      return Optional.of(calls.get(path + "?view=full", Calls.one(type)));
+      return Optional.of(calls.get(path, Calls.one(type)));
     } catch (StoreException e) {
       if (e.status() == 404) {
         return Optional.empty();

@@ -131,9 +131,8 @@ class ExactInputTest {
       assertThat(addresses.getLast().getRawPath().split("/", -1)).hasSize(3);
       assertThat(addresses.getLast().getPath()).isEqualTo("/products/" + text);
       send(() -> sales.checkouts(text, null, null, null, 1));
-      assertThat(addresses.getLast().getRawQuery().split("[&+]", -1)).hasSize(3);
-      assertThat(addresses.getLast().getQuery())
-          .isEqualTo("view=full&customer=" + text + "&limit=1");
+      assertThat(addresses.getLast().getRawQuery().split("[&+]", -1)).hasSize(2);
+      assertThat(addresses.getLast().getQuery()).isEqualTo("customer=" + text + "&limit=1");
       send(() -> sales.create(BASKET.forCustomer(text + "\ud83e"), "k"));
       assertThat(bodies.getLast().path("customer").asText()).isEqualTo(text + "\ud83e");
     }

@@ -191,7 +191,7 @@ class SalesTest {
         .isEqualTo(new FeedEvent("1", "pool.drawn", new Draw("Hall", "ab", 2), "t"));
     assertThat(((Refund) read.get(1).data()).amount()).hasToString("6.20");
     assertThat(read.get(2).data()).isInstanceOf(FeedEvent.Unknown.class);
-    assertThat(asked).containsExactly("/events?view=all&after=0&limit=9");
+    assertThat(asked).containsExactly("/events?after=0&limit=9");
   }
 
   @Test
@@ -208,7 +208,7 @@ class SalesTest {
           .containsExactly("1", "2", "3", "4");
     }
     assertThat(asked)
-        .map(path -> path.split("[=&]", -1)[3])
+        .map(path -> path.split("[=&]", -1)[1])
         .containsExactly("now", "0", "3", "3", "3");
   }
 
@@ -216,10 +216,13 @@ class SalesTest {
   @DisplayName("The feed ends if its place is lost or archived, or if the client is closed")
   void feedEnds() throws Exception {
     ToyStore store =
-        store(error(410, ""), answer(410, "{\"error\":{\"message\":\"order 0 is archived\"}}"));
+        store(
+            error(410, ""),
+            answer(410, "{\"error\":{\"message\":\"in any words\",\"requested\":\"0\"}}"),
+            answer(410, "{\"error\":{\"message\":\"order 0 is archived\"}}"));
     Feed feed = store.sales().feed("7");
 
-    for (boolean archived : List.of(false, true)) {
+    for (boolean archived : List.of(false, true, true)) {
       assertThatThrownBy(feed::take)
           .isInstanceOfSatisfying(
               PlaceLostException.class, e -> assertThat(e.archived()).isEqualTo(archived));
@@ -229,20 +232,11 @@ class SalesTest {
   }
 
   @Test
-  @DisplayName("A cancellation has its amount, or says to repeat it if a front end leaves that out")
+  @DisplayName("A cancellation has its amount")
   void cancellationHasItsAmount() throws Exception {
-    Sales sales =
-        store(
-                data(refund(1, 2, "1.50")),
-                data("{'order_number':3,'quantity':1,'restock':true,'reason':null,'remaining':1}"),
-                data(List.of(refund(1, 4, "1.50"), refund(3, 1, "4.50")).toString()))
-            .sales();
+    Sales sales = store(data(refund(1, 2, "1.50"))).sales();
 
     assertThat(sales.cancel(3, "p", 1, true, null, "a").amount()).hasToString("1.50");
-    // A repetition gets the present remainder, so the list cannot tell which refund it is.
-    assertThatThrownBy(() -> sales.cancel(3, "p", 1, true, null, "b"))
-        .hasMessageContaining("same key")
-        .isInstanceOfSatisfying(StoreException.class, e -> assertThat(e.temporary()).isTrue());
   }
 
   @Test

@@ -31,6 +31,7 @@ import toystore.client.internal.TestFrontEnds;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
+import toystore.protocol.api.ProductSummary;
 import toystore.protocol.api.Restore;
 import toystore.tests.support.polling.Background;
 
@@ -69,6 +70,21 @@ class ToyStoreTest {
       assertThat(found.product("Tux").orElseThrow().price()).isEqualTo(new Price(150));
       assertThat(missing.product("Tux")).isEmpty();
       assertThat(missing.order(1)).isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName("The summary of a product is the query that the cache answers")
+  void summaryAsksForNoView() throws Exception {
+    String address =
+        frontEnds.start(exchange -> {
+          boolean isCached = exchange.getRequestURI().toString().equals("/products/Tux");
+          (isCached ? answer(200, TUX) : answer(404, error(404))).send(exchange);
+        });
+    try (ToyStore store = store(LONG, address)) {
+      assertThat(store.productSummary("Tux"))
+          .contains(new ProductSummary("Tux", new Price(150), 3));
+      assertThat(store.productSummary("Fox")).isEmpty();
     }
   }
 

@@ -153,9 +153,6 @@ export async function forEach(items, act) {
   }
 }
 
-/** @param {unknown} error is tested for the answer to a new kind of request during a rolling upgrade, which only its message tells from a busy store */
-export const isNotUpgraded = (error) => error instanceof Failure && error.status === 503 && error.message.includes('needs all replicas upgraded');
-
 /**
  * @param {number[]} statuses
  * @return {(error: unknown) => undefined} for `catch`; any other error is thrown again

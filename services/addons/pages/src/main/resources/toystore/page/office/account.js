@@ -26,12 +26,10 @@ export function exchangeOf({exchange_of: order, reference = ''}) {
 }
 
 /**
- * Without this view, a front end of release 1.5.0 would leave out the amounts.
- *
  * @param {number} number
  * @return {Promise<Refund[]>}
  */
-export const readRefunds = (number) => readAll(`/orders/${number}/cancellations`, {view: 'all'});
+export const readRefunds = (number) => readAll(`/orders/${number}/cancellations`);
 
 /** @type {(number: number, refunds: Refund[], taken: Ways, exchange?: string) => Promise<Ways>} what is left now, or just before that exchange */
 async function readWaysLeft(number, refunds, taken, exchange) {
@@ -115,8 +113,8 @@ export const valueOf = (tickets) => sum(tickets.map(({value = '0'}) => cents(val
 /** @type {(tickets: Ticket[], field: 'shop_took' | 'staff_took') => bigint} */
 export const takenFor = (tickets, field) => sum(tickets.map((ticket) => cents(ticket[field] ?? '0')));
 
-/** @param {Ticket[]} tickets gives their value without what was free. A leader of release 1.5.0 may not yet divide it */
-export const paidFor = (tickets) => (tickets.every((ticket) => ticket.shop_took) ? takenFor(tickets, 'shop_took') + takenFor(tickets, 'staff_took') : valueOf(tickets));
+/** @param {Ticket[]} tickets gives their value without what was free */
+export const paidFor = (tickets) => takenFor(tickets, 'shop_took') + takenFor(tickets, 'staff_took');
 
 /** @param {Account} [account] is missing for an archived order. Without an exchange, an order was paid in one way */
 export const waysOf = (account) => account?.ways ?? afterPayment(NEITHER, account?.order.paid_by, account ? priceOf(account.order, account.order.quantity) : 0n);

@@ -92,7 +92,7 @@ function byField(field, text) {
   const cursors = kept(`${field} ${text}`, () => /** @type {string[]} */ ([]));
   const after = cursors.at(-1);
   const result = live(`${field} ${after} ${text}`, async () => {
-    const {data, next} = await readPage('/checkouts', {[field]: text, view: 'full', after, limit: PAGE});
+    const {data, next} = await readPage('/checkouts', {[field]: text, after, limit: PAGE});
     return {...await withRefunds(data, LISTED_LINES), next};
   });
   return {

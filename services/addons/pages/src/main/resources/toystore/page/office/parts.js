@@ -1,6 +1,5 @@
 // Parts that several views use.
 
-import {isNotUpgraded} from '../common/api.js';
 import {Button} from '../common/controls.js';
 import {h} from '../common/elements.js';
 import {quantity, sentence, timeOfDay} from '../common/format.js';
@@ -58,7 +57,7 @@ export function loaded({data, failure, readMs}, present, refusals = {}) {
     return h('p', {class: 'empty', 'data-loading': true}, 'Loading…');
   }
   return h('p', {class: 'caution', role: 'alert'},
-    failure.passing && !isNotUpgraded(failure) ? 'The store is busy or does not answer. This page keeps trying.' : refusals[failure.status] ?? sentence(failure.message));
+    failure.passing ? 'The store is busy or does not answer. This page keeps trying.' : refusals[failure.status] ?? sentence(failure.message));
 }
 
 /** @type {(label: string, value: number, max: number) => unknown} */

@@ -3,7 +3,7 @@
 import {announce} from '../common/controls.js';
 import {h} from '../common/elements.js';
 import {sentence} from '../common/format.js';
-import {Failure, isNotUpgraded} from '../common/api.js';
+import {Failure} from '../common/api.js';
 import {pointAt} from './parts.js';
 import {Question} from './question.js';
 import {reviewAddition, reviewChange} from './review.js';
@@ -89,7 +89,7 @@ export function reviewing(user, review, wording) {
       }
     } catch (error) {
       if (error instanceof Failure) {
-        state.problem = `Nothing is saved. ${error.passing && !isNotUpgraded(error) ? 'The store is busy or does not answer. Please try again.' : sentence(error.message)}`;
+        state.problem = `Nothing is saved. ${error.passing ? 'The store is busy or does not answer. Please try again.' : sentence(error.message)}`;
       } else {
         pointAt(form, error);
       }

@@ -9,7 +9,7 @@ import {newKey} from '../common/purchase.js';
 import {restMs} from '../common/requests.js';
 import {forget, loadAll, save} from '../common/saved.js';
 import {recall, remember} from '../common/storage.js';
-import {Failure, ignoring, isNotUpgraded, isSignedOut, post, read} from '../common/api.js';
+import {Failure, ignoring, isSignedOut, post, read} from '../common/api.js';
 import {writeOffs} from './counter.js';
 import {endDraft, sendDraft} from './draft.js';
 import {instruction} from './instructions.js';
@@ -135,8 +135,8 @@ async function send(write, repeated) {
         const isTheirs = write.doneIf === 'already_refunded' && !write.rest?.length;
         return proceed(isTheirs ? {...write, done: `Somebody else has just finished ${write.what}. Please ask them before any money changes hands.`} : write);
       }
-      // A lost permission, or an older node, says nothing about an earlier attempt.
-      if (error instanceof Failure && (isNotUpgraded(error) || [401, 403].includes(error.status) ? phase !== 'repeating' : !error.passing)) {
+      // A lost permission says nothing about an earlier attempt.
+      if (error instanceof Failure && ([401, 403].includes(error.status) ? phase !== 'repeating' : !error.passing)) {
         return finish(write, error);
       }
     }

@@ -1,6 +1,5 @@
 package toystore.client.internal;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -61,10 +60,7 @@ final class Retries {
     if (failure instanceof StoreResult.Refused<?> refused) {
       lastAnswer = refused;
     } else if (lastAnswer != null && failure instanceof StoreResult.Unanswered<?> unanswered) {
-      unanswered
-          .cause()
-          .addSuppressed(
-              new IOException(StoreResult.Unanswered.LAST_ANSWER + lastAnswer.message()));
+      unanswered.cause().addSuppressed(new StoreResult.Unanswered.LastAnswer(lastAnswer));
     }
   }
 

@@ -68,7 +68,14 @@ public sealed interface StoreResult<T> {
 
   /** The client received no usable answer, or status 502 or 504 from a proxy. */
   record Unanswered<T>(Reason reason, IOException cause) implements Failed<T> {
-    static final String LAST_ANSWER = "; the last answer was: ";
+    /** Carries the answer to an earlier attempt as a suppressed exception of the cause. */
+    static final class LastAnswer extends IOException {
+      private static final long serialVersionUID = 1L;
+
+      LastAnswer(Refused<?> answer) {
+        super("; the last answer was: " + answer.message());
+      }
+    }
 
     @Override
     public boolean temporary() {
@@ -91,8 +98,8 @@ public sealed interface StoreResult<T> {
     /** A semicolon and what the store last answered if the request was repeated, or nothing. */
     public String lastAnswer() {
       return Stream.of(cause.getSuppressed())
+          .filter(LastAnswer.class::isInstance)
           .map(earlier -> String.valueOf(earlier.getMessage()))
-          .filter(text -> text.startsWith(LAST_ANSWER))
           .findFirst()
           .orElse("");
     }

@@ -101,13 +101,15 @@ public final class ApiException extends RuntimeException {
   }
 
   /**
-   * The error for an order that the store no longer has.
+   * The error for an order that the store no longer has. It names the number as requested, by which
+   * a reader of the feed tells it from a place that a restore has lost.
    *
    * @param firstKept the number of the first order that the store has
    */
   public static ApiException archived(long number, long firstKept) {
-    return new ApiException(
-        410, "order " + number + " is archived; the first order in the store is " + firstKept);
+    String message =
+        "order " + number + " is archived; the first order in the store is " + firstKept;
+    return new ApiException(new ApiProblem(410, message, Long.toString(number), null));
   }
 
   public static ApiException unavailable(String message) {

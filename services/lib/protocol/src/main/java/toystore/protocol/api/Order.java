@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param placedAt in UTC, for example {@code 2026-12-23T04:10:05.120Z}
  * @param cancelled the units that are cancelled by now; null in an event of the feed
- * @param proof says which order a later write means; null in an event from a replica of 1.5.0
+ * @param proof says which order a later write means
  * @param paidBy how staff have taken the money. Only {@code /reports/orders} has this field and the
  *     next two
  * @param exchangeOf the order that was exchanged for this one

@@ -743,36 +743,6 @@ class TicketOfficeTest {
 
   @Test
   @DisplayName(
-      "During an upgrade, the counter sells, and a refund that has to wait is refused with the reason")
-  void counterWorksDuringAnUpgrade() {
-    Page page = open(clerk, "orders");
-    page.evaluate(
-        """
-        () => {
-          const send = fetch;
-          const error = {code: 503, message: 'this request needs all replicas upgraded: one is older'};
-          window.refused = /if_unused/;
-          window.fetch = async (url, options) => refused.test(JSON.stringify(options))
-            ? Response.json({error}, {status: 503}) : send(url, options);
-        }
-        """);
-    long order = sell(page, "Short tour", 2, "Card");
-    beginExchange(page, order, 1, "Long tour");
-    exchange(page);
-    assertThat(page.locator(".outcome[data-kind=refused]")).containsText("all replicas upgraded");
-    go(page, "order?number=" + order);
-    button(page, "Review the refund").click();
-    button(page, "Refund \u20ac10.00").click();
-    assertThat(page.locator(".outcome[data-kind=refused]")).containsText("refused the refund");
-
-    page.evaluate("() => { refused = /^$/; }");
-    button(page, "Review the refund").click();
-    button(page, "Refund \u20ac10.00").click();
-    obey(page, "Return \u20ac10.00 by card");
-  }
-
-  @Test
-  @DisplayName(
       "An order's page replaces a code, keeps a used ticket, and refunds chosen tickets or an amount once")
   void ticketsOfAnOrder() throws IOException {
     Page page = open(clerk, "sell");

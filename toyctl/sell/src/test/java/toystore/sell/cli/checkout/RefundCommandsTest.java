@@ -77,7 +77,7 @@ class RefundCommandsTest {
       sent.add(request.text());
       return Reply.data(((ObjectNode) Json.tree(Json.toJson(REFUND))).put("owed", owed));
     }
-    boolean all = request.query().contains("view=all") && !request.query().contains("after=");
+    boolean all = !request.query().contains("after=");
     return switch (request.path()) {
       case "/orders/41/cancellations" -> Reply.data(all ? List.of(REFUND) : List.of());
       case "/orders/41" -> Reply.data(ORDER);
@@ -163,12 +163,11 @@ class RefundCommandsTest {
         .containsExactly("number,name,quantity,cancelled", "41,Family,3,2");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"feed", "feed --full", "feed --all"})
+  @Test
   @DisplayName("The feed has every event, and passes on those that it does not know")
-  void feedHasEveryEvent(String command) throws IOException {
-    assertThat(run(command).out())
+  void feedHasEveryEvent() throws IOException {
+    assertThat(run("feed").out())
         .contains("\"amount\":12.50", "2  " + TIME + "  ticket.admitted", "{\"field\":7}");
-    assertThat(run(command + " -o csv").out()).startsWith("id,type,data,time").hasLineCount(4);
+    assertThat(run("feed -o csv").out()).startsWith("id,type,data,time").hasLineCount(4);
   }
 }
