@@ -66,11 +66,8 @@ public record MomentChoice(BackupDirectory directory) {
         throw doubtful(String.join("; ", unreadable) + "; it may be the newest");
       }
       if (all.isEmpty()) {
-        throw new ToyctlException(
-            ExitCode.USAGE,
-            "no backup",
-            directory.path() + " contains no backup",
-            "toyctl backup list --dir DIRECTORY");
+        throw new NoBackupException(
+            directory.path() + " contains no backup", "toyctl backup list --dir DIRECTORY");
       }
       return newest(all, requireNonNullElse(atMs, Long.MAX_VALUE), candidates);
     } catch (IOException e) {

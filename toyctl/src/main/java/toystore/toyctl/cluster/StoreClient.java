@@ -171,7 +171,7 @@ public final class StoreClient {
    */
   public StoreResult<JsonNode> productChanges(long after, int limit, Deadline deadline)
       throws InterruptedException {
-    String path = ApiPaths.PRODUCT_CHANGES + "?after=" + after + "&limit=" + limit + "&view=full";
+    String path = ApiPaths.PRODUCT_CHANGES + "?after=" + after + "&limit=" + limit;
     return get(path, ApiHttpClient.Response::data, deadline);
   }
 

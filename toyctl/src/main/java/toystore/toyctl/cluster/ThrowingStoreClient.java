@@ -50,7 +50,10 @@ public final class ThrowingStoreClient {
   /** What a request is about, and the commands that help if the store refuses it. */
   private enum Topic {
     PRODUCT("toyctl product list", "toyctl product list", "toyctl product --help"),
+    POOL("toyctl pool list", "toyctl pool list", "toyctl pool --help"),
 
+    /** A pool cannot be retired while products use it. */
+    RETIRING_POOL("toyctl product list", "toyctl product list", "toyctl pool --help"),
     ORDER("toyctl order list", "toyctl archive check", "toyctl --help"),
     PURCHASE("toyctl order list", "toyctl product list", "toyctl buy --help"),
     OTHER("toyctl order list", "toyctl product list", "toyctl --help");
@@ -159,6 +162,22 @@ public final class ThrowingStoreClient {
           throw unknownProduct(name, "toyctl product get ", "", refused, deadline);
       case StoreResult.Failed<?> failed ->
           throw changeFailure(Topic.PRODUCT, "product " + shown(name), failed, deadline);
+    };
+  }
+
+  /**
+   * Like {@link #changeProduct}, with the errors for a pool.
+   *
+   * @param what names the pool in an error
+   */
+  public ProductChanges.State changePool(
+      String name, String what, Map<String, Object> change, Duration limit)
+      throws InterruptedException {
+    Deadline deadline = Deadline.in(limit);
+    Topic topic = change.containsValue("retire") ? Topic.RETIRING_POOL : Topic.POOL;
+    return switch (sendChanges(List.of(named(name, change)), deadline)) {
+      case StoreResult.Answered<List<ProductChanges.State>>(var pools) -> pools.getFirst();
+      case StoreResult.Failed<?> failed -> throw changeFailure(topic, what, failed, deadline);
     };
   }
 
@@ -300,7 +319,8 @@ public final class ThrowingStoreClient {
 
   private static boolean isStop(StoreResult.Failed<?> failed) {
     return failed instanceof StoreResult.Refused<?> refused
-        && refused.message().contains(WentBack.WHAT);
+        && refused.status() == WentBack.REFUSAL.code()
+        && WentBack.PATH.equals(refused.error().path("requested").textValue());
   }
 
   /** The error of a command that meets a store which has stopped its sales. */

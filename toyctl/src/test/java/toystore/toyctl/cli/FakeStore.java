@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
+import toystore.internal.http.ApiProblem;
 import toystore.internal.http.ShortOrder;
 import toystore.internal.http.ShortProduct;
 import toystore.protocol.api.Order;
@@ -32,8 +33,8 @@ public final class FakeStore implements FakeServer.Handler {
   /** How many of the next purchases the store records but answers with status 503. */
   public int undecided;
 
-  /** The message of these answers. */
-  public String whyUndecided = "the outcome is unknown";
+  /** The error in these answers. */
+  public ApiProblem whyUndecided = new ApiProblem(503, "the outcome is unknown");
 
   /** Whether every order is shown with a quantity that is too large by one. */
   public boolean showsWrongQuantity;
@@ -159,7 +160,7 @@ public final class FakeStore implements FakeServer.Handler {
     }
     if (undecided > 0) {
       undecided--;
-      return Reply.problem(503, whyUndecided);
+      return new Reply(503, new ApiProblem.Body(whyUndecided), Map.of());
     }
     return new Reply(
         200,

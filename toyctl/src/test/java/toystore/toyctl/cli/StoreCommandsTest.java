@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.internal.http.ApiProblem;
 import toystore.internal.http.ShortOrder;
 import toystore.internal.stored.journal.WentBack;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -67,7 +68,7 @@ class StoreCommandsTest extends FakeStoreFixture {
   @DisplayName("A purchase in a store that has stopped its sales fails with that reason alone")
   void stoppedStoreSaysWhy() {
     store.undecided = Integer.MAX_VALUE;
-    store.whyUndecided = WentBack.WHY;
+    store.whyUndecided = new ApiProblem(503, "in any words", WentBack.REFUSAL.requested(), null);
 
     assertThat(cli.run("buy", "Tux", "1", "--timeout", "1").exitedWith(ExitCode.NO_QUORUM).err())
         .containsOnlyOnce("gone back")

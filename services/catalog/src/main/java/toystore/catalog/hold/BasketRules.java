@@ -169,7 +169,7 @@ public final class BasketRules {
       }
     }
     if (basket.inTurn() == null && !demand.queues().isEmpty()) {
-      return BasketHold.NOT_IN_TURN;
+      return new BasketHold.NotInTurn();
     }
     List<Refusal.Line> lacking = demand.shortage();
     if (!lacking.isEmpty()) {

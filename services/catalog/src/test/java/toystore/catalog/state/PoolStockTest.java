@@ -208,7 +208,7 @@ class PoolStockTest {
 
     catalog.level = FeatureLevel.POOLS;
     catalog.edit("set Hall queue=true");
-    assertThat(catalog.hold("Adult:11").answer()).isEqualTo(BasketHold.NOT_IN_TURN);
+    assertThat(catalog.hold("Adult:11").answer()).isEqualTo(new BasketHold.NotInTurn());
     BasketHold turn = CatalogFixture.basket("Adult:1");
     turn = new BasketHold(turn.holdId(), turn.keyId(), turn.lines(), true, 101L).withTurn();
     assertThat(catalog.hold(turn).denied()).isEqualTo(new CheckoutAnswer.PriceChanged(100, null));

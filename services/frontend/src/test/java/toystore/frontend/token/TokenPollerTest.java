@@ -40,7 +40,7 @@ class TokenPollerTest {
               seen.add(poll.tag());
               return switch (seen.size()) {
                 case 1, 3, 4 -> error(500, "internal error", null);
-                default -> message(new TokenMessages.Answer(true, "t", List.of()));
+                default -> message(new TokenMessages.Answer("t", List.of()));
               };
             });
 
@@ -61,7 +61,7 @@ class TokenPollerTest {
           public CompletableFuture<NodeReply> call(
               String url, byte @Nullable [] body, Duration timeout) {
             limits.add(timeout);
-            return message(new TokenMessages.Answer(true, "t", List.of()));
+            return message(new TokenMessages.Answer("t", List.of()));
           }
 
           @Override

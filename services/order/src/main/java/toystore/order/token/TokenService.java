@@ -107,7 +107,7 @@ public final class TokenService {
       propose(takeover());
     }
     if (!tokens.table().takenOver()) {
-      return new TokenMessages.Answer(true, "", null);
+      return new TokenMessages.Answer("", null);
     }
     for (TokenChange noted : poll.changes()) {
       proposeNoted(noted);
@@ -115,7 +115,7 @@ public final class TokenService {
     endAgain();
     TokenTable table = table();
     return new TokenMessages.Answer(
-        true, table.tag(), table.tag().equals(poll.tag()) ? null : table.tokens());
+        table.tag(), table.tag().equals(poll.tag()) ? null : table.tokens());
   }
 
   /** Repeats the revocations and replacements that a restore has dropped. */

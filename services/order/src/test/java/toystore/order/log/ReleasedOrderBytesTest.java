@@ -73,8 +73,8 @@ public class ReleasedOrderBytesTest {
   void keepsOrders() throws IOException {
     Recording released = new Recording(getClass(), "released.hex");
     var place = (OrderLogCommand.Place) commands(released).getFirst();
-    OrderPage orders = released.read(OrderPageCodec::decode, OrderPageCodec::encode);
-    OrderPage archived = released.read(OrderPageCodec::decode, OrderPageCodec::encode);
+    OrderPage orders = released.read(OrderPageCodec::decode);
+    OrderPage archived = released.read(OrderPageCodec::decode);
     assertThat(released.rest()).isEmpty();
 
     OrderLogCommand.Entry entry = place.entries().getFirst();
@@ -85,9 +85,9 @@ public class ReleasedOrderBytesTest {
     assertThat(List.of(ArchivedRange.of(0, "00".repeat(16), orders.rows())))
         .isEqualTo(archived.ranges());
     for (OrderPage page : List.of(orders, archived)) {
-      assertThat(OrderPageCodec.decode(OrderPageCodec.encodeAsRecord(page)))
-          .as("the version for pages with added fields carries all parts of a page")
-          .isEqualTo(page);
+      byte[] sent = OrderPageCodec.encode(page);
+      assertThat(sent[0]).as("the version").isEqualTo((byte) 3);
+      assertThat(OrderPageCodec.decode(sent)).isEqualTo(page);
     }
   }
 

@@ -7,6 +7,7 @@ import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
 import toystore.backup.MomentChoice;
+import toystore.backup.NoBackupException;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.backup.BackupFiles;
@@ -87,7 +88,7 @@ final class HealBackup {
       return backup;
     } catch (ToyctlException e) {
       if (named
-          || (givesRows && e.exitCode() != ExitCode.FAILED && !e.what().equals("no backup"))) {
+          || (givesRows && e.exitCode() != ExitCode.FAILED && !(e instanceof NoBackupException))) {
         throw new ToyctlException(
             e.exitCode(), e.what(), e.why() + ". " + Rescues.OTHER_BACKUP, "toyctl heal --help", e);
       }

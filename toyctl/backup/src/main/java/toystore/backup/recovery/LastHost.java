@@ -24,6 +24,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodeProcess;
@@ -233,7 +234,7 @@ public final class LastHost {
   private void rebuild(Node orders, Path backup, NodeLauncher launcher)
       throws IOException, InterruptedException {
     String failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
-    if (failure != null && failure.contains("out of memory")) {
+    if (failure != null && failure.contains(ExitReason.OUT_OF_MEMORY)) {
       // The next process knows whether a damaged length was the cause.
       failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
     }

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the reason why the process of a node ended, in the log of the node. */
 public final class ExitReason {
+  /** Part of the reason of a process whose JVM has run out of memory. */
+  public static final String OUT_OF_MEMORY = "out of memory: ";
+
   /** A node that ends itself logs this prefix, followed by the reason. */
   private static final String NODE_PREFIX = "toystore: ";
 
@@ -60,7 +63,7 @@ public final class ExitReason {
 
   /** The reason that a JVM printed, in plain words, such as "out of memory: Java heap space". */
   private static String jvmReason(String text) {
-    return text.replaceFirst("^java\\.lang\\.OutOfMemoryError: ", "out of memory: ");
+    return text.replaceFirst("^java\\.lang\\.OutOfMemoryError: ", OUT_OF_MEMORY);
   }
 
   private static String tail(Path log, long from) {

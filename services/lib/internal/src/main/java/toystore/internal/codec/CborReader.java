@@ -144,6 +144,11 @@ public final class CborReader {
     return skipByte(NULL);
   }
 
+  /** Reads the next value only if it is true. */
+  boolean skipTrue() {
+    return skipByte(TRUE);
+  }
+
   /** Skips any value that {@link CborWriter} can write. Deep nesting needs no stack. */
   void skip() throws IOException {
     for (long left = 1; left > 0; left--) {

@@ -52,11 +52,16 @@ public final class RecordCodec {
   private final RecordShape shape;
   private final ValueCodec[] codecs;
 
+  /** See {@link RemovedFlag}; -1 for a record without one. */
+  private final int removedFlag;
+
   private RecordCodec(Class<?> type) {
     this.type = type;
     this.shape = RecordShape.of(type);
     this.codecs =
         shape.fields().stream().map(field -> codec(field.type())).toArray(ValueCodec[]::new);
+    RemovedFlag removed = type.getAnnotation(RemovedFlag.class);
+    this.removedFlag = removed == null ? -1 : removed.before();
   }
 
   /** Writes a record without its tag. */
@@ -123,8 +128,11 @@ public final class RecordCodec {
 
   private void writeFrom(int first, CborWriter out, Object record) {
     int end = shape.used(record);
-    out.array(end - first);
+    out.array(end - first + (removedFlag >= first ? 1 : 0));
     for (int i = first; i < end; i++) {
+      if (i == removedFlag) {
+        out.flag(true);
+      }
       RecordShape.Field field = shape.fields().get(i);
       Object value = field.of(record);
       if (value == null && field.nullable()) {
@@ -142,6 +150,10 @@ public final class RecordCodec {
     int size = in.size();
     int count = 0;
     for (; in.hasElement(size, count); count++) {
+      if (count == removedFlag && (size < 0 || count + 1 < size) && in.skipTrue()) {
+        // The size of an array of indefinite length stays negative.
+        size--;
+      }
       if (count < values.length) {
         boolean absent = shape.fields().get(count).nullable() && in.skipNull();
         values[count] = absent ? null : codecs[count].reader().read(in);

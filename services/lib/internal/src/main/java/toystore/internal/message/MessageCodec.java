@@ -4,35 +4,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Map;
-import toystore.internal.codec.CborDecoder;
 import toystore.internal.codec.CborReader;
 import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborValue;
 import toystore.internal.codec.CborWriter;
 import toystore.internal.codec.StrictMapper;
-import toystore.internal.message.purchase.PurchaseRequest;
-import toystore.internal.stored.catalog.Hold;
 
 /**
  * Encodes messages between processes, and entries of the Raft log, as CBOR. A {@link CborValue}
  * encodes itself. Jackson encodes all other values.
  */
 public final class MessageCodec {
-  /** The messages whose released encoding is not an array of their fields. */
-  private static final Map<Class<?>, CborDecoder<?>> DECODERS =
-      Map.of(
-          PurchaseRequest.Answers.class,
-          PurchaseRequest.Answers::read,
-          Hold.InDoubtBatch.class,
-          Hold.InDoubtBatch::read,
-          ProductReadRequest.class,
-          ProductReadRequest::read,
-          ProductReadRequest.Answers.class,
-          ProductReadRequest.Answers::read,
-          ProductPageRequest.class,
-          ProductPageRequest::read);
-
   private MessageCodec() {}
 
   /** Holds the mapper, which is created on first use because the creation takes long. */
@@ -49,7 +31,7 @@ public final class MessageCodec {
   public static byte[] toCbor(Object message) {
     try {
       return message instanceof CborValue value
-          ? CborWriter.bytes(value)
+          ? CborWriter.bytes(OldMessageForms.toSend(value))
           : Reflective.MAPPER.writeValueAsBytes(message);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot encode a " + message.getClass().getSimpleName(), e);
@@ -62,10 +44,10 @@ public final class MessageCodec {
    * @throws IOException if the bytes are not a message of this type
    */
   public static <T> T fromCbor(byte[] bytes, Class<T> type) throws IOException {
-    CborDecoder<?> decoder =
-        CborRecord.class.isAssignableFrom(type) ? in -> in.record(type) : DECODERS.get(type);
-    return decoder == null
-        ? Reflective.MAPPER.readValue(bytes, type)
-        : type.cast(CborReader.read(bytes, 0, decoder));
+    if (!CborRecord.class.isAssignableFrom(type)) {
+      return Reflective.MAPPER.readValue(bytes, type);
+    }
+    T old = OldMessageForms.read(bytes, type);
+    return old != null ? old : CborReader.read(bytes, 0, in -> in.record(type));
   }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.CborRecord;
+import toystore.internal.codec.RemovedFlag;
 import toystore.internal.stored.token.StoredToken;
 import toystore.internal.stored.token.TokenChange;
 import toystore.internal.stored.token.TokenTable;
@@ -36,11 +37,11 @@ public final class TokenMessages {
   /**
    * The answer to a poll. After the takeover, the log has all changes of the poll.
    *
-   * @param begun true lets a front end of release 1.5.0 name its clients
    * @param tag empty before the takeover
    * @param tokens null if the poll had the same tag
    */
-  public record Answer(boolean begun, String tag, @Nullable List<StoredToken> tokens)
+  @RemovedFlag(before = 0)
+  public record Answer(String tag, @Nullable List<StoredToken> tokens)
       implements CborRecord.Lenient {}
 
   public record Listing(List<StoredToken> tokens) {}

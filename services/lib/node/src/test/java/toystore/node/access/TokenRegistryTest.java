@@ -62,7 +62,7 @@ class TokenRegistryTest {
     Thread waiting = Thread.ofPlatform().daemon().start(request);
     await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
 
-    registry.accept(registry.poll("frontend"), new TokenMessages.Answer(true, "t", List.of()), 0);
+    registry.accept(registry.poll("frontend"), new TokenMessages.Answer("t", List.of()), 0);
 
     assertThat(request.get(1, TimeUnit.MINUTES)).isTrue();
   }
@@ -106,7 +106,7 @@ class TokenRegistryTest {
     TokenRegistry registry = new TokenRegistry(file, nanos::get);
     assertThat(registry.isCurrent()).isFalse();
     List<StoredToken> logged = List.of(LoggedTokens.stored(file.read().getFirst()));
-    registry.accept(registry.poll("frontend"), new TokenMessages.Answer(true, "1", logged), 0);
+    registry.accept(registry.poll("frontend"), new TokenMessages.Answer("1", logged), 0);
     assertThat(registry.find(gone)).isNull();
     assertThat(registry.poll("frontend"))
         .isEqualTo(new TokenMessages.Poll("frontend", "1", null, List.of()));

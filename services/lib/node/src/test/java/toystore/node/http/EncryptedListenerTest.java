@@ -104,7 +104,7 @@ class EncryptedListenerTest {
 
     TokenRegistry tokens =
         new TokenRegistry(new TokenFile(new CertificateFiles(directory).tokens()), NANOS::get);
-    tokens.accept(tokens.poll("frontend"), new TokenMessages.Answer(false, "", null), 0);
+    tokens.accept(tokens.poll("frontend"), new TokenMessages.Answer("", null), 0);
     server =
         NodeServer.start(
             config,

@@ -106,7 +106,7 @@ class ProxySocketTest {
     var _ = OwnCertificate.read(config, NODE);
     TokenRegistry tokens =
         new TokenRegistry(new TokenFile(new CertificateFiles(certificates).tokens()), () -> 0);
-    tokens.accept(tokens.poll(NODE), new TokenMessages.Answer(false, "", null), 0);
+    tokens.accept(tokens.poll(NODE), new TokenMessages.Answer("", null), 0);
     NodeRoutes routes =
         new NodeRoutes()
             .accept(tokens)

@@ -1,16 +1,11 @@
 package toystore.order.log.catchup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +20,9 @@ import toystore.order.log.archive.ArchivedRange;
 import toystore.order.log.table.OrderRowChange;
 
 /**
- * The binary form of an {@link OrderPage}: one version byte, then about 110 bytes for each row. A
- * store without archived orders uses version 1, which older versions of the store can read.
- * Versions 1 and 2 never change. A page that uses an added field anywhere has version 3, which is
- * its record as CBOR.
+ * The binary form of an {@link OrderPage}: one version byte, and then its record as CBOR. No file
+ * contains a page. A replica of release 2.0.0 sends a page without added fields in version 1 or 2,
+ * so this class still reads them.
  */
 public final class OrderPageCodec {
   private static final int VERSION = 1;
@@ -40,43 +34,7 @@ public final class OrderPageCodec {
   private OrderPageCodec() {}
 
   public static byte[] encode(OrderPage page) {
-    return RecordShape.usesAddedFields(page) ? encodeAsRecord(page) : encodeFixed(page);
-  }
-
-  public static byte[] encodeAsRecord(OrderPage page) {
     return CborWriter.bytes(VERSION_AS_RECORD, out -> RecordCodec.write(out, page));
-  }
-
-  private static byte[] encodeFixed(OrderPage page) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(128 * (page.rows().size() + 1));
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      boolean withArchive = page.next().archived() > 0;
-      out.writeByte(withArchive ? VERSION_WITH_ARCHIVE : VERSION);
-      out.writeLong(page.position().term());
-      out.writeLong(page.position().index());
-      out.writeLong(page.time().nowMs());
-      out.writeLong(page.time().prunedBeforeMs());
-      out.writeBoolean(page.complete());
-      out.writeInt(page.rows().size());
-      for (LoggedOrder row : page.rows()) {
-        writeRow(out, row);
-      }
-      out.writeInt(page.tombstones().size());
-      for (OrderRowChange.Tombstoned tombstone : page.tombstones()) {
-        writeUuid(out, tombstone.holdId());
-        out.writeLong(tombstone.timeMs());
-        out.writeLong(tombstone.logIndex());
-      }
-      if (withArchive) {
-        out.writeLong(page.next().archived());
-        out.writeLong(page.next().orders());
-        out.write(CborWriter.bytes(ranges -> ranges.list(page.ranges())));
-      }
-      out.flush();
-      return bytes.toByteArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory cannot fail", e);
-    }
   }
 
   /**
@@ -133,23 +91,6 @@ public final class OrderPageCodec {
     return count;
   }
 
-  private static void writeRow(DataOutputStream out, LoggedOrder row) throws IOException {
-    for (RecordShape.Field field : ROW.fields().subList(0, ROW.required())) {
-      switch (requireNonNull(field.of(row))) {
-        case Long number -> out.writeLong(number);
-        case Integer number -> out.writeInt(number);
-        case UUID id -> writeUuid(out, id);
-        case String hash when field.column().equals("hash") ->
-            out.write(HexFormat.of().parseHex(hash));
-        case Object name -> {
-          byte[] text = ((String) name).getBytes(UTF_8);
-          out.writeShort(text.length);
-          out.write(text);
-        }
-      }
-    }
-  }
-
   private static LoggedOrder readRow(DataInputStream in) throws IOException {
     @Nullable Object[] values = new Object[ROW.fields().size()];
     for (int i = 0; i < ROW.required(); i++) {
@@ -174,11 +115,6 @@ public final class OrderPageCodec {
       throw new IOException("a page of missed orders is damaged: a name of " + length + " bytes");
     }
     return new String(in.readNBytes(length), UTF_8);
-  }
-
-  private static void writeUuid(DataOutputStream out, UUID id) throws IOException {
-    out.writeLong(id.getMostSignificantBits());
-    out.writeLong(id.getLeastSignificantBits());
   }
 
   private static UUID readUuid(DataInputStream in) throws IOException {

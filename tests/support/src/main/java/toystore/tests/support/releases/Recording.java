@@ -70,10 +70,19 @@ public final class Recording {
   /** Reads the next line. Its bytes must give the released value, and this value the same bytes. */
   public <T> T read(Decoder<T> decoder, Function<? super T, byte[]> encoder) throws IOException {
     byte[] released = nextBytes();
-    T value = decoder.decode(released);
-    assertEquals(values.remove(), value.getClass().getName() + " " + ValueText.of(value));
+    T value = checked(decoder.decode(released));
     HexFormat hex = HexFormat.of();
     assertEquals(hex.formatHex(released), hex.formatHex(encoder.apply(value)), value::toString);
+    return value;
+  }
+
+  /** Reads the next line, which has a form that the store still reads, but no longer writes. */
+  public <T> T read(Decoder<T> decoder) throws IOException {
+    return checked(decoder.decode(nextBytes()));
+  }
+
+  private <T> T checked(T value) {
+    assertEquals(values.remove(), value.getClass().getName() + " " + ValueText.of(value));
     return value;
   }
 

@@ -113,7 +113,7 @@ class RehearsalTest {
           .doesNotContain("add Ticket", "halts")
           .containsOnlyOnce(node + " started");
     }
-    assertThat(toyctl.run("feed", "--full", "-o", "json").succeeded().out())
+    assertThat(toyctl.run("feed", "-o", "json").succeeded().out())
         .doesNotContain("checkout");
     assertThat(toyctl.run("product", "list").succeeded().out()).doesNotContain("Ticket");
     assertThat(toyctl.run("token", "list").succeeded().out()).doesNotContain("rehearsal");

@@ -73,7 +73,7 @@ class RevenueReportTest {
       assertRow(sales, 6, 2, "7.51", "0.20");
       assertThat(client.orders(order - 1, 9)).map(Order::cancelled).containsExactly(2, 0, 0);
       assertThat(
-              store.toyctl().succeeds("order", "export", "--full", "--after=" + (order - 1)).out())
+              store.toyctl().succeeds("order", "export", "--after=" + (order - 1)).out())
           .containsPattern(
               "reference,cancelled,paid_by,exchange_of,revenue,refunded,net\n"
                   + order

@@ -299,10 +299,6 @@ public final class CheckoutCommand {
         description = "Maximum number of checkouts (default: 100).")
     private int limit = 100;
 
-    /** Has no effect. Scripts may give it, because the manual of release 1.5.0 shows it. */
-    @Option(names = "--full", hidden = true)
-    boolean full;
-
     @Override
     public Integer call() throws InterruptedException {
       if (limit < 1) {

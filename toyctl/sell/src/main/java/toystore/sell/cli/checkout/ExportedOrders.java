@@ -35,7 +35,6 @@ final class ExportedOrders {
   private final ToyStore store;
   private final Consumer<String> warn;
   private boolean isRefused;
-  private boolean hasWarned;
 
   ExportedOrders(ToyStore store, Consumer<String> warn) {
     this.store = store;
@@ -53,26 +52,16 @@ final class ExportedOrders {
           throw e;
         }
         isRefused = true;
-        warnOnce(ErrorText.reason(e));
+        warn.accept("paid_by, exchange_of, refunded and net stay empty: " + ErrorText.reason(e));
       }
     }
     List<Row> rows = store.orders(after, PAGE).stream().map(this::row).toList();
     return new Page<>(rows, rows.size() < PAGE ? null : Long.toString(rows.getLast().number()));
   }
 
-  private void warnOnce(String why) {
-    if (!hasWarned) {
-      warn.accept("paid_by, exchange_of, refunded and net stay empty: " + why);
-    }
-    hasWarned = true;
-  }
-
   private Row row(Order order) {
     BigDecimal revenue = order.unitPrice().amount().multiply(BigDecimal.valueOf(order.quantity()));
     BigDecimal refunded = order.refunded();
-    if (refunded == null) {
-      warnOnce("an order replica runs an older version; repeat the export after its upgrade");
-    }
     return new Row(
         order.number(),
         order.name(),

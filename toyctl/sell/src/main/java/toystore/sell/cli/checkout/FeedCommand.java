@@ -37,12 +37,6 @@ public final class FeedCommand extends ToyctlCommand {
       description = "Wait for further events, also while nodes fail.")
   private boolean follow;
 
-  /** Has no effect. Scripts may give it, because the manual of release 1.5.0 shows it. */
-  @Option(
-      names = {"--full", "--all"},
-      hidden = true)
-  boolean full;
-
   /** A line of CSV. The types of events have different fields, so their data is one cell. */
   record Row(String id, String type, String data, @Nullable String time) {
     static Row of(FeedEvent event) {

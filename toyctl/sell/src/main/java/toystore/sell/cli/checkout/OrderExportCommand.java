@@ -33,10 +33,6 @@ public final class OrderExportCommand extends ToyctlCommand {
       description = "Print only orders whose number is higher than NUMBER.")
   private @Nullable Long after;
 
-  /** Has no effect. Scripts may give it, because the manual of release 1.5.0 shows it. */
-  @Option(names = "--full", hidden = true)
-  boolean full;
-
   @Override
   public Integer call() throws InterruptedException {
     ThrowingStoreClient store = context.clients().store();

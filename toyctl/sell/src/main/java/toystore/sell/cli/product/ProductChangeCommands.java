@@ -39,7 +39,6 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** The commands that change products, and the record of all changes. */
 public final class ProductChangeCommands {
@@ -159,20 +158,9 @@ public final class ProductChangeCommands {
 
     private ProductChanges.State send(ThrowingStoreClient store, Map<String, Object> fields)
         throws InterruptedException {
-      try {
-        return store.changeProduct(name, fields, context.timeout());
-      } catch (ToyctlException e) {
-        if (subject == Subject.PRODUCT || !e.what().startsWith("product")) {
-          throw e;
-        }
-        String remedy =
-            e.exitCode() == ExitCode.USAGE
-                ? "toyctl pool --help"
-                : e.exitCode() != ExitCode.FAILED
-                    ? e.remedy()
-                    : fields.containsValue("retire") ? "toyctl product list" : "toyctl pool list";
-        throw new ToyctlException(e.exitCode(), PoolReader.what(name), e.why(), remedy, e);
-      }
+      return subject == Subject.PRODUCT
+          ? store.changeProduct(name, fields, context.timeout())
+          : store.changePool(name, PoolReader.what(name), fields, context.timeout());
     }
 
     /** What may surprise a user who has added a product or pool. */
@@ -295,10 +283,6 @@ public final class ProductChangeCommands {
         paramLabel = "NAME",
         description = "Show only this product or pool.")
     private @Nullable String name;
-
-    /** Has no effect. Scripts may give it, because the manual of release 1.5.0 shows it. */
-    @Option(names = "--full", hidden = true)
-    boolean full;
 
     @Override
     public Integer call() throws InterruptedException {

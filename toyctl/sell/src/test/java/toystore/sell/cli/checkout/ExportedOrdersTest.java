@@ -37,7 +37,7 @@ class ExportedOrdersTest {
   private CliHarness.Result export(FakeServer frontEnd) {
     CliHarness.Result result =
         new CliHarness(directory.resolve("data"), frontEnd.port() - 3)
-            .run("order", "export", "--full", "--timeout=60")
+            .run("order", "export", "--timeout=60")
             .succeeded();
     return result;
   }
@@ -56,16 +56,6 @@ class ExportedOrdersTest {
 
       assertThat(result.out()).endsWith(",0,,,4.50,,\n");
       assertThat(result.err()).contains("refunded and net stay empty", "role sell");
-    }
-  }
-
-  @Test
-  @DisplayName("A replica of 1.5.0 names no refunds, so the cells stay empty with a warning")
-  void olderReplica() throws IOException {
-    try (FakeServer frontEnd = new FakeServer(0, _ -> Reply.data(List.of(ORDER)))) {
-      CliHarness.Result result = export(frontEnd);
-      assertThat(result.out()).endsWith(",0,,,4.50,,\n");
-      assertThat(result.err()).contains("refunded and net stay empty", "older version");
     }
   }
 

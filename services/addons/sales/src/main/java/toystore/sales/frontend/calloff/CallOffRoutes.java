@@ -50,7 +50,6 @@ public record CallOffRoutes(LeaderClient orders, JournalQueries journal, HttpSet
             body.has("number") ? body.number("number", 1, Long.MAX_VALUE) : null,
             choices(body),
             body.isSet("dry_run"),
-            /* amounts= */ true,
             IdentifiedClient.currentName(),
             deadline.left().toMillis());
     ApiResponses.sendLargeData(

@@ -172,7 +172,7 @@ public final class CallOffService {
     var start =
         new PoolCalledOff.Start(
             System.currentTimeMillis(),
-            request.amounts(),
+            /* amounts= */ true,
             log.archived(),
             queueLength.applyAsInt(request.pool()));
     return CallOffPlan.of(request, rows, before, start);

@@ -277,10 +277,11 @@ public final class CheckoutService {
         case BasketHold.Granted granted ->
             wanting.get(i).grant(catalog.held(holds.get(i), askedAtMs, granted));
         case BasketHold.Denied denied -> wanting.get(i).deny(denied.why());
+        case BasketHold.NotInTurn _ -> {
+          wanting.get(i).deny(new CheckoutAnswer.Undecided("a pool has got a queue"));
+          queues.outdated();
+        }
       }
-    }
-    if (answers.contains(BasketHold.NOT_IN_TURN)) {
-      queues.outdated();
     }
   }
 

@@ -136,8 +136,7 @@ final class RevenueScan implements UnitCounter {
 
   private String place() {
     String ofOrders = orders == archived.orders() ? archived.hash() : order(orders - 1).hash();
-    // A replica of 1.5.0 counts a label with its order, so neither may continue the other's
-    // takings.
+    // Replicas of other releases continue a scan from this text, so its form must not change.
     return orders
         + "-"
         + records

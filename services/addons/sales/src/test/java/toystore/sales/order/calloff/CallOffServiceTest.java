@@ -22,8 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.internal.codec.CborWriter;
+import toystore.internal.codec.RecordCodec;
 import toystore.internal.http.ApiException;
 import toystore.internal.id.Uuids;
+import toystore.internal.message.MessageCodec;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.checkout.CheckoutRequest;
@@ -411,18 +414,33 @@ class CallOffServiceTest {
   }
 
   @Test
-  @DisplayName("Without amounts, it refunds the price as release 1.2.0 did, and owes nothing")
+  @DisplayName("An old call-off refunds the price as release 1.2.0 did, and owes nothing")
   void withoutAmounts() throws Exception {
     season.refund(0, 0, 1_000, null);
     season.refund(0, 1, 0, null);
     season.confirm(season.reserve("Adult", 1, 500, "counter:cash"));
     season.confirm(season.reserve("Adult", 1, 700, "counter:free"));
-    season.amounts = false;
-    season.step("Fri Pass=0 cancel");
-    season.amounts = true;
+    var oldRules = new PoolCalledOff.Start(1, /* amounts= */ false, 0, 3);
+    var choices = season.request("Fri Pass=0 cancel").choices();
+    var begun = new PoolCalledOff("Fri", 0, CallOffState.RUNNING, oldRules, choices, false);
+    season.submit(new OrderLogCommand.RefundPool(season.nowMs(), 1, null, begun, List.of(), "ann"));
 
     assertThat(sums(season.callOff("Fri"))).isEqualTo("3 orders, 42.00, owed 0.00, by hand 5.00");
     assertThat(season.refunds()).map(Refund::payBack).containsExactly(true, true, false);
+  }
+
+  @Test
+  @DisplayName("The leader also reads a request without the flag that release 2.0.0 needs")
+  void readsPlainRequest() throws Exception {
+    CallOffMessage request = season.request("Fri cancel");
+    byte[] plain =
+        CborWriter.bytes(out -> {
+          RecordCodec.write(out.array(6).text("Fri").number(3), request.choices());
+          out.flag(true).text("ann").number(900);
+        });
+
+    assertThat(MessageCodec.fromCbor(plain, CallOffMessage.class))
+        .isEqualTo(new CallOffMessage("Fri", 3L, request.choices(), true, "ann", 900));
   }
 
   @Test

@@ -56,7 +56,6 @@ final class PlayedSeason implements AutoCloseable {
   final List<String> evenings = new ArrayList<>(List.of("Fri", "Sat", "Sun"));
   long held;
   @Nullable Long number;
-  boolean amounts = true;
 
   private CallOffService leader;
   private long followed;
@@ -257,7 +256,6 @@ final class PlayedSeason implements AutoCloseable {
         number,
         new CallOffChoices(named, others),
         words.contains("dry"),
-        amounts,
         "ann",
         TIMEOUT.toMillis());
   }

@@ -194,7 +194,7 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
   private BasketHold.Answer hold(BasketHold basket) {
     Demand demand = basket.demand(this::stock);
     if (!demand.queues().isEmpty() && basket.inTurn() == null) {
-      return BasketHold.NOT_IN_TURN;
+      return new BasketHold.NotInTurn();
     }
     if (!demand.shortage().isEmpty()) {
       return new BasketHold.Denied(new CheckoutAnswer.OutOfStock(demand.shortage()));

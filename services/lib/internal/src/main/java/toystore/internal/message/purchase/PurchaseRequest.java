@@ -1,15 +1,10 @@
 package toystore.internal.message.purchase;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.codec.CborReader;
 import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborTag;
-import toystore.internal.codec.CborValue;
-import toystore.internal.codec.CborWriter;
-import toystore.internal.codec.RecordCodec;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.id.OrderProof;
 import toystore.protocol.api.Added;
@@ -40,33 +35,9 @@ public record PurchaseRequest(
   }
 
   /** The answers of the order leader to the purchases of a {@link Batch}, in the same order. */
-  public record Answers(List<Answer> answers) implements CborValue {
-    /**
-     * The released encoding of {@link NeedsCustomer}. A front end that is not upgraded yet would
-     * lose the whole batch to a new tag.
-     */
-    private static final Answer NEEDS_CUSTOMER =
-        new Undecided("the product has a limit, so a purchase needs a customer");
-
+  public record Answers(List<Answer> answers) implements CborRecord {
     public Answers {
       answers = List.copyOf(answers);
-    }
-
-    @Override
-    public void write(CborWriter out) {
-      out.list(
-          answers.stream().map(a -> a instanceof NeedsCustomer ? NEEDS_CUSTOMER : a).toList(),
-          RecordCodec::writeTagged);
-    }
-
-    /** Reads the encoding that {@link #write} produces. */
-    public static Answers read(CborReader in) throws IOException {
-      return new Answers(in.list(Answers::readOne));
-    }
-
-    private static Answer readOne(CborReader in) throws IOException {
-      Answer answer = RecordCodec.readTagged(in, Answer.class);
-      return answer.equals(NEEDS_CUSTOMER) ? new NeedsCustomer() : answer;
     }
   }
 
@@ -133,5 +104,6 @@ public record PurchaseRequest(
   public record Undecided(String why) implements Answer {}
 
   /** The product has a limit and the purchase has no customer, so nothing was bought. */
+  @CborTag(5)
   public record NeedsCustomer() implements Answer {}
 }

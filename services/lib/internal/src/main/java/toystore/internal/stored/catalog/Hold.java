@@ -1,14 +1,10 @@
 package toystore.internal.stored.catalog;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.codec.CborReader;
 import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborTag;
-import toystore.internal.codec.CborValue;
-import toystore.internal.codec.CborWriter;
 import toystore.protocol.api.Added;
 
 /**
@@ -139,19 +135,9 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
    * A request of the catalog to the order leader to decide the outcome of holds
    * (docs/internals/design/purchase.md).
    */
-  public record InDoubtBatch(List<InDoubt> holds) implements CborValue {
+  public record InDoubtBatch(List<InDoubt> holds) implements CborRecord {
     public InDoubtBatch {
       holds = List.copyOf(holds);
-    }
-
-    @Override
-    public void write(CborWriter out) {
-      out.list(holds);
-    }
-
-    /** Reads the encoding that {@link #write} produces. */
-    public static InDoubtBatch read(CborReader in) throws IOException {
-      return new InDoubtBatch(in.records(InDoubt.class));
     }
   }
 }

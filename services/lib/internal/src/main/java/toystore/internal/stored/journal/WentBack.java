@@ -24,18 +24,18 @@ public record WentBack(long firstOrder, boolean accepted) implements JournalEntr
   /** The order leader's route, which tells its {@link State} and takes a {@link Report}. */
   public static final String PATH = "/going-back";
 
-  /** The beginning of {@link #WHY}, which is the same in each release. */
-  public static final String WHAT = "the store has gone back in time, and sells nothing";
-
   /** Why a stopped store moves no money, and both ways out. */
   public static final String WHY =
-      WHAT
-          + " and pays nothing back, because its backups have sales or refunds that it lacks; its"
-          + " operator must either run 'toyctl backup restore' with the moment that 'toyctl status'"
-          + " names, or keep this store with 'toyctl backup compare --accept'";
+      "the store has gone back in time, and sells nothing and pays nothing back, because its backups"
+          + " have sales or refunds that it lacks; its operator must either run 'toyctl backup"
+          + " restore' with the moment that 'toyctl status' names, or keep this store with 'toyctl"
+          + " backup compare --accept'";
 
-  /** Status 503 makes no promise about earlier attempts, and a paid checkout stays open. */
-  public static final ApiProblem REFUSAL = new ApiProblem(503, WHY);
+  /**
+   * Status 503 makes no promise about earlier attempts, and a paid checkout stays open. This error
+   * names {@link #PATH} as requested, by which toyctl tells it from that of a busy store.
+   */
+  public static final ApiProblem REFUSAL = new ApiProblem(503, WHY, PATH, null);
 
   /**
    * The leader's error for a message that has no answer of its own for a stop. A front end would

@@ -26,7 +26,7 @@ import toystore.protocol.api.Basket;
  * @param poolClaims likewise for pools, as far as the leader knows them
  * @param orLess true if a total below the expected one is accepted, otherwise null
  * @param inTurn true if the leader has checked the queues, otherwise null. Without this, a basket
- *     with a pool that has a queue gets {@link #NOT_IN_TURN}
+ *     with a pool that has a queue gets {@link NotInTurn}
  * @param brought the units of the old tickets of an exchange. Only further ones are held
  */
 public record BasketHold(
@@ -61,10 +61,6 @@ public record BasketHold(
 
   /** Like a {@link Claim}, for a pool. */
   public record PoolClaim(String name, long owned, long pending) {}
-
-  /** The leader did not know of a queue. It learns of it before the request is repeated. */
-  public static final Answer NOT_IN_TURN =
-      new Denied(new CheckoutAnswer.Undecided("a pool has got a queue"));
 
   /** See {@link ByteBudget}. */
   public int bytes() {
@@ -144,6 +140,13 @@ public record BasketHold(
   /** Nothing is held. */
   @CborTag(1)
   public record Denied(CheckoutAnswer why) implements Answer {}
+
+  /**
+   * Nothing is held, because the leader did not know of a queue. It learns of the queue before the
+   * request is repeated.
+   */
+  @CborTag(2)
+  public record NotInTurn() implements Answer {}
 
   /**
    * The price, version and limit at which a line is held.
