@@ -99,9 +99,10 @@ def wrk(url: str, connections: int, seconds: int, requests: tuple[str, ...] = ()
     return parse_wrk(run([*command, f"-d{seconds}s", url]))
 
 
-def wrk_list(url: str, connections: int, seconds: int, file: pathlib.Path) -> Measurement:
+def wrk_list(url: str, connections: int, seconds: int, file: pathlib.Path,
+             headers: tuple[str, ...] = ()) -> Measurement:
     """Posts the lines of a file. They may run out early, so the time ends with the last success."""
-    found = last_line(run([*wrk_command(connections, ()), f"-d{seconds + CONNECT_SECONDS}s", "-s",
+    found = last_line(run([*wrk_command(connections, headers), f"-d{seconds + CONNECT_SECONDS}s", "-s",
                            str(REQUESTS), url, "--", str(CONNECT_SECONDS), "list", str(file)]))
     if not found["done"]:
         raise CompareError(f"no request of {file.name} succeeded")
