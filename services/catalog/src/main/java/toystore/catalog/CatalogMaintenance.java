@@ -131,7 +131,7 @@ final class CatalogMaintenance implements AutoCloseable {
             () -> resolving.getAsBoolean() && state.holds().openCount() > 0);
     resolveTimer.start();
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
-    every(REST, "logging the length of leases", this::logLeaseLength);
+    every(REST, "logging the length of leases", opening::logFirstLeaseLength);
     every(CONNECTIONS_INTERVAL, "keeping connections", publisher::keepConnections);
     every(settings.doubtAfter(), "accounting for orders", comparison::closeGaps);
     every(settings.retention().dividedBy(PRUNES_PER_RETENTION), "pruning", this::prune);
@@ -162,12 +162,6 @@ final class CatalogMaintenance implements AutoCloseable {
       // The next leader does this work.
     }
     return true;
-  }
-
-  private void logLeaseLength() throws Exception {
-    if (operations.journal().hasSafeDefaults()) {
-      opening.logFirstLeaseLength();
-    }
   }
 
   private void restock() throws Exception {

@@ -130,7 +130,7 @@ final class CatalogOpening implements LeadershipListener {
     }
   }
 
-  /** Logs the length of the leases unless the log has one. All replicas must know the command. */
+  /** Logs the length of the leases unless the log has one. */
   void logFirstLeaseLength() throws Exception {
     long leading;
     synchronized (this) {
@@ -243,7 +243,7 @@ final class CatalogOpening implements LeadershipListener {
       throws Exception {
     int end = products.size();
     if (end == 0) {
-      var _ = proposer.apply(new CatalogCommand.Import(proposer.timeMs(), 0, 0, List.of(), null));
+      var _ = proposer.apply(new CatalogCommand.Import(proposer.timeMs(), 0, 0, List.of(), false));
     }
     boolean choosesRefills =
         products.stream()
@@ -263,7 +263,7 @@ final class CatalogOpening implements LeadershipListener {
                   products.size(),
                   position,
                   lines,
-                  (choosesRefills && position == 0) ? true : null));
+                  choosesRefills && position == 0));
       end = position;
       if (end > 0) {
         // Otherwise the parts would fill the queue of unwritten rows, and the log would apply

@@ -26,7 +26,7 @@ record CatalogOperations(
     var commits = new CatalogCommits(state, proposer, opening, publisher);
     var journal = new JournalFollower(state, proposer, commits, accounted, clock);
     var holds = new HoldService(state, proposer, commits, journal, accounted, metrics);
-    var refills = new DefaultRefills(state, proposer, opening, commits, journal);
+    var refills = new DefaultRefills(state, proposer, opening, commits);
     return new CatalogOperations(
         proposer,
         commits,

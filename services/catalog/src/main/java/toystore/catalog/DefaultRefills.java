@@ -4,7 +4,6 @@ import static toystore.productfile.ProductCsv.TOYS;
 
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +32,6 @@ final class DefaultRefills {
   private final CatalogProposer proposer;
   private final CatalogOpening opening;
   private final CatalogCommits commits;
-  private final JournalFollower journal;
 
   /** Edits share this lock. None may come between a look at the default refills and its use. */
   private final ReadWriteLock editing = new ReentrantReadWriteLock();
@@ -42,16 +40,11 @@ final class DefaultRefills {
   private volatile @Nullable CompletableFuture<Void> endedIn;
 
   DefaultRefills(
-      CatalogState state,
-      CatalogProposer proposer,
-      CatalogOpening opening,
-      CatalogCommits commits,
-      JournalFollower journal) {
+      CatalogState state, CatalogProposer proposer, CatalogOpening opening, CatalogCommits commits) {
     this.state = state;
     this.proposer = proposer;
     this.opening = opening;
     this.commits = commits;
-    this.journal = journal;
   }
 
   /** Runs an edit of products, which can choose whether a product refills. */
@@ -65,33 +58,13 @@ final class DefaultRefills {
   }
 
   /**
-   * Runs a restock, unless a product still refills by default. A restock cannot leave products out,
-   * so all wait until the upgrade is complete.
-   *
-   * @return the result of the restock, or nothing if it has to wait
+   * Turns off the default refills. Each leadership looks for them once, because a restore or a
+   * leader of release 2.0.0 that did not know the level yet can have added some.
    */
-  <T> Optional<T> ifNoneRemain(Callable<T> restock) throws Exception {
-    editing.writeLock().lockInterruptibly();
-    try {
-      return end() || of(state).isEmpty() ? Optional.of(restock.call()) : Optional.empty();
-    } finally {
-      editing.writeLock().unlock();
-    }
-  }
-
-  /**
-   * Turns off the default refills. Each leadership looks for them once, because a restore or
-   * a leader that did not know the level yet can have added some.
-   *
-   * @return false if the store lacks the level for this
-   */
-  boolean end() throws Exception {
+  void end() throws Exception {
     CompletableFuture<Void> ended = endedIn;
     if (ended != null && opening.isCurrent(ended)) {
-      return true;
-    }
-    if (!journal.hasSafeDefaults()) {
-      return false;
+      return;
     }
     editing.writeLock().lockInterruptibly();
     try {
@@ -109,7 +82,6 @@ final class DefaultRefills {
         }
       }
       endedIn = leadership;
-      return true;
     } finally {
       editing.writeLock().unlock();
     }

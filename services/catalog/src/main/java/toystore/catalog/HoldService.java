@@ -115,7 +115,7 @@ final class HoldService {
   }
 
   private static boolean isContended(Hold.Answer answer) {
-    return answer instanceof Hold.InsufficientStock lack && lack.contended() != null;
+    return answer instanceof Hold.InsufficientStock lack && lack.contended();
   }
 
   /** Answers the order leader's call about baskets, and waits until the changes are published. */

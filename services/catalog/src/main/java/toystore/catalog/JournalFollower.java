@@ -129,9 +129,4 @@ final class JournalFollower {
   int level() {
     return toldLevel.get();
   }
-
-  /** A catalog learns the feature level from the comparison with which its leadership begins. */
-  boolean hasSafeDefaults() {
-    return toldLevel.get() >= FeatureLevel.SAFE_DEFAULTS;
-  }
 }

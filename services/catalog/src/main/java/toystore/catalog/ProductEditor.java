@@ -54,22 +54,13 @@ final class ProductEditor {
    * @throws ApiException if one of the changes is impossible; then nothing has changed
    */
   ProductChanges.Changed edit(ProductChanges request, boolean identified) throws Exception {
-    boolean needsLevel =
-        request.mayChangeUses() || request.changes().stream().anyMatch(this::addsRetired);
-    if (needsLevel || !request.areBasic()) {
+    if (!request.areBasic() || request.changes().stream().anyMatch(this::addsRetired)) {
       // A correction needs a stock that is right.
       accounted.awaitCompared(CatalogProposer.TIMEOUT);
-    }
-    if (needsLevel) {
-      gate.await(journal::hasSafeDefaults, () -> "one runs an older version or does not answer");
     }
     // The log finds a repetition under the client's own id only once it follows the journal.
     boolean ownKey =
         identified && KeyIds.isShared(request.id()) && gate.opens(() -> state.followed() > 0);
-    if (request.changes().stream().anyMatch(change -> change.action().adds())) {
-      // A store that has just started gets its level in a moment.
-      var _ = gate.opens(journal::hasSafeDefaults);
-    }
     journal.publishMissed();
     Set<String> names =
         request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());
@@ -97,11 +88,11 @@ final class ProductEditor {
             request.id(),
             request.user(),
             request.changes(),
-            ownKey ? true : null,
+            ownKey,
             request.changes().stream().anyMatch(change -> change.terms() != null)
                 ? clock.nowMs()
                 : null,
-            journal.hasSafeDefaults() ? true : null,
+            /* safeDefaults= */ true,
             request.mayOversell());
     return additions.before(edit.changes(), () -> commits.commit(edit, names));
   }

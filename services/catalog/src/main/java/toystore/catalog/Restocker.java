@@ -4,7 +4,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -69,11 +68,9 @@ final class Restocker {
           CatalogCommand.Restock.atLevel(journal.level(), proposer.timeMs(), wanted, MAX_RESTOCKED);
       List<ProductRow> empty = state.products().outOfStock(command::refills, MAX_RESTOCKED);
       if (!empty.isEmpty()) {
-        Optional<Boolean> restocked = defaultRefills.ifNoneRemain(() -> restock(command, empty));
-        if (restocked.isEmpty()) {
-          return any;
-        }
-        any |= restocked.get();
+        // A restock cannot leave out the products that refill only by the old default.
+        defaultRefills.end();
+        any |= restock(command, empty);
       }
       if (empty.size() < MAX_RESTOCKED) {
         return any;

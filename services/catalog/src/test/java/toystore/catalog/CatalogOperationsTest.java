@@ -284,7 +284,7 @@ class CatalogOperationsTest {
     long before = log.status().commitIndex();
 
     assertThat(holdService.hold(batch("Tux", 101)))
-        .containsExactly(new Hold.InsufficientStock(0, null));
+        .containsExactly(new Hold.InsufficientStock(0, false));
     assertThat(holdService.doubtBeforeMs()).isZero();
     assertThat(holdService.hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
     assertThat(holdService.doubtBeforeMs()).as("old holds get resolved").isPositive();
@@ -307,8 +307,8 @@ class CatalogOperationsTest {
             null,
             List.of(claims),
             null,
-            null,
-            null,
+            false,
+            false,
             null);
     StockMove.Page none = new StockMove.Page(0, List.of(), 0);
     return holdService
@@ -518,7 +518,7 @@ class CatalogOperationsTest {
 
     assertThat(hold("Tux", 101))
         .succeedsWithin(SOON)
-        .isEqualTo(new Hold.InsufficientStock(100, null));
+        .isEqualTo(new Hold.InsufficientStock(100, false));
     assertThat(invalidations).isEmpty();
     assertPublished(100, 1, true);
   }
@@ -611,25 +611,30 @@ class CatalogOperationsTest {
       "Tux Whale Fox Python Barbie Lego Monopoly Frisbee Marbles Giraffe";
 
   /** Opens a catalog with the sold-out products of a first file that release 1.5.0 has read. */
-  private void restartWithOld(String names) throws Exception {
+  private void restartWithOld(String names, ProductChanges... oldRequests) throws Exception {
     stop();
     List<CatalogCommand.Line> lines =
         Stream.of(names.split(" "))
             .map(name -> new CatalogCommand.Line(name, 100, 0, null, null, null))
             .toList();
-    start("old", List.of(), new CatalogCommand.Import(1, lines.size(), 0, lines, null));
-    reachLevel(FeatureLevel.PAYMENTS);
+    List<CatalogCommand> log = new ArrayList<>();
+    log.add(new CatalogCommand.Import(1, lines.size(), 0, lines, false));
+    for (ProductChanges old : oldRequests) {
+      log.add(new CatalogCommand.Edit(1, old.id(), "ada", old.changes(), false, null, false, null));
+    }
+    start("old", List.of(), log.toArray(CatalogCommand[]::new));
   }
 
-  private ProductChanges request(String changes) throws Exception {
-    var request =
-        new ProductChanges(
-            Uuids.fresh(),
-            "ada",
-            Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
-            null);
-    var _ = editor.edit(request, false);
-    return request;
+  private static ProductChanges changes(String changes) {
+    return new ProductChanges(
+        Uuids.fresh(),
+        "ada",
+        Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
+        null);
+  }
+
+  private void request(String changes) throws Exception {
+    var _ = editor.edit(changes(changes), false);
   }
 
   /** Runs a restock, and returns the products that have got units so far. */
@@ -645,7 +650,6 @@ class CatalogOperationsTest {
   void newProductsRefillOnlyByChoice() throws Exception {
     restartWith(List.of(new ProductCsv.Item("Tux", new Price(1), 0), refilling("Air", 1, 0)));
     assertThat(refilled()).isEqualTo("Air");
-    reachLevel(FeatureLevel.SAFE_DEFAULTS);
 
     request("add Owl 0, add Sand 0 restock=auto, add Mug 0 restock=auto, retire Mug, add Mug 0");
 
@@ -660,12 +664,11 @@ class CatalogOperationsTest {
   @DisplayName(
       "Of an old store, only the toys and the products that somebody chose go on refilling")
   void oldProductsStopRefilling() throws Exception {
-    restartWithOld(TOYS + " Vase Sand Gone");
-    request("set Sand restock=auto, add Air 0 restock=auto, retire Gone");
-    ProductChanges keyed = request("add Owl 0, retire Giraffe, add Giraffe 0");
-    assertThat(refilled()).as("before the level").isEmpty();
-
-    reachLevel(FeatureLevel.SAFE_DEFAULTS);
+    ProductChanges keyed = changes("add Owl 0, retire Giraffe, add Giraffe 0");
+    restartWithOld(
+        TOYS + " Vase Sand Gone",
+        changes("set Sand restock=auto, add Air 0 restock=auto, retire Gone"),
+        keyed);
 
     assertThat(refilled()).isEqualTo(TOYS.replace("Giraffe", "Sand Air"));
     assertThat(editor.edit(keyed, false).products()).hasSize(2);
@@ -689,17 +692,8 @@ class CatalogOperationsTest {
   @DisplayName("A seller's own Tux is no toy")
   void ownTuxStopsRefilling() throws Exception {
     restartWithOld("Tux Whale");
-    reachLevel(FeatureLevel.SAFE_DEFAULTS);
 
     assertThat(refilled()).isEmpty();
-  }
-
-  @Test
-  @DisplayName("The toys refill during an upgrade, if no other product would")
-  void toysRefillDuringUpgrade() throws Exception {
-    restartWithOld(TOYS);
-
-    assertThat(refilled()).isEqualTo(TOYS);
   }
 
   private void sellOut(String name) throws Exception {
@@ -816,7 +810,6 @@ class CatalogOperationsTest {
     }
     assertThat(state.products().count()).isEqualTo(4);
     edit(ProductChanges.Action.RETIRE, "Day pass", "Day\u00a0pass");
-    reachLevel(FeatureLevel.SAFE_DEFAULTS);
     edit(ProductChanges.Action.ADD, "Day pass", "Day\u00a0pass", "Daypass");
     assertGranted(hold("Day\u00a0pass", 10), 4);
   }

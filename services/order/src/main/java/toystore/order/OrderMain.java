@@ -61,7 +61,7 @@ public final class OrderMain {
         .addTo(routes);
     sales.addTo(routes, journal);
     new RestoreRoutes(replica, timeout).addTo(routes);
-    new LossRoutes(replica, proposer, leader.upgrade(), timeout).addTo(routes);
+    new LossRoutes(replica, proposer, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, leader.catalog(), sales::firstNeeded, timeout)
         .addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);

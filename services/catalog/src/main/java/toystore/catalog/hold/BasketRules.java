@@ -168,14 +168,14 @@ public final class BasketRules {
         return ENDED;
       }
     }
-    if (basket.inTurn() == null && !demand.queues().isEmpty()) {
+    if (!basket.hasTurn() && !demand.queues().isEmpty()) {
       return new BasketHold.NotInTurn();
     }
     List<Refusal.Line> lacking = demand.shortage();
     if (!lacking.isEmpty()) {
       return demand.holdsMayCover() ? CONTENDED : denied(new CheckoutAnswer.OutOfStock(lacking));
     }
-    return demand.missesTotal(basket.expectedCents(), basket.orLess() != null)
+    return demand.missesTotal(basket.expectedCents(), basket.orLess())
         ? denied(new CheckoutAnswer.PriceChanged(demand.totalCents(), null))
         : limitObstacle(basket, demand);
   }

@@ -91,7 +91,7 @@ public final class HoldRules {
     }
     return product.onHand() < wanted.quantity()
         ? new Hold.InsufficientStock(
-            product.onHand(), product.mayCover(wanted.quantity()) ? true : null)
+            product.onHand(), product.mayCover(wanted.quantity()))
         : null;
   }
 

@@ -90,7 +90,7 @@ public record EffectiveProduct(
         own.retired(),
         pooled ? own.onHand() : null,
         pooled ? own.version() : null,
-        own.pool() ? true : null);
+        own.pool());
   }
 
   /**

@@ -52,8 +52,8 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param total the number of products in all parts together
    * @param position the position of the first product of this part. The part with the last products
    *     is the first to be imported, and the part with position 0 completes the import
-   * @param recordsRefills true if the history shall show which products refill by the choice of the
-   *     file, otherwise null. Only the part that completes the import has it
+   * @param recordsRefills whether the history shall show which products refill by the choice of the
+   *     file. Only the part that completes the import has it
    */
   @CborTag(9)
   record Import(
@@ -61,7 +61,7 @@ public sealed interface CatalogCommand extends CborRecord {
       int total,
       int position,
       List<Line> lines,
-      @Added @Nullable Boolean recordsRefills)
+      @Added boolean recordsRefills)
       implements CatalogCommand {
     public Import {
       lines = List.copyOf(lines);
@@ -74,7 +74,7 @@ public sealed interface CatalogCommand extends CborRecord {
 
     /** An import of all products with one command. */
     static Import whole(long timeMs, List<Line> lines) {
-      return new Import(timeMs, lines.size(), 0, lines, null);
+      return new Import(timeMs, lines.size(), 0, lines, false);
     }
   }
 
@@ -187,10 +187,10 @@ public sealed interface CatalogCommand extends CborRecord {
    * Changes products as a person has requested ({@link ProductChanges}).
    *
    * @param id the id of the request; a repeated request has no further effect
-   * @param ownKey true if the id comes from a key that belongs to the user, otherwise null
+   * @param ownKey whether the id comes from a key that belongs to the user
    * @param wallMs the time of the leader's wall clock if a change has a setup, otherwise null
-   * @param safeDefaults true if the store has {@link FeatureLevel#SAFE_DEFAULTS}, otherwise null.
-   *     The changes stay as they were sent, so that a repeated request equals the first one
+   * @param safeDefaults false in an entry from before {@link FeatureLevel#SAFE_DEFAULTS}. The
+   *     changes stay as they were sent, so that a repeated request equals the first one
    * @param mayOversell see {@link ProductChanges}
    */
   @CborTag(13)
@@ -199,9 +199,9 @@ public sealed interface CatalogCommand extends CborRecord {
       UUID id,
       String user,
       List<ProductChanges.Change> changes,
-      @Added @Nullable Boolean ownKey,
+      @Added boolean ownKey,
       @Added @Nullable Long wallMs,
-      @Added @Nullable Boolean safeDefaults,
+      @Added boolean safeDefaults,
       @Added @Nullable List<String> mayOversell)
       implements CatalogCommand {
 
@@ -216,8 +216,7 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param wanted how many pieces of each restocked product are on hand after the command
    * @param limit the largest number of products to restock, so that one log entry does not change
    *     too many products
-   * @param skipsHeld true if products with open holds are left alone. Otherwise null, as older
-   *     replicas expect
+   * @param skipsHeld whether products with open holds are left alone
    * @param skipsReserved likewise for products with reserved units; it needs feature level 8
    */
   @CborTag(10)
@@ -225,23 +224,22 @@ public sealed interface CatalogCommand extends CborRecord {
       long timeMs,
       long wanted,
       int limit,
-      @Added @Nullable Boolean skipsHeld,
-      @Added @Nullable Boolean skipsReserved)
+      @Added boolean skipsHeld,
+      @Added boolean skipsReserved)
       implements CatalogCommand {
     public Restock(long timeMs, long wanted, int limit) {
-      this(timeMs, wanted, limit, null, null);
+      this(timeMs, wanted, limit, false, false);
     }
 
     /** The restock that a leader proposes at this feature level. */
     public static Restock atLevel(int level, long timeMs, long wanted, int limit) {
-      return new Restock(
-          timeMs, wanted, limit, true, level >= FeatureLevel.SAFE_RESCUES ? true : null);
+      return new Restock(timeMs, wanted, limit, true, level >= FeatureLevel.SAFE_RESCUES);
     }
 
     /** Whether this command refills a product that has nothing on hand. */
     public boolean refills(ProductRow product) {
-      return (skipsHeld == null || product.held() == 0)
-          && (skipsReserved == null || product.reservedUnits() == 0);
+      return (!skipsHeld || product.held() == 0)
+          && (!skipsReserved || product.reservedUnits() == 0);
     }
 
     /** Reads a restock in the format of older versions, which always restocked all products. */

@@ -285,7 +285,7 @@ public final class CatalogStateMachine {
         products.put(product);
         changes.add(new CatalogRowChange.ProductChanged(product));
       }
-      if (part.recordsRefills() != null) {
+      if (part.recordsRefills()) {
         products.all().stream()
             .filter(ProductRow::refills)
             .forEach(row -> edits.addRule(row, "(first import)", part.timeMs(), entry, changes));

@@ -137,9 +137,9 @@ final class ProductEdits {
       ProductRow after =
           before == null
               ? first(change, pool, products.size() + added.size())
-              : edited(before, change, edit.safeDefaults() != null)
+              : edited(before, change, edit.safeDefaults())
                   .withRules(change.restock(), change.limit());
-      if (edit.safeDefaults() != null && change.action().adds() && change.restock() == null) {
+      if (edit.safeDefaults() && change.action().adds() && change.restock() == null) {
         after = after.withRules(RestockPolicy.NEVER, null);
       }
       SetupChange setup = change.terms();
@@ -173,14 +173,14 @@ final class ProductEdits {
       rows.add(
           new ProductChangeRow(
               position.index(),
-              edit.ownKey() == null ? edit.id() : ownId(edit),
+              edit.ownKey() ? ownId(edit) : edit.id(),
               new ProductChanges.Recorded(
                   nextNumber + rows.size(),
                   edit.timeMs(),
                   edit.user(),
                   change,
                   after.version(),
-                  pool ? true : null)));
+                  pool)));
     }
     changed
         .values()
@@ -194,7 +194,7 @@ final class ProductEdits {
 
   private static boolean isGuarded(CatalogCommand.Edit edit, ProductChanges.Change change) {
     List<String> accepted = edit.mayOversell();
-    return edit.safeDefaults() != null && (accepted == null || !accepted.contains(change.name()));
+    return edit.safeDefaults() && (accepted == null || !accepted.contains(change.name()));
   }
 
   private static CatalogCommand.Result made(ProductTable products, Map<String, ProductRow> rows) {
@@ -252,7 +252,7 @@ final class ProductEdits {
         new ProductChanges.Change(ProductChanges.Action.RESTOCK, full.name(), 0, full.onHand());
     var recorded =
         new ProductChanges.Recorded(
-            nextNumber, timeMs, "(automatic)", change, full.version(), null);
+            nextNumber, timeMs, "(automatic)", change, full.version(), false);
     add(
         List.of(new ProductChangeRow(position.index(), ProductChanges.AUTOMATIC, recorded)),
         changes);
@@ -270,7 +270,7 @@ final class ProductEdits {
         new ProductChanges.Change(
             ProductChanges.Action.SET, row.name(), 0, 0, rule, null, null, null, null);
     var recorded =
-        new ProductChanges.Recorded(nextNumber, timeMs, user, change, row.version(), null);
+        new ProductChanges.Recorded(nextNumber, timeMs, user, change, row.version(), false);
     UUID id = new UUID(timeMs, position.index());
     add(List.of(new ProductChangeRow(position.index(), id, recorded)), changes);
   }

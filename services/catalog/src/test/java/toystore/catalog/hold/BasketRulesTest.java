@@ -183,7 +183,7 @@ class BasketRulesTest {
     assertThat(
             BasketRules.hold(
                 inventory,
-                new BasketHold(HOLD, KEY, lines, true, null, claims, null, null, null, null),
+                new BasketHold(HOLD, KEY, lines, true, null, claims, null, false, null, null),
                 1,
                 FeatureLevel.NEWEST,
                 new ByteBudget()))

@@ -150,7 +150,7 @@ class HoldRulesTest {
         .as("the open hold could cover the shortage")
         .isEqualTo(new Hold.InsufficientStock(6, true));
     assertThat(HoldRules.hold(inventory, new Hold(id(1), "Tux", 11, null), 1_000))
-        .isEqualTo(new Hold.InsufficientStock(6, null));
+        .isEqualTo(new Hold.InsufficientStock(6, false));
     assertThat(HoldRules.hold(inventory, new Hold(id(1), "Tux", 6, null), 1_000))
         .isInstanceOf(Hold.Granted.class);
   }

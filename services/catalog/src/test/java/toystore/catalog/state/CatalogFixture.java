@@ -226,9 +226,9 @@ public class CatalogFixture implements AutoCloseable {
             Uuids.fresh(),
             "ada",
             Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
-            null,
+            false,
             wallMs,
-            level >= FeatureLevel.SAFE_DEFAULTS ? true : null,
+            level >= FeatureLevel.SAFE_DEFAULTS,
             mayOversell.length == 0 ? null : List.of(mayOversell)));
   }
 
@@ -247,8 +247,8 @@ public class CatalogFixture implements AutoCloseable {
         null,
         List.of(),
         null,
-        null,
-        null,
+        false,
+        false,
         null);
   }
 

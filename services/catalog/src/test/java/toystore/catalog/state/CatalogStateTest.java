@@ -195,7 +195,7 @@ class CatalogStateTest {
         Stream.of(names)
             .map(name -> new CatalogCommand.Line(name, 100, 5, null, null, null))
             .toList(),
-        null);
+        false);
   }
 
   private List<String> listing() {
@@ -454,7 +454,7 @@ class CatalogStateTest {
     assertThat(catalog.state.products().outOfStock(row -> row.held() > 0, 9))
         .extracting(ProductRow::name)
         .containsExactly("Tux");
-    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9, true, null)).visible())
+    assertThat(catalog.apply(new CatalogCommand.Restock(NOW, 100, 9, true, false)).visible())
         .isEmpty();
     // The command of older versions also refills a product whose units are only held.
     CatalogCommand.Result result = catalog.apply(new CatalogCommand.Restock(NOW, 100, 9));
@@ -473,7 +473,7 @@ class CatalogStateTest {
     var reserved = new ProductRow("Tux", 0, 1, 5, 0, 0, 0, 1, 5L, null, null, null, null);
     var before = CatalogCommand.Restock.atLevel(FeatureLevel.SAFE_DEFAULTS, NOW, 100, 9);
 
-    assertThat(before).isEqualTo(new CatalogCommand.Restock(NOW, 100, 9, true, null));
+    assertThat(before).isEqualTo(new CatalogCommand.Restock(NOW, 100, 9, true, false));
     assertThat(before.refills(reserved)).isTrue();
   }
 
@@ -981,7 +981,7 @@ class CatalogStateTest {
       var all = new ProductChanges.Change(Action.ADJUST, "Tux", 0, -1);
       log.add(
           new CatalogCommand.Edit(
-              NOW, id(1_000_000 + request), "ada", List.of(all), null, null, null, null));
+              NOW, id(1_000_000 + request), "ada", List.of(all), false, null, false, null));
       log.add(new CatalogCommand.Restock(NOW, 1, 1));
     }
     return log;
@@ -1096,9 +1096,9 @@ class CatalogStateTest {
         id(1_000_000 + request),
         "ada",
         Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1799, 5)).toList(),
+        false,
         null,
-        null,
-        null,
+        false,
         null);
   }
 
@@ -1249,7 +1249,7 @@ class CatalogStateTest {
     List<ProductChangeLine> lines = new ArrayList<>();
     for (int n = 0; n < 1_001; n++) {
       var retire = new ProductChanges.Change(Action.RETIRE, "Owl", 0, 0);
-      changes.add(new ProductChanges.Recorded(n, NOW, "ada", retire, 3, null));
+      changes.add(new ProductChanges.Recorded(n, NOW, "ada", retire, 3, false));
       lines.add(
           new ProductChangeLine(
               n, NOW, "ada", "retire", "Owl", 0, 0, 3, null, null, null, null, null, null, null));

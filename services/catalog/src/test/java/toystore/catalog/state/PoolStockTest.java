@@ -123,7 +123,7 @@ class PoolStockTest {
         .isEqualTo(Refusal.Reason.VERSION_CHANGED);
     assertThat(catalog.edit("count Family 0 version=1, restock Hall 1, restock Tux 1"))
         .containsExactly(
-            new ProductChanges.State("Family", new Price(100), 0, 4, false, 0L, 2L, null),
+            new ProductChanges.State("Family", new Price(100), 0, 4, false, 0L, 2L, false),
             new ProductChanges.State("Hall", new Price(0), 8, 3, false, null, null, true),
             new ProductChanges.State("Tux", new Price(100), 6, 2, false));
 

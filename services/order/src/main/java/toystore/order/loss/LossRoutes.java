@@ -7,21 +7,18 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
-import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.journal.WentBack;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestBody;
 import toystore.order.log.OrderLog;
-import toystore.order.log.leader.LevelUpgrade;
 import toystore.order.log.leader.OrderProposer;
 import toystore.replica.Replica;
 
 /**
  * The endpoints with which toyctl stops the sales of a store that has gone back, or resumes them.
  */
-public record LossRoutes(
-    Replica<OrderLog> replica, OrderProposer proposer, LevelUpgrade upgrade, Duration timeout) {
+public record LossRoutes(Replica<OrderLog> replica, OrderProposer proposer, Duration timeout) {
   private static final System.Logger LOG = System.getLogger(LossRoutes.class.getName());
   private static final int MAX_BODY_BYTES = 1_024;
 
@@ -43,7 +40,6 @@ public record LossRoutes(
     } catch (IOException e) {
       throw new ApiException(400, "the body is not the report of a loss", e);
     }
-    upgrade.require(FeatureLevel.SAFE_DEFAULTS);
     proposer.noteLoss(report);
     LOG.log(
         Level.WARNING, proposer.stopsSales() ? WentBack.WHY : "an operator has accepted a loss");

@@ -183,7 +183,7 @@ public final class PurchaseService
             held.add(new PurchaseWithHold(pending, holds.get(i).holdId(), granted));
         case AwaitedResult.Value<Hold.Answer>(Hold.AlreadyEnded over) -> again.add(pending);
         case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough)
-            when notEnough.contended() != null ->
+            when notEnough.contended() ->
             pending.answer().complete(CONTENDED);
         case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough) ->
             refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left(), null));

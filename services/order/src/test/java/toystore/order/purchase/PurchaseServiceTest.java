@@ -52,7 +52,7 @@ class PurchaseServiceTest {
 
   private Hold.Answer answer(Hold hold) {
     return hold.name().equals(SOLD_OUT)
-        ? new Hold.InsufficientStock(0, null)
+        ? new Hold.InsufficientStock(0, false)
         : Objects.requireNonNull(answer);
   }
 
@@ -161,7 +161,7 @@ class PurchaseServiceTest {
   @DisplayName("A purchase is not refused for lack of stock while its earlier log entry is pending")
   void doesNotRefuseForStockIfAnEntryIsPending() {
     leaveAPendingEntry(TUX);
-    answer = new Hold.InsufficientStock(3, null);
+    answer = new Hold.InsufficientStock(3, false);
 
     assertThat(buyWhileAnEntryIsPending(TUX)).isEqualTo(placed(0, 7, true));
     // Later repetitions get the same answer.
@@ -183,7 +183,7 @@ class PurchaseServiceTest {
       "A different purchase with the order id of a pending entry is refused because of this id")
   void reportsAnotherBodyIfAnEntryIsPending() {
     leaveAPendingEntry(TUX);
-    answer = new Hold.InsufficientStock(3, null);
+    answer = new Hold.InsufficientStock(3, false);
 
     PurchaseRequest other = new PurchaseRequest(TUX.orderId(), "Tux", 11);
     assertThat(buyWhileAnEntryIsPending(other)).isEqualTo(new PurchaseRequest.OrderIdReused(0));
@@ -192,7 +192,7 @@ class PurchaseServiceTest {
   @Test
   @DisplayName("If no entry is pending, the refusal of a purchase adds nothing to the log")
   void refusesWithoutAnEntry() {
-    answer = new Hold.InsufficientStock(3, null);
+    answer = new Hold.InsufficientStock(3, false);
     long before = committed();
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.OutOfStock(3, null));
@@ -240,7 +240,7 @@ class PurchaseServiceTest {
       "The key that bought the last units gets its order again, and another key is refused")
   void replaysWhenSoldOut() {
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, false));
-    answer = new Hold.InsufficientStock(0, null);
+    answer = new Hold.InsufficientStock(0, false);
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, true));
     assertThat(buy(new PurchaseRequest(Uuids.fresh(), "Tux", 10), Duration.ofSeconds(30)))
@@ -251,7 +251,7 @@ class PurchaseServiceTest {
   @Test
   @DisplayName("A leader that cannot commit an entry does not refuse a purchase")
   void doesNotRefuseIfTheFenceFails() {
-    answer = new Hold.InsufficientStock(3, null);
+    answer = new Hold.InsufficientStock(3, false);
     replicated.close();
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isInstanceOf(PurchaseRequest.Undecided.class);
@@ -318,7 +318,7 @@ class PurchaseServiceTest {
       soon().until(() -> committed() > before);
     }
     assertThat(buy(TUX, Duration.ofSeconds(2))).isInstanceOf(PurchaseRequest.Undecided.class);
-    answer = new Hold.InsufficientStock(3, null);
+    answer = new Hold.InsufficientStock(3, false);
 
     assertThat(buy(TUX, Duration.ofMillis(300))).isInstanceOf(PurchaseRequest.Undecided.class);
     CompletableFuture<PurchaseRequest.Answer> repeated = buyAsync(TUX);

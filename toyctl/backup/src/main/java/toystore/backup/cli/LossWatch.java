@@ -107,7 +107,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
       LossNote noted = noted();
       if (!place.all().isEmpty()) {
         List<Moment> ends = ends();
-        if (noted == null || noted.weighed() == null || !noted.moments().equals(names(ends))) {
+        if (noted == null || !noted.weighed() || !noted.moments().equals(names(ends))) {
           Found found = list(ends);
           noted = note(found, stopIfProven(found));
         }
@@ -245,7 +245,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     }
     LossNote note =
         new LossNote(
-            place.target().address(), names(found.ends()), warning(found), weighed ? true : null);
+            place.target().address(), names(found.ends()), warning(found), weighed);
     notes().note(note);
     return note;
   }

@@ -61,7 +61,7 @@ public record RestoreReport(
           "the store keeps the later admissions and replaced codes that the backups have for "
               + Plural.of(later.changedTickets(), "ticket", "tickets"));
     }
-    if (effects.keepsCodes() == null) {
+    if (!effects.keepsCodes()) {
       warnings.add(
           "these data are from before the store had its secret, so the codes of all tickets change;"
               + " if buyers have codes, send them the new ones");

@@ -72,7 +72,7 @@ class BackupCreatorTest extends FakeBackupSource {
                 "ada",
                 new ProductChanges.Change(ProductChanges.Action.PRICE, "Tux", 1599, 0),
                 9,
-                null));
+                false));
     BackupManifest.Orders described = backup.manifest().orders();
     assertThat(described.count()).isEqualTo(11);
     assertThat(described.hash()).isEqualTo(orders.get(10).hash());

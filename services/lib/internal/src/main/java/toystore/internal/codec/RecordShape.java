@@ -24,15 +24,21 @@ public final class RecordShape {
    * One component of the record.
    *
    * @param column the name in snake case, as SQL and CSV have it
+   * @param nullable whether the encoded value can be null
    */
   public record Field(String column, Type type, boolean nullable, Method accessor) {
-    /** The value of this field in a record. */
+    /** The value to encode for this field of a record. An added flag that is false gives null. */
     public @Nullable Object of(Object record) {
       try {
-        return accessor.invoke(record);
+        Object value = accessor.invoke(record);
+        return isAddedFlag() && value.equals(false) ? null : value;
       } catch (ReflectiveOperationException e) {
         throw unchecked(e);
       }
+    }
+
+    private boolean isAddedFlag() {
+      return nullable && type == boolean.class;
     }
   }
 
@@ -72,7 +78,8 @@ public final class RecordShape {
     return new Field(
         component.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT),
         component.getGenericType(),
-        component.getAnnotatedType().isAnnotationPresent(Nullable.class),
+        component.getAnnotatedType().isAnnotationPresent(Nullable.class)
+            || (component.getType() == boolean.class && component.isAnnotationPresent(Added.class)),
         accessor);
   }
 
@@ -106,6 +113,11 @@ public final class RecordShape {
 
   /** Calls the canonical constructor with one value for each field, and throws what it throws. */
   public Object create(@Nullable Object[] values) {
+    for (int i = required; i < values.length; i++) {
+      if (values[i] == null && fields.get(i).isAddedFlag()) {
+        values[i] = false;
+      }
+    }
     try {
       return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {

@@ -1,5 +1,8 @@
 package toystore.internal.codec;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -62,6 +65,26 @@ public final class StrictMapper {
     @Override
     public Boolean hasRequiredMarker(AnnotatedMember member) {
       return !member.hasAnnotation(Added.class);
+    }
+
+    /** An added flag is left out while it is false. */
+    @Override
+    public JsonInclude.Value findPropertyInclusion(Annotated member) {
+      return isAddedFlag(member)
+          ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_DEFAULT)
+          : JsonInclude.Value.empty();
+    }
+
+    /** An added flag that is missing is false. */
+    @Override
+    public JsonSetter.Value findSetterInfo(Annotated member) {
+      return isAddedFlag(member)
+          ? JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)
+          : JsonSetter.Value.empty();
+    }
+
+    private static boolean isAddedFlag(Annotated member) {
+      return member.getRawType() == boolean.class && member.hasAnnotation(Added.class);
     }
   }
 }

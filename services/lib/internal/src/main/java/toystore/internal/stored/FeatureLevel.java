@@ -6,7 +6,7 @@ package toystore.internal.stored;
  *
  * <p>A replica halts at an entry that it cannot read, so a release that logs anything new needs a
  * level. Add the next number, and make it {@link #NEWEST}. Return it from {@code
- * CheckoutRequest.level}, or let the order leader call {@code LevelUpgrade.require} before it
+ * CheckoutRequest.level}, or let the order leader ask {@code LevelUpgrade.reaches} before it
  * proposes the new entry. For a change of products, wait for it in {@code ProductEditor.edit}. The
  * catalog does not store the level, so its leader must put into the command whatever depends on
  * one.
@@ -49,7 +49,7 @@ public final class FeatureLevel {
   public static final int SAFE_RESCUES = 8;
 
   /** The highest level that every running node knows. */
-  public static final int BASE = PAYMENTS;
+  public static final int BASE = SAFE_DEFAULTS;
 
   /** The highest level that this version knows. */
   public static final int NEWEST = SAFE_RESCUES;

@@ -111,7 +111,7 @@ class MessageCodecTest {
               number(),
               List.of(
                   new Hold.Granted(number(), number()),
-                  new Hold.InsufficientStock(number(), null),
+                  new Hold.InsufficientStock(number(), false),
                   new Hold.NoSuchProduct(),
                   new Hold.AlreadyEnded()));
       case 4 -> new CacheLeaseMessages.Invalidation(id(), List.of(text(), text()));

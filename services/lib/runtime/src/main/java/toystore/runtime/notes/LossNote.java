@@ -18,7 +18,7 @@ import toystore.protocol.api.Added;
  * @param weighed true once it is decided whether this loss stops sales
  */
 public record LossNote(
-    String place, List<String> moments, String sentence, @Added @Nullable Boolean weighed) {
+    String place, List<String> moments, String sentence, @Added boolean weighed) {
   public static Path file(Path data) {
     return data.resolve("missing-sales.json");
   }
@@ -35,7 +35,7 @@ public record LossNote(
     } catch (IOException _) {
       return Files.exists(file(data))
           ? new LossNote(
-              "", List.of(), file(data) + " cannot be read; run 'toyctl backup compare'", null)
+              "", List.of(), file(data) + " cannot be read; run 'toyctl backup compare'", false)
           : null;
     }
   }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import toystore.internal.codec.Json;
-import toystore.internal.http.ApiException;
 import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.NodeReply;
 import toystore.internal.stored.FeatureLevel;
@@ -100,11 +99,6 @@ public final class LevelUpgrade {
     } catch (IOException _) {
       return " does not answer";
     }
-  }
-
-  /** Throws an {@link ApiException} that names the obstacle unless the store has this level. */
-  public void require(int level) throws InterruptedException {
-    gate.await(() -> journal.level() >= level, this::obstacle);
   }
 
   /** Whether the store has this level. The first calls wait for a store that has just started. */

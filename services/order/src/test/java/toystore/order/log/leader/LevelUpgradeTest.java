@@ -68,7 +68,7 @@ class LevelUpgradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.NONE, FeatureLevel.CHECKOUTS, FeatureLevel.SEASONS})
+  @ValueSource(ints = {FeatureLevel.NONE, FeatureLevel.CHECKOUTS, FeatureLevel.PAYMENTS})
   @DisplayName("The base level needs no replica's answer, and only one entry, also after a restart")
   void reachesBase(int stored) throws Exception {
     if (stored > FeatureLevel.NONE) {

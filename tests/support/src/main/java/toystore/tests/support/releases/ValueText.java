@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Added;
 
 /**
  * Prints records with the names of their fields, whatever their {@code toString} hides. A field
- * that is null is left out, so a record keeps its text when it gets an optional field.
+ * that is null is left out, like an added flag that is false, so a record keeps its text when it
+ * gets an optional field.
  */
 final class ValueText {
   /**
@@ -45,11 +47,18 @@ final class ValueText {
     StringJoiner text = new StringJoiner(", ", type.getSimpleName() + "(", ")");
     for (Method method : methods) {
       Object field = call(method, record);
-      if (field != null) {
+      if (field != null && !(field.equals(false) && isAddedFlag(method))) {
         text.add(method.getName() + "=" + of(field));
       }
     }
     return text.toString();
+  }
+
+  /** This module cannot import the annotation, because the engines' tests depend on it. */
+  private static boolean isAddedFlag(Method accessor) {
+    return accessor.getReturnType() == boolean.class
+        && Stream.of(accessor.getAnnotations())
+            .anyMatch(annotation -> annotation.annotationType().getSimpleName().equals("Added"));
   }
 
   private static @Nullable Object call(Method method, Record record) {

@@ -26,7 +26,6 @@ class SkippedReleaseTest {
   private static final String BASKET = "{'lines':[{'name':'Tux','quantity':2}],'confirm':true%s}";
   private static final String WITH_LABEL = BASKET.formatted(",'paid_by':'cash'");
   private static final String BY_DEFAULT = "{'quantity':1,'restock':true}";
-  private static final String NOT_UPGRADED = "needs all replicas upgraded";
   private static final String WAIT = "--wait-timeout=300";
 
   private static ToyctlProcess toyctl(TestStore store, PreviousRelease release) throws Exception {
@@ -41,7 +40,7 @@ class SkippedReleaseTest {
     return await()
         .until(
             () -> store.post(path, body.replace('\'', '"'), "Idempotency-Key", key),
-            answer -> answer.status() != 503 || answer.body().contains(NOT_UPGRADED));
+            answer -> answer.status() != 503);
   }
 
   private static Map<Path, String> sizesAndTimes(Path directory) throws IOException {
@@ -105,10 +104,11 @@ class SkippedReleaseTest {
       store.toyctl().succeeds("start", "order-2", "order-3");
       last.run("start", "frontend", WAIT).succeeded();
       assertThat(post(store, "/checkouts", WITH_LABEL).status()).isEqualTo(200);
-      String cancellations = assertSellsWithoutDefaults(store);
+      // A leader of this release raises the level to 7, although order-1 is still down.
+      assertThat(post(store, assertSellsWithoutDefaults(store), BY_DEFAULT).status())
+          .isEqualTo(200);
 
       store.startNode("order-1").succeeded();
-      await().until(() -> post(store, cancellations, BY_DEFAULT).status() == 200);
       store.assertExact();
     }
   }
@@ -118,7 +118,6 @@ class SkippedReleaseTest {
     TestStore.Answer sale = post(store, "/checkouts", BASKET.formatted(""));
     assertThat(sale.status()).as(sale.body()).isEqualTo(200);
     String path = "/orders/" + sale.json().at("/data/lines/0/order_number") + "/cancellations";
-    assertThat(post(store, path, BY_DEFAULT).body()).contains(NOT_UPGRADED);
     String withoutDefaults = "{'quantity':1,'restock':true,'if_unused':true,'amount':1}";
     assertThat(post(store, path, withoutDefaults).status()).isEqualTo(200);
     assertThat(post(store, path, "{'quantity':0,'amount':1}").status()).isEqualTo(200);

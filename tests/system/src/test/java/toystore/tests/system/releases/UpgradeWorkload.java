@@ -27,9 +27,6 @@ final class UpgradeWorkload {
   private static final String FAR = "2999-01-01T00:00:00Z";
   private static final String PAST = "2001-01-01T00:00:00Z";
 
-  /** A cancellation that depends on a default would wait until all replicas are upgraded. */
-  private static final String UNUSED = ",'if_unused':true";
-
   private final String round;
   private final HostFrontEnd first;
   private final HostFrontEnd second;
@@ -86,7 +83,7 @@ final class UpgradeWorkload {
     assertNobodyBuys("Adult#", "out_of_stock");
     assertThat(second.data(end(paid, "confirm")).get("state").asText()).isEqualTo("confirmed");
     assertThat(second.data(end(released, "release")).get("state").asText()).isEqualTo("released");
-    first.data(cancel(order, "'quantity':1,'restock':true,'amount':10" + UNUSED));
+    first.data(cancel(order, "'quantity':1,'restock':true,'amount':10"));
     second.assertLeft(named("Family#"), 1);
 
     first.data(change("{'action':'restock','name':'Hall#','quantity':4}"));
@@ -146,7 +143,7 @@ final class UpgradeWorkload {
     assertHappensOnce(cancel(ferry, "'quantity':0,'amount':3,'once':'rain'"), "already_refunded");
     assertReported("Ferry#", 5, 0, 3, 47);
 
-    String keep = ",'restock':false" + UNUSED;
+    String keep = ",'restock':false";
     first.data(cancel(ferry, "'quantity':2,'units':[1,2],'amount':7,'pay_back':false" + keep));
     Call one = cancel(ferry, "'quantity':1,'amount':10" + keep);
     assertThat(second.withHeader("Order-Proof", "0".repeat(16)).refusal(one.withNewKey()))
@@ -166,7 +163,7 @@ final class UpgradeWorkload {
   /** The shop has taken 20, and staff take 40 more. */
   private void divideARefund() throws IOException {
     String mixed = orderOf(second.data(exchange(tour, "Tour#", 3, "cash")).get("checkout"));
-    var _ = repeated(cancel(mixed, "'quantity':3,'restock':true,'amount':60" + UNUSED));
+    var _ = repeated(cancel(mixed, "'quantity':3,'restock':true,'amount':60"));
     assertThat(refundsOf(mixed)).containsExactly("20 true", "40 false");
     assertThat(first.get(mixed + "/payouts").get("owed").asInt()).isEqualTo(40);
     second.assertLeft(named("Tour#"), 9);

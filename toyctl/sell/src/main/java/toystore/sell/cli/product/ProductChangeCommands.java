@@ -171,7 +171,7 @@ public final class ProductChangeCommands {
     }
 
     private static String text(ProductChanges.State product) {
-      if (product.pool() != null) {
+      if (product.pool()) {
         return "pool "
             + product.name()
             + (product.retired() ? " is retired" : ": " + product.quantity() + " free")

@@ -10,7 +10,6 @@ import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.InputLimits;
-import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.RefundDetails;
 import toystore.node.access.IdentifiedClient;
@@ -42,28 +41,24 @@ final class CancellationBody {
       throw ApiException.badRequest(
           "paid_by says that staff have given the money back, so pay_back cannot be true; leave one of them out");
     }
-    var cancel =
-        new CheckoutRequest.Cancel(
-            IdempotencyKey.requiredId(request, Long.toString(order)),
-            order,
-            quantity,
-            restock && quantity > 0,
-            body.optionalText("reason", InputLimits.MAX_REASON),
-            DETAILS.stream().anyMatch(body::has)
-                ? new RefundDetails(
-                    body.has("units") ? units(body.object().path("units"), quantity) : null,
-                    body.isSet("if_unused"),
-                    cents,
-                    payBack,
-                    body.optionalText("once", Refund.MAX_ONCE),
-                    body.paidBy(),
-                    (body.has("pay_back") || body.has("paid_by")) ? null : true)
-                : null,
-            IdentifiedClient.currentName(),
-            null);
-    return cancel.level() < FeatureLevel.SAFE_DEFAULTS
-        ? cancel
-        : cancel.takingUsed(body.has("if_unused") && !body.flag("if_unused"));
+    return new CheckoutRequest.Cancel(
+        IdempotencyKey.requiredId(request, Long.toString(order)),
+        order,
+        quantity,
+        restock && quantity > 0,
+        body.optionalText("reason", InputLimits.MAX_REASON),
+        DETAILS.stream().anyMatch(body::has)
+            ? new RefundDetails(
+                body.has("units") ? units(body.object().path("units"), quantity) : null,
+                body.isSet("if_unused"),
+                cents,
+                payBack,
+                body.optionalText("once", Refund.MAX_ONCE),
+                body.paidBy(),
+                !body.has("pay_back") && !body.has("paid_by"))
+            : null,
+        IdentifiedClient.currentName(),
+        body.has("if_unused") && !body.flag("if_unused"));
   }
 
   static List<Integer> units(JsonNode items, int quantity) {

@@ -71,7 +71,7 @@ public record CheckoutRoutes(
         body.has("expires_in") ? seconds(body) : Basket.DEFAULT_SECONDS,
         body.has("expected_total") ? body.cents("expected_total") : null,
         body.isSet("confirm"),
-        waits(body) ? true : null,
+        waits(body),
         body.paidBy());
   }
 

@@ -87,7 +87,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     boolean free = PaidBy.FREE.equals(order.paidBy());
     boolean payBack = callOff.start().amounts() ? order.paidBy() == null : cents == 0 || !free;
     boolean owed = callOff.start().amounts() && cents > 0 && !payBack && !free;
-    return new RefundDetails(null, false, cents, payBack, once, owed ? PaidBy.OWED : null, null);
+    return new RefundDetails(null, false, cents, payBack, once, owed ? PaidBy.OWED : null, false);
   }
 
   /** Null if the order gets nothing. */

@@ -70,7 +70,7 @@ public final class CheckoutAttempt {
   /** Notes why the request gets no units. The log must close the checkout of a late payment. */
   public void deny(CheckoutAnswer why) {
     if (request instanceof CheckoutRequest.Retake && isFinal(why)) {
-      boolean hasCause = requireNonNull(wanted).orLess() != null;
+      boolean hasCause = requireNonNull(wanted).orLess();
       step = new CheckoutStep(request, null, null, hasCause ? cause(why) : null);
     } else {
       answer = why;

@@ -102,7 +102,7 @@ public final class LeaderCheckoutRoutes {
   private CheckoutAnswer shown(CheckoutRequest request, CheckoutAnswer answer) {
     if (answer instanceof CheckoutAnswer.Refunded made) {
       RefundDetails terms = ((CheckoutRequest.Cancel) request).terms();
-      return made.shown(terms == null || terms.divides() != null);
+      return made.shown(terms == null || terms.divides());
     }
     return answer instanceof CheckoutAnswer.Done done
         ? new CheckoutAnswer.Done(

@@ -98,7 +98,7 @@ public final class NewRequests {
     if (!poolBytes.admits(PoolShare.bytes(demand.shares()))) {
       return new Refuse(new CheckoutAnswer.NoRoom());
     }
-    return attempt.request() instanceof CheckoutRequest.Create create && create.waits() != null
+    return attempt.request() instanceof CheckoutRequest.Create create && create.waits()
         ? enter(create, demand)
         : pass(wanted, attempt.customer(), demand);
   }
@@ -131,7 +131,7 @@ public final class NewRequests {
       return stock.mayFit(demand) ? CONTENDED : new Refuse(new CheckoutAnswer.OutOfStock(shortage));
     }
     Verdict refused =
-        byConditions(demand, wanted.expectedCents(), wanted.orLess() != null, customer);
+        byConditions(demand, wanted.expectedCents(), wanted.orLess(), customer);
     if (refused != null) {
       return refused;
     }

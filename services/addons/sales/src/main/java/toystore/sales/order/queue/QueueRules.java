@@ -127,7 +127,7 @@ public final class QueueRules {
             entry.seconds(),
             null,
             false,
-            null,
+            false,
             before.paidBy());
     return done(
         new CheckoutEntry.Turn(

@@ -154,7 +154,7 @@ public final class QueueService implements Queues {
   @Override
   public boolean concern(CheckoutAttempt attempt) {
     BasketHold wanted = requireNonNull(attempt.wanted());
-    return (attempt.request() instanceof CheckoutRequest.Create create && create.waits() != null)
+    return (attempt.request() instanceof CheckoutRequest.Create create && create.waits())
         || bringsPlaces(wanted)
         || wanted.lines().stream().anyMatch(line -> rows.hasQueue(line.name()));
   }

@@ -107,7 +107,7 @@ public final class RefundRules {
             false,
             asked.once(),
             PaidBy.COUNTER,
-            null)
+            false)
         : asked;
   }
 
@@ -182,7 +182,7 @@ public final class RefundRules {
   private Paid divide(long cents) {
     Paid left = Payments.left(bought, journal, Long.MAX_VALUE);
     Paid worth = cancel.quantity() == 0 ? left.moneyFirst(cents) : ofTaken(left);
-    boolean named = details.divides() == null;
+    boolean named = !details.divides();
     String payer = PaidBy.of(row(cents, null), bought::paidBy);
     if (named && PaidBy.isFree(payer)) {
       return Paid.under(payer, cents);
@@ -224,7 +224,7 @@ public final class RefundRules {
       // A refund without a label counts under that of its order.
       boolean asOrder = asked.paidBy() == null && PaidBy.isFree(bought.paidBy());
       return asked.with(parts.free(), false, asOrder ? null : PaidBy.FREE, parts);
-    } else if (details.divides() == null) {
+    } else if (!details.divides()) {
       return asked.with(parts.money(), asked.payBack(), asked.paidBy(), parts);
     } else if (parts.shop() == 0 && parts.staff() > 0) {
       return asked.with(parts.staff(), false, PaidBy.OWED, parts);

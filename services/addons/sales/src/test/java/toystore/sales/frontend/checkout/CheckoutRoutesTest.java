@@ -215,15 +215,14 @@ class CheckoutRoutesTest {
       textBlock =
           """
           "amount":1           |          | true
-          "pay_back":true      |          |
-          "paid_by":" Cash "   | cash     |
-          "paid_by":"FREE"     | free     |
-          "paid_by":"Gift Aid" | Gift Aid |
+          "pay_back":true      |          | false
+          "paid_by":" Cash "   | cash     | false
+          "paid_by":"FREE"     | free     | false
+          "paid_by":"Gift Aid" | Gift Aid | false
           """)
   @DisplayName(
       "The store divides a refund unless it names a payer, whose label works as it is typed")
-  void payerOfRefund(String fields, @Nullable String label, @Nullable Boolean divides)
-      throws Exception {
+  void payerOfRefund(String fields, @Nullable String label, boolean divides) throws Exception {
     var cancel =
         (CheckoutRequest.Cancel)
             sent(
@@ -311,11 +310,11 @@ class CheckoutRoutesTest {
           "quantity":1,"amount":1                   | false
           "quantity":1,"if_unused":true             | false
           "quantity":1,"if_unused":false            | true
-          "quantity":1,"if_unused":true,"amount":1  |
-          "quantity":0,"if_unused":false,"amount":1 |
+          "quantity":1,"if_unused":true,"amount":1  | false
+          "quantity":0,"if_unused":false,"amount":1 | true
           """)
-  @DisplayName("An older leader can read only a cancellation that needs no default")
-  void defaultsStayOutOfTheKey(String fields, @Nullable Boolean takesUsed) throws Exception {
+  @DisplayName("Whether a cancellation takes used tickets is no part of its key")
+  void defaultsStayOutOfTheKey(String fields, boolean takesUsed) throws Exception {
     var cancel =
         (CheckoutRequest.Cancel)
             sent("/orders/7/cancellations", "{\"restock\":false," + fields + "}", KEY);

@@ -46,7 +46,7 @@ class CheckoutSenderTest {
           60,
           null,
           false,
-          null,
+          false,
           null);
   private static final CheckoutAnswer FINAL = new CheckoutAnswer.Ended(Checkout.State.CONFIRMED);
 

@@ -102,7 +102,7 @@ class IndexedAnswersTest {
       var lines = List.of(new Basket.Line(product, 3));
       var create =
           new CheckoutRequest.Create(
-              Uuids.fresh(), lines, null, null, 600, null, true, null, label);
+              Uuids.fresh(), lines, null, null, 600, null, true, false, label);
       steps.add(new CheckoutStep(create, season.hold(product, 3, 1_000), null));
     }
     season.submit(

@@ -144,7 +144,7 @@ final class MoneyLedger {
   private static RefundDetails details(
       @Nullable List<Integer> units, @Nullable Long cents, @Nullable String label) {
     return new RefundDetails(
-        units, false, cents, label == null, null, label, label == null ? true : null);
+        units, false, cents, label == null, null, label, label == null);
   }
 
   private void sell() throws Exception {

@@ -191,7 +191,7 @@ final class PlayedSeason implements AutoCloseable {
   CheckoutRow sell(List<CheckoutRow.Line> lines, @Nullable String label) throws Exception {
     var create =
         new CheckoutRequest.Create(
-            Uuids.fresh(), basket(lines), null, null, 600, null, true, null, label);
+            Uuids.fresh(), basket(lines), null, null, 600, null, true, false, label);
     return ((CheckoutAnswer.Done) decide(new CheckoutStep(create, hold(lines), null))).checkout();
   }
 

@@ -142,7 +142,7 @@ class SameWayBackTest {
     season.cancel(
         1,
         1,
-        new RefundDetails(null, false, cents, label == null, null, label, divides ? true : null));
+        new RefundDetails(null, false, cents, label == null, null, label, divides));
 
     assertThat(parts(1)).isEqualTo(expected);
     assertThat(new TicketValues(season.journal(), season.bought(1).order()).sum()).isEqualTo(3_000);
@@ -161,7 +161,7 @@ class SameWayBackTest {
     upgradeTickets(null, "free");
 
     season.cancel(
-        1, 1, new RefundDetails(null, false, cents, payBack, null, null, payBack ? true : null));
+        1, 1, new RefundDetails(null, false, cents, payBack, null, null, payBack));
     season.callOff("Fri cancel");
 
     assertThat(parts(1)).isEqualTo(expected);

@@ -502,7 +502,7 @@ class CheckoutServiceTest {
         600,
         null,
         true,
-        null,
+        false,
         paidBy);
   }
 }

@@ -13,7 +13,6 @@ import toystore.internal.http.ApiProblem;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.CheckoutRequest;
-import toystore.internal.stored.checkout.RefundDetails;
 import toystore.internal.time.Deadline;
 import toystore.protocol.api.Basket;
 
@@ -24,9 +23,6 @@ class LevelFilterTest {
   private static final CheckoutAnswer REFUSED =
       new CheckoutAnswer.Failed(
           new ApiProblem(503, "this request needs all replicas upgraded: order-2 is starting"));
-
-  private static final RefundDetails AMOUNT =
-      new RefundDetails(null, true, 1L, true, null, null, true);
 
   private final List<CheckoutRequest> passed = new ArrayList<>();
 
@@ -42,21 +38,16 @@ class LevelFilterTest {
   }
 
   @Test
-  @DisplayName("A cancellation that depends on a default gets 503, and stops no other request")
-  void defaultsNeedTheirLevel() throws Exception {
+  @DisplayName("A request gets 503 and has no effect until the store has its level")
+  void requestsNeedTheirLevel() throws Exception {
     CheckoutRequest[] batch = {
       new CheckoutRequest.Cancel(KEY, 1, 1, false, null, null, null, null),
-      new CheckoutRequest.Cancel(KEY, 1, 1, false, null, AMOUNT.ifUnused(false), null, null),
-      new CheckoutRequest.Cancel(
-          KEY, 1, 1, false, null, RefundDetails.DEFAULT.ifUnused(true), null, null),
-      new CheckoutRequest.Cancel(KEY, 1, 0, false, null, AMOUNT.ifUnused(false), null, null),
-      new CheckoutRequest.Cancel(KEY, 1, 1, false, null, AMOUNT, null, null),
       new CheckoutRequest.Create(KEY, LINES, null, null, 60, null, false)
     };
 
-    assertThat(decide(FeatureLevel.BASE, batch))
-        .containsExactly(REFUSED, REFUSED, REFUSED, DECIDED, DECIDED, DECIDED);
-    assertThat(passed).containsExactly(batch[3], batch[4], batch[5]);
-    assertThat(decide(FeatureLevel.SAFE_DEFAULTS, batch)).containsOnly(DECIDED);
+    assertThat(decide(FeatureLevel.BASE - 1, batch)).containsExactly(REFUSED, REFUSED);
+    assertThat(passed).isEmpty();
+    assertThat(decide(FeatureLevel.BASE, batch)).containsExactly(DECIDED, DECIDED);
+    assertThat(passed).containsExactly(batch);
   }
 }

@@ -44,7 +44,7 @@ class ExchangeInQueueTest {
     leader.settle();
     done(
         new CheckoutRequest.Create(
-            Uuids.fresh(), lines("Adult", 4), "ann", null, 600, null, true, null, "card"));
+            Uuids.fresh(), lines("Adult", 4), "ann", null, 600, null, true, false, "card"));
     bob =
         done(new CheckoutRequest.Create(
                 Uuids.fresh(), lines("Adult", 1), "bob", null, 600, null, false, true, "cash"))

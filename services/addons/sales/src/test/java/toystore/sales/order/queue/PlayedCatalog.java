@@ -193,7 +193,7 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
 
   private BasketHold.Answer hold(BasketHold basket) {
     Demand demand = basket.demand(this::stock);
-    if (!demand.queues().isEmpty() && basket.inTurn() == null) {
+    if (!demand.queues().isEmpty() && !basket.hasTurn()) {
       return new BasketHold.NotInTurn();
     }
     if (!demand.shortage().isEmpty()) {

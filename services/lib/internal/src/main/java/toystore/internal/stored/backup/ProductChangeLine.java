@@ -47,6 +47,6 @@ public record ProductChangeLine(
         new ProductChanges.Change(
             known, name, priceCents, quantity, restock, limit, ifVersion, reason, terms),
         version,
-        pool);
+        Boolean.TRUE.equals(pool));
   }
 }

@@ -88,11 +88,11 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   /**
    * Too few units are on hand.
    *
-   * @param contended true if open holds could cover the shortage, so that the purchase must wait
-   *     for their outcomes; otherwise null
+   * @param contended whether open holds could cover the shortage, so that the purchase must wait
+   *     for their outcomes
    */
   @CborTag(1)
-  public record InsufficientStock(long left, @Added @Nullable Boolean contended)
+  public record InsufficientStock(long left, @Added boolean contended)
       implements Answer, CborRecord.Lenient {}
 
   @CborTag(2)

@@ -35,11 +35,6 @@ public record ProductChanges(
     changes = List.copyOf(changes);
   }
 
-  /** Whether the catalog must check that no pool can oversell, or that the user accepts it. */
-  public boolean mayChangeUses() {
-    return mayOversell != null || changes.stream().anyMatch(ProductChanges::setsUses);
-  }
-
   /** Whether a change concerns pools, sale times, a queue or a description. */
   public boolean haveTerms() {
     return changes.stream()
@@ -62,11 +57,6 @@ public record ProductChanges(
     return actions.contains(Action.RESTOCK)
         || actions.contains(Action.ADJUST)
         || (actions.contains(Action.RETIRE) && actions.stream().anyMatch(Action::adds));
-  }
-
-  private static boolean setsUses(Change change) {
-    SetupChange terms = change.terms();
-    return change.action() == Action.SET && terms != null && terms.uses() != null;
   }
 
   /** What happens to the product. */
@@ -152,7 +142,7 @@ public record ProductChanges(
    * @param quantity what is left of a product, given its pools
    * @param ownQuantity the own stock of a product that has ever used a pool, otherwise null
    * @param ownVersion the version of that stock
-   * @param pool true for a pool, otherwise null
+   * @param pool whether it is a pool
    */
   public record State(
       String name,
@@ -162,9 +152,9 @@ public record ProductChanges(
       boolean retired,
       @Added @Nullable Long ownQuantity,
       @Added @Nullable Long ownVersion,
-      @Added @Nullable Boolean pool) {
+      @Added boolean pool) {
     public State(String name, Price price, long quantity, long version, boolean retired) {
-      this(name, price, quantity, version, retired, null, null, null);
+      this(name, price, quantity, version, retired, null, null, false);
     }
   }
 
@@ -174,7 +164,7 @@ public record ProductChanges(
    * @param number the first change has number 0
    * @param timeMs when the change was made, in milliseconds since 1970
    * @param version the own version of the product or pool after the change
-   * @param pool true if the change concerns a pool, otherwise null
+   * @param pool whether the change concerns a pool
    */
   public record Recorded(
       long number,
@@ -182,7 +172,7 @@ public record ProductChanges(
       String user,
       Change change,
       long version,
-      @Added @Nullable Boolean pool) {}
+      @Added boolean pool) {}
 
   /** The form in which the API lists a recorded change, without what the action does not set. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -238,7 +228,7 @@ public record ProductChanges(
           change.reason(),
           changeId.equals(AUTOMATIC),
           changeId,
-          recorded.pool(),
+          recorded.pool() ? true : null,
           terms.uses(),
           SaleTimes.format(terms.opensAtMs()),
           SaleTimes.format(terms.closesAtMs()),

@@ -57,7 +57,7 @@ public sealed interface CheckoutRequest extends CborRecord {
   /**
    * Reserves a basket, in which no product occurs twice.
    *
-   * @param waits true if the checkout joins a queue, otherwise null
+   * @param waits whether the checkout joins a queue
    */
   @CborTag(0)
   record Create(
@@ -68,7 +68,7 @@ public sealed interface CheckoutRequest extends CborRecord {
       int seconds,
       @Nullable Long expectedCents,
       boolean confirm,
-      @Added @Nullable Boolean waits,
+      @Added boolean waits,
       @Added @Nullable String paidBy)
       implements CheckoutRequest, Keyed {
 
@@ -80,7 +80,7 @@ public sealed interface CheckoutRequest extends CborRecord {
         int seconds,
         @Nullable Long expectedCents,
         boolean confirm) {
-      this(keyId, lines, customer, reference, seconds, expectedCents, confirm, null, null);
+      this(keyId, lines, customer, reference, seconds, expectedCents, confirm, false, null);
     }
 
     @Override
@@ -134,10 +134,8 @@ public sealed interface CheckoutRequest extends CborRecord {
    *
    * @param terms null unless the request has one of these fields
    * @param by the name of the client
-   * @param takesUsed true if the request allows used tickets. Each request that needs {@link
-   *     FeatureLevel#SAFE_DEFAULTS} has a value, so that an older leader refuses it. An older front
-   *     end sends null, which counts as false. The field is no part of the request's key, so a
-   *     stored request keeps its outcome
+   * @param takesUsed true if the request allows used tickets. Null counts as false. The field is no
+   *     part of the request's key, so a stored request keeps its outcome
    */
   @CborTag(6)
   record Cancel(
@@ -150,18 +148,6 @@ public sealed interface CheckoutRequest extends CborRecord {
       @Added @Nullable String by,
       @Added @Nullable Boolean takesUsed)
       implements CheckoutRequest, Keyed {
-    public Cancel takingUsed(boolean allowed) {
-      return new Cancel(keyId, order, quantity, restock, reason, terms, by, allowed);
-    }
-
-    /** Only a request that names its amount and refuses used tickets depends on no default. */
-    @Override
-    public int level() {
-      return quantity > 0 && (terms == null || terms.cents() == null || !terms.ifUnused())
-          ? FeatureLevel.SAFE_DEFAULTS
-          : FeatureLevel.BASE;
-    }
-
     /** The log may have the first attempt without what came with a later level. */
     @Override
     public RequestKey key() {

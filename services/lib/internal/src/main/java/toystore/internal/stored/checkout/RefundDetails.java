@@ -9,7 +9,7 @@ import toystore.protocol.api.Added;
  *
  * @param units different tickets in ascending order, or null if the store chooses them
  * @param cents null for the value of the tickets
- * @param divides true if the request names no payer, so that the store chooses; otherwise null
+ * @param divides whether the request names no payer, so that the store chooses
  */
 public record RefundDetails(
     @Nullable List<Integer> units,
@@ -18,7 +18,7 @@ public record RefundDetails(
     boolean payBack,
     @Nullable String once,
     @Added @Nullable String paidBy,
-    @Added @Nullable Boolean divides) {
+    @Added boolean divides) {
   /** The details of a request without these fields, before the rules add their defaults. */
   public static final RefundDetails DEFAULT =
       new RefundDetails(null, false, null, true, null, null, true);
@@ -29,7 +29,7 @@ public record RefundDetails(
       @Nullable Long cents,
       boolean payBack,
       @Nullable String once) {
-    this(units, ifUnused, cents, payBack, once, null, null);
+    this(units, ifUnused, cents, payBack, once, null, false);
   }
 
   public RefundDetails ifUnused(boolean refusesUsed) {
@@ -38,6 +38,6 @@ public record RefundDetails(
 
   /** These details as the key of a request has them. */
   RefundDetails undivided() {
-    return new RefundDetails(units, ifUnused, cents, payBack, once, paidBy, null);
+    return new RefundDetails(units, ifUnused, cents, payBack, once, paidBy, false);
   }
 }

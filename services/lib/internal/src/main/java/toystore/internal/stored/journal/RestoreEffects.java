@@ -19,14 +19,14 @@ import toystore.protocol.api.Added;
  * @param tokens the names of the valid tokens, or null if the log has not taken them over
  * @param tokenChanges the ids of all changes of tokens in the journal
  * @param waiting the number of checkouts that lose their place in a queue
- * @param keepsCodes true if the journal has the secret of the tickets, and otherwise null
+ * @param keepsCodes whether the journal has the secret of the tickets
  */
 public record RestoreEffects(
     List<Reservation> closed,
     @Nullable List<String> tokens,
     List<UUID> tokenChanges,
     long waiting,
-    @Added @Nullable Boolean keepsCodes) {
+    @Added boolean keepsCodes) {
 
   /** What a shop needs to find the payment of a checkout. */
   public record Reservation(
@@ -92,7 +92,7 @@ public record RestoreEffects(
               : null,
           List.copyOf(tokenChanges),
           waiting,
-          hasSecret ? true : null);
+          hasSecret);
     }
   }
 }

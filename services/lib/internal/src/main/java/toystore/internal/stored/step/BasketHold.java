@@ -24,9 +24,8 @@ import toystore.protocol.api.Basket;
  * @param claims what the customer has or wants besides this basket; a line without a claim has
  *     none. If null, only the order log checks limits, as older replicas expect
  * @param poolClaims likewise for pools, as far as the leader knows them
- * @param orLess true if a total below the expected one is accepted, otherwise null
- * @param inTurn true if the leader has checked the queues, otherwise null. Without this, a basket
- *     with a pool that has a queue gets {@link NotInTurn}
+ * @param orLess whether a total below the expected one is accepted
+ * @param inTurn see {@link #hasTurn}
  * @param brought the units of the old tickets of an exchange. Only further ones are held
  */
 public record BasketHold(
@@ -37,7 +36,7 @@ public record BasketHold(
     @Nullable Long expectedCents,
     @Added @Nullable List<Claim> claims,
     @Added @Nullable List<PoolClaim> poolClaims,
-    @Added @Nullable Boolean orLess,
+    @Added boolean orLess,
     @Added @Nullable Boolean inTurn,
     @Added @Nullable List<Basket.Line> brought)
     implements CborRecord {
@@ -48,7 +47,7 @@ public record BasketHold(
       List<Basket.Line> lines,
       boolean hasCustomer,
       @Nullable Long expectedCents) {
-    this(holdId, keyId, lines, hasCustomer, expectedCents, null, null, null, null, null);
+    this(holdId, keyId, lines, hasCustomer, expectedCents, null, null, false, null, null);
   }
 
   /**
@@ -61,6 +60,14 @@ public record BasketHold(
 
   /** Like a {@link Claim}, for a pool. */
   public record PoolClaim(String name, long owned, long pending) {}
+
+  /**
+   * Whether the leader has checked the queues. Without this, a basket with a pool that has a queue
+   * gets {@link NotInTurn}. Any stored value means yes.
+   */
+  public boolean hasTurn() {
+    return inTurn != null;
+  }
 
   /** See {@link ByteBudget}. */
   public int bytes() {
@@ -88,7 +95,7 @@ public record BasketHold(
   private BasketHold with(
       @Nullable List<Claim> ofLines,
       @Nullable List<PoolClaim> ofPools,
-      @Nullable Boolean less,
+      boolean less,
       @Nullable Boolean turn,
       @Nullable List<Basket.Line> units) {
     return new BasketHold(
