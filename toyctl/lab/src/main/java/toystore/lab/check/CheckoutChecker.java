@@ -113,7 +113,10 @@ public final class CheckoutChecker implements AutoCloseable {
     shoppers.add(thread(shoppers.size(), errand));
   }
 
-  /** Starts shoppers that fill random baskets until {@link #finish}. They share their customers. */
+  /**
+   * Starts shoppers that fill random baskets until {@link #finish}. They share their customers.
+   * They read each checkout after its creation and after its end, at the front ends in turn.
+   */
   public void startRandom(int count, List<String> products, long seed) {
     String run = UUID.randomUUID().toString().substring(0, 8);
     AtomicLong baskets = new AtomicLong();
@@ -139,7 +142,10 @@ public final class CheckoutChecker implements AutoCloseable {
           Duration think = Duration.ofMillis(random.nextInt(100));
           Checkout checkout = shopper.reserve(basket, _ -> {});
           if (checkout != null) {
+            ToyStore frontEnd = store((int) (number % frontEnds.size()));
+            ledger.readChecker(checkout).readAt(frontEnd);
             shopper.finish(checkout, fate, think);
+            ledger.readChecker(checkout).readAt(frontEnd);
           } else {
             Thread.sleep(think);
           }

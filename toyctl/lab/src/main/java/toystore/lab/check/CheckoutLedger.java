@@ -39,6 +39,9 @@ public final class CheckoutLedger {
     /** The time of its turn in the full feed plus its duration. No extension shortens that. */
     long turnEndsMs;
 
+    /** The units whose cancellation the store has acknowledged. */
+    int cancelled;
+
     boolean refused;
     boolean wasReserved;
     Checkout.@Nullable State told;
@@ -152,8 +155,17 @@ public final class CheckoutLedger {
     entry(checkout).deadlineNanos = deadlineNanos;
   }
 
-  synchronized void toldCancelled(Refund made) {
+  /** Notes the answer to a cancellation of the first order of a checkout. */
+  synchronized void toldCancelled(Checkout checkout, Refund made) {
     cancellationsTold.add(units(made));
+    entry(checkout).cancelled += made.quantity();
+  }
+
+  /** Returns the checker for reads that begin after all answers about this checkout so far. */
+  synchronized CheckoutReadChecker readChecker(Checkout checkout) {
+    Entry entry = entry(checkout);
+    return new CheckoutReadChecker(
+        violations, requireNonNull(entry.answer), entry.told, entry.cancelled);
   }
 
   /** What the answer and the event of a refund have in common. */

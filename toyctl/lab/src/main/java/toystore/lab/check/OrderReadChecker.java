@@ -2,6 +2,7 @@ package toystore.lab.check;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import toystore.internal.http.ShortOrder;
 
 /**
@@ -12,6 +13,7 @@ import toystore.internal.http.ShortOrder;
 public final class OrderReadChecker {
   private final Violations violations;
   private final Map<Long, ShortOrder> observed = new ConcurrentHashMap<>();
+  private final AtomicLong newest = new AtomicLong();
 
   public OrderReadChecker(Violations violations) {
     this.violations = violations;
@@ -28,6 +30,7 @@ public final class OrderReadChecker {
   /** Records that a client has observed the order in the response to a read or a purchase. */
   public void observed(ShortOrder order) {
     ShortOrder before = observed.putIfAbsent(order.number(), order);
+    newest.accumulateAndGet(order.number(), Math::max);
     if (before != null && !before.equals(order)) {
       violations.add("order " + order.number() + " was observed as " + before + " and as " + order);
     }
@@ -42,6 +45,11 @@ public final class OrderReadChecker {
     if (mustExist) {
       violations.add("order " + number + " was not found after a client had observed it");
     }
+  }
+
+  /** The highest number of an observed order. A replica that lags lacks this order. */
+  long newest() {
+    return newest.get();
   }
 
   /** The number of orders that clients have observed. */

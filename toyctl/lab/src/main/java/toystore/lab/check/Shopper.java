@@ -88,6 +88,7 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
           Thread.sleep(think);
           Checkout.Line line = paid.lines().getFirst();
           ledger.toldCancelled(
+              paid,
               sales.cancel(
                   requireNonNull(line.orderNumber()),
                   line.proof(),

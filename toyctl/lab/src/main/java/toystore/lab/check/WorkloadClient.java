@@ -75,7 +75,8 @@ final class WorkloadClient {
     long start = System.nanoTime();
     if (kind >= profile.purchases()) {
       if (detail < profile.orderReads() && monitor.orders().count() > 0) {
-        readOrder((long) (random.nextDouble() * monitor.orders().count()));
+        long any = (long) (random.nextDouble() * monitor.orders().count());
+        readOrder(detail < profile.orderReads() / 2 ? monitor.orders().newest() : any);
       } else {
         readProduct(name);
       }

@@ -43,4 +43,14 @@ class OrderReadCheckerTest {
 
     assertThat(violations.count()).isEqualTo(1);
   }
+
+  @Test
+  @DisplayName("The newest order is the one with the highest number, whenever it was observed")
+  void knowsTheNewestOrder() {
+    OrderReadChecker orders = new OrderReadChecker(new Violations());
+    orders.observed(new ShortOrder(9, "Tux", 1));
+    orders.observed(new ShortOrder(4, "Tux", 1));
+
+    assertThat(orders.newest()).isEqualTo(9);
+  }
 }

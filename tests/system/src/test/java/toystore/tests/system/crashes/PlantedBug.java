@@ -63,6 +63,13 @@ enum PlantedBug {
   IGNORED_INVALIDATIONS(
       PlantedFault.in("node/cache/ProductCache.java", "current.entries.remove(n);", ";")),
 
+  /** A replica answers a read at once, although it may lack committed entries. */
+  SKIPPED_BARRIER(
+      PlantedFault.in(
+          "replica/ReadGuard.java",
+          "log.barrier()",
+          "java.util.concurrent.CompletableFuture.completedFuture(null)")),
+
   /** A draw leaves the checkouts in the order of their entry. */
   IGNORED_DRAW(
       PlantedFault.in("sales/order/queue/DrawOrder.java", "order[at] = index;", "order[i] = i;")),

@@ -7,15 +7,20 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.lab.chaos.ChaosExperiment;
 import toystore.lab.chaos.PromiseReport;
+import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.RandomDoors;
 import toystore.lab.check.RandomEvents;
 import toystore.lab.check.RandomExchanges;
@@ -23,7 +28,9 @@ import toystore.lab.check.Violations;
 import toystore.lab.check.WorkloadProfile;
 import toystore.lab.faults.DiskFault;
 import toystore.lab.faults.KillFault;
+import toystore.lab.faults.LinkConditions;
 import toystore.lab.faults.LoopDisk;
+import toystore.lab.faults.NetworkFault;
 import toystore.lab.faults.PauseFault;
 import toystore.lab.faults.PowerLossFault;
 import toystore.lab.store.ThrowawayStore;
@@ -166,6 +173,79 @@ class PlantedBugsTest {
             experiment -> {});
 
     assertThat(report.findings()).anyMatch(finding -> finding.startsWith("stale read"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @DisplayName("The checkers find each kind of stale read if the replicas skip the barrier")
+  void findsASkippedBarrier(String engine) throws Exception {
+    List<String> kinds =
+        List.of(
+            "was not found after a client had observed it",
+            "stale read of the state",
+            "stale read of the valid tickets",
+            "stale read of the cancelled units");
+    Predicate<List<String>> hasAll = found -> kinds.stream().allMatch(found.toString()::contains);
+    ThrowawayStorePlan plan =
+        plan().withOverridingClasses(Role.ORDER, PlantedBug.SKIPPED_BARRIER.plant(temp));
+
+    assertThat(readAtLaggingFollowers(plan, engine, hasAll).toString()).contains(kinds);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @DisplayName("With the barrier, the checkers find no stale read at followers that lag")
+  void findsNoStaleReadWithTheBarrier(String engine) throws Exception {
+    assertThat(readAtLaggingFollowers(plan(), engine, _ -> true)).isEmpty();
+  }
+
+  /**
+   * Delays all that the order leader sends to its followers. A client then has its answer long
+   * before any follower learns of the commit. The election timeout is much longer than the delay.
+   *
+   * @param enough whether these findings end the search after a round of shopping
+   */
+  private static List<String> readAtLaggingFollowers(
+      ThrowawayStorePlan plan, String engine, Predicate<List<String>> enough) throws Exception {
+    System.out.println("seed " + plan.seed());
+    Map<String, String> settings =
+        Map.of(
+            "replication.engine", engine,
+            "raft.election-timeout-min", "1500ms",
+            "raft.election-timeout-max", "2s");
+    WorkloadProfile profile = new WorkloadProfile(0.2, 1, 0, 3, Duration.ofMillis(20));
+    Random seeds = new Random(plan.seed());
+    List<String> findings = new ArrayList<>();
+    try (ThrowawayStore store =
+            ThrowawayStore.start(plan.withNetworkFaults().withSettings(settings));
+        ChaosExperiment experiment =
+            ChaosExperiment.start(store, PRODUCTS, profile, CLIENTS, plan.seed(), _ -> {})) {
+      for (int round = 0; round < 10 && (round == 0 || !enough.test(findings)); round++) {
+        experiment.inject(
+            NetworkFault.outgoing(
+                store.network().orElseThrow(),
+                store.awaitLeader(null, Duration.ofMinutes(1)),
+                store.names(Role.ORDER),
+                LinkConditions.slow(Duration.ofMillis(200), Duration.ZERO)),
+            () -> findings.addAll(shop(store, seeds.nextLong())));
+        findings.addAll(experiment.monitor().violations().first());
+      }
+    }
+    return findings;
+  }
+
+  /** Each round has its own violations, because only the first ones have a description. */
+  private static List<String> shop(ThrowawayStore store, long seed) throws InterruptedException {
+    Violations violations = new Violations();
+    try (CheckoutChecker sales = new CheckoutChecker(store.frontEnds(), violations)) {
+      sales.startRandom(2 * CLIENTS, PRODUCTS, seed);
+      await()
+          .atMost(Duration.ofMinutes(3))
+          .until(() ->
+              violations.count() > violations.first().size()
+                  || sales.totals().count("checkout.reserved") >= 100);
+      return violations.first();
+    }
   }
 
   @ParameterizedTest
