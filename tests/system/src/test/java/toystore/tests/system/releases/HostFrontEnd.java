@@ -106,6 +106,14 @@ record HostFrontEnd(HttpClient http, String url, Map<String, String> headers) {
     return data(Call.get(path));
   }
 
+  /** Like {@link #get}, but never repeats the request. */
+  JsonNode getAtOnce(String path) throws IOException, InterruptedException {
+    HttpResponse<byte[]> response = send(Call.get(path));
+    JsonNode body = Json.tree(response.body());
+    assertThat(response.statusCode()).as("%s at %s: %s", path, url, body).isEqualTo(200);
+    return body.required("data");
+  }
+
   /** The reason for which the request gets status 409. */
   String refusal(Call call) throws IOException {
     return expect(409, call).at("/error/reason").asText();

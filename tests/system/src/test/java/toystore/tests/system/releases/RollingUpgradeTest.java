@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,8 @@ import toystore.tests.system.releases.HostFrontEnd.Call;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**
- * Upgrades a store on the three hosts of {@code DeployedStoreTest}. Clients buy during the upgrade
- * from the last release, and none may see an error.
+ * Upgrades a store on the three hosts of {@code DeployedStoreTest}. Clients buy and poll during the
+ * upgrade from the last release, and none may see an error.
  */
 @Isolated("nine nodes need both cores")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
@@ -83,9 +84,10 @@ class RollingUpgradeTest {
       store.start(previous);
       try (ToyStore client = store.client(secret, 1, 2);
           HttpClient http = HostFrontEnd.trusting(store.authority());
-          Buyers buyers = new Buyers(DeployedStore.shop(client, true), TUX, 4, PAUSE)) {
-        var first = new HostFrontEnd(http, store.frontEnd(1), Map.of()).withToken(operator);
-        var last = new HostFrontEnd(http, store.frontEnd(3), Map.of()).withToken(operator);
+          Buyers buyers = new Buyers(DeployedStore.shop(client, true), TUX, 4, PAUSE);
+          CheckoutPollers pollers = new CheckoutPollers(frontEnds(store, http, operator))) {
+        HostFrontEnd first = frontEnds(store, http, operator).getFirst();
+        HostFrontEnd last = frontEnds(store, http, operator).getLast();
         store.finishStep(buyers, "first purchases");
         JsonNode order = first.data(PURCHASE).get("order_number");
         String[] oldRefund = refundBeforeTheUpgrade(store, previous);
@@ -97,7 +99,8 @@ class RollingUpgradeTest {
                   "{'lines':[{'name':'Tux','quantity':1}],'customer':'buyer %d'}".formatted(host));
           String reserved = first.data(cart).get("id").asText();
           if (host < 3) {
-            store.on(host, "restart", "--rolling").succeeded();
+            int upgraded = host;
+            pollers.without(host, () -> store.on(upgraded, "restart", "--rolling").succeeded());
             work(first, last);
           } else {
             store.on(host, "restart", "--rolling", "order-3").succeeded();
@@ -105,9 +108,10 @@ class RollingUpgradeTest {
             store.on(host, "restart", "--rolling", "catalog-3").succeeded();
             work(first, last);
             finishWork(first, last);
-            upgradeLastFrontEndBesideADoor(store, first, last);
+            upgradeLastFrontEndBesideADoor(store, pollers, first, last);
           }
           store.finishStep(buyers, "upgrade of host " + host);
+          pollers.assertNoError();
           assertThat(first.data(PURCHASE).get("order_number")).isEqualTo(order);
           assertThat(first.data(cart).get("id").asText()).isEqualTo(reserved);
           JsonNode paid = last.data(Call.post("/checkouts/" + reserved + "/confirm", "{}"));
@@ -119,12 +123,19 @@ class RollingUpgradeTest {
           store.awaitRefusal(leaked, host);
         }
         assertKeepsRefundsAndRefills(store, oldRefund);
+        pollers.assertNoError();
         // The first purchase, the posters, three carts, two ends of the feed, and the door's
         // ticket.
         int orders = 8 + buyers.finish().size() + rounds.size() * UpgradeWorkload.ORDERS;
-        assertThat(store.verify(3, orders).get("pools"))
-            .hasSize(rounds.size() * UpgradeWorkload.POOLS);
+        assertThat(store.verify(3, orders + CheckoutPollers.ORDERS).get("pools"))
+            .hasSize(rounds.size() * UpgradeWorkload.POOLS + CheckoutPollers.POOLS);
       }
+    }
+
+    private List<HostFrontEnd> frontEnds(DeployedStore store, HttpClient http, String token) {
+      return Stream.of(1, 2, 3)
+          .map(host -> new HostFrontEnd(http, store.frontEnd(host), Map.of()).withToken(token))
+          .toList();
     }
 
     private String createToken(DeployedStore store, Path program, String name, String role) {
@@ -183,7 +194,8 @@ class RollingUpgradeTest {
     }
 
     private void upgradeLastFrontEndBesideADoor(
-        DeployedStore store, HostFrontEnd first, HostFrontEnd last) throws Exception {
+        DeployedStore store, CheckoutPollers pollers, HostFrontEnd first, HostFrontEnd last)
+        throws Exception {
       String door = createToken(store, store.hosts.program(), "north", "door");
       String later = store.createToken(1, store.hosts.program(), "later");
       store.awaitAcceptance(later, 3);
@@ -199,7 +211,7 @@ class RollingUpgradeTest {
           .containsExactly("north");
       first.withToken(door).expect(403, Call.get(order));
       first.withToken(door).expect(403, PURCHASE.withNewKey());
-      store.on(3, "restart", "--rolling", "frontend-3").succeeded();
+      pollers.without(3, () -> store.on(3, "restart", "--rolling", "frontend-3").succeeded());
       store.awaitAcceptance(door, 3);
       assertThat(last.withToken(door).refusal(scan.withNewKey())).isEqualTo("already_admitted");
     }
