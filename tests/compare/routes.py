@@ -120,8 +120,10 @@ def table(results: dict[str, list[Series]], names: list[str]) -> str:
         return form.format(median(values)) if values else ""
 
     def speed_up(workload: str, old: Series, new: Series) -> str:
-        pairs = zip(*(each.figures for each in ((old, new) if workload in WHOLE else (new, old))))
-        ratios = [above / below if below else float("inf") for above, below in pairs]
+        above, below = (old, new) if workload in WHOLE else (new, old)
+        if 0 in above.figures + below.figures:
+            return "a run had no success"
+        ratios = [one / other for one, other in zip(above.figures, below.figures)]
         return f"{median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})" if ratios else ""
 
     ratio = ["times as fast"] if len(names) == 2 else []

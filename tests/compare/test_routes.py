@@ -47,3 +47,8 @@ class RoutesTest(unittest.TestCase):
 
         self.assertIn("| poll | 200/s | 300/s | 3.00 (1.00 to 4.00) |  | 0; 7 |", text)
         self.assertIn("| export | 20.00 s | 10.00 s | 2.00 (2.00 to 2.00) |", text)
+
+    def test_run_without_a_success_gives_no_ratio(self):
+        text = table({"checkout": [Series([0]), Series([5])]}, ["old", "new"])
+
+        self.assertIn("| 0/s | 5/s | a run had no success |", text)
