@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Work that a node repeats. After an exception, the task logs a warning, at most once a minute, and
- * runs again at its next time. An {@link Error} halts the node. A task either {@linkplain #start
- * starts} a thread, or its owner has a timer that passes each step to {@link #run}. Thread-safe.
+ * runs again at its next time. So it does if a thread could not be started. Any other {@link Error}
+ * halts the node. A task either {@linkplain #start starts} a thread, or its owner has a timer that
+ * passes each step to {@link #run}. Thread-safe.
  */
 public final class PeriodicTask implements AutoCloseable {
   private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
@@ -101,7 +102,9 @@ public final class PeriodicTask implements AutoCloseable {
   }
 
   private void report(Throwable failure) {
-    if (failure instanceof Error && halt != null) {
+    // A full heap ends the JVM at once, so this error means that the system has refused a thread.
+    boolean passing = failure instanceof OutOfMemoryError;
+    if (failure instanceof Error && !passing && halt != null) {
       // This call returns only if the node is stopping, or is the copy for a rehearsal.
       halt.accept("the task " + name + " failed", failure);
     }
