@@ -6,11 +6,22 @@ import { fromCents, toCents, type Money } from './money.js';
 
 const JSON_KINDS = ['Object', 'Array', 'String', 'Number', 'Boolean', 'Null', 'Undefined'];
 
+/**
+ * A field of money with its number. It cannot match within a text, because each quotation mark in
+ * there follows a backslash.
+ */
+const MONEY_FIELD = new RegExp(
+  `([{,]\\s*"(?:${[...moneyFields].join('|')})"\\s*:\\s*)(-?\\d[\\d.eE+-]*)`,
+  'g',
+);
+
+/** Turns the amounts into texts first, because JSON.parse is several times slower with a reviver. */
 export function parse(json: string): unknown {
-  return JSON.parse(json, (name, value: unknown, context?: { source?: string }) =>
-    typeof value === 'number' && moneyFields.has(name)
-      ? fromCents(toCents(context?.source as Money))
-      : value,
+  return JSON.parse(
+    json.replace(
+      MONEY_FIELD,
+      (_, field: string, amount: string) => `${field}"${fromCents(toCents(amount as Money))}"`,
+    ),
   );
 }
 

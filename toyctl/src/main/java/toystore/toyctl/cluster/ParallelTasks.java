@@ -52,6 +52,15 @@ public final class ParallelTasks {
     }
   }
 
+  /** Waits for one task, and throws like {@link #forEach}. */
+  public static <V> V resultOf(Future<V> task) throws InterruptedException {
+    try {
+      return task.get();
+    } catch (ExecutionException e) {
+      throw unchecked(e);
+    }
+  }
+
   private static RuntimeException unchecked(ExecutionException e) throws InterruptedException {
     return switch (e.getCause()) {
       case RuntimeException failure -> failure;

@@ -7,6 +7,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import toystore.client.internal.ApiHttpClient;
@@ -25,9 +27,17 @@ import toystore.protocol.api.TicketEvent;
 public final class Feed {
   private static final System.Logger LOG = System.getLogger(Feed.class.getName());
 
+  /** After an answer of this length, more events probably wait. */
+  private static final int LONG_PAGE_BYTES = 32 << 10;
+
   private final Calls calls;
   private final Queue<FeedEvent> fetched = new ArrayDeque<>();
   private @Nullable String after;
+
+  /** The request for the page after {@link #after}, if it has begun early, and its limit. */
+  private @Nullable FutureTask<ApiHttpClient.Response> ahead;
+
+  private int limitAhead;
 
   Feed(Calls calls, @Nullable String after) {
     this.calls = calls;
@@ -76,14 +86,59 @@ public final class Feed {
       first.forEach(event -> fetched.remove());
       return first;
     }
-    String path = Calls.query("/events", "after", after, "limit", limit);
+    String path = path(after, limit);
     try {
-      Page<FeedEvent> page = calls.get(path, Feed::page);
+      Page<FeedEvent> page = pageAhead(limit);
+      if (page == null || page.items().isEmpty()) {
+        page = calls.get(path, response -> readAheadAndDecode(response, limit));
+      }
       // Also an empty page has a link, which turns "now" into a place.
       after = page.next() == null ? after : page.next();
       return page.items();
     } catch (StoreException e) {
       throw e.status() == 410 ? new PlaceLostException(path, e.failure()) : e;
+    }
+  }
+
+  private static String path(@Nullable String after, int limit) {
+    return Calls.query("/events", "after", after, "limit", limit);
+  }
+
+  /** A reader that is far behind lets the store read the next page while it decodes this one. */
+  private Page<FeedEvent> readAheadAndDecode(ApiHttpClient.Response response, int limit)
+      throws IOException {
+    String next = Calls.next(response);
+    FutureTask<ApiHttpClient.Response> request = null;
+    if (next != null && response.body().length >= LONG_PAGE_BYTES) {
+      request = new FutureTask<>(() -> calls.get(path(next, limit), whole -> whole));
+      Thread thread = new Thread(request, "toystore-feed");
+      thread.setDaemon(true);
+      thread.start();
+    }
+    Page<FeedEvent> page = page(response);
+    ahead = request;
+    limitAhead = limit;
+    return page;
+  }
+
+  /** The page that was requested early, or null if the feed must ask now. */
+  private @Nullable Page<FeedEvent> pageAhead(int limit) throws InterruptedException {
+    FutureTask<ApiHttpClient.Response> request = ahead;
+    ahead = null;
+    if (request == null || limit != limitAhead) {
+      return null;
+    }
+    boolean old = request.isDone();
+    try {
+      return readAheadAndDecode(request.get(), limit);
+    } catch (ExecutionException e) {
+      // A failure that this call has waited for is its own. An earlier one may be over.
+      if (!old && e.getCause() instanceof StoreException failure) {
+        throw failure;
+      }
+      return null;
+    } catch (IOException e) {
+      return null;
     }
   }
 

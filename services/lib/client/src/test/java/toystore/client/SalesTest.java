@@ -2,6 +2,7 @@ package toystore.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static toystore.client.internal.TestFrontEnds.answer;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -210,6 +212,41 @@ class SalesTest {
     assertThat(asked)
         .map(path -> path.split("[=&]", -1)[1])
         .containsExactly("now", "0", "3", "3", "3");
+  }
+
+  @Test
+  @DisplayName(
+      "After a long page, the feed asks for the next one early, and trusts no old empty one")
+  void feedReadsAhead() throws Exception {
+    String padding = "x".repeat(40_000);
+    Function<String, TestFrontEnds.Answer> longPage =
+        id ->
+            data(
+                "[{'id':'" + id + "','type':'later','data':{'text':'" + padding + "'}}]",
+                "Link",
+                "</events?after=" + id + ">; rel=next");
+    Feed feed =
+        store(
+                longPage.apply("1"),
+                longPage.apply("2"),
+                events(),
+                longPage.apply("3"),
+                error(400, ""),
+                events("4"))
+            .sales()
+            .feed("0");
+
+    assertThat(feed.poll(1)).map(FeedEvent::id).containsExactly("1");
+    await().until(() -> asked.size() == 2);
+    assertThat(feed.poll(1)).map(FeedEvent::id).containsExactly("2");
+    await().until(() -> asked.size() == 3);
+    assertThat(feed.poll(1)).map(FeedEvent::id).containsExactly("3");
+    await().until(() -> asked.size() == 5);
+    assertThat(feed.poll(2)).map(FeedEvent::id).containsExactly("4");
+
+    assertThat(asked)
+        .map(path -> path.split("[=&]", -1)[1])
+        .containsExactly("0", "1", "2", "2", "3", "3");
   }
 
   @Test

@@ -27,7 +27,22 @@ public final class SpreadsheetText {
   private SpreadsheetText() {}
 
   public static String escape(String text, CsvForm form) {
+    if (isPlain(text)) {
+      return text;
+    }
     return (form == CsvForm.COMMAS ? AMONG_COMMAS : AMONG_SEMICOLONS).matcher(text).replaceAll("'");
+  }
+
+  /**
+   * Whether no pattern can match. Most texts are plain, and the patterns take much longer to tell.
+   */
+  private static boolean isPlain(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if ((i == 0 ? "'-=+@,;\t\r\n" : ",;\t\r\n").indexOf(text.charAt(i)) >= 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Needs no form, because a spreadsheet may have saved the file in the other one. */

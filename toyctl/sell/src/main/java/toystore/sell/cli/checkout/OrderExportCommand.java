@@ -1,6 +1,8 @@
 package toystore.sell.cli.checkout;
 
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,6 +15,7 @@ import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.OrderCommand;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 
 /** {@code toyctl order export} */
@@ -42,10 +45,10 @@ public final class OrderExportCommand extends ToyctlCommand {
 
   private int print(ToyStore store) throws InterruptedException {
     ExportedOrders rows = new ExportedOrders(store, output::warn);
-    String next = Long.toString(after != null ? after : lastArchived(store));
+    Page<Row> page = rows.page(after != null ? after : lastArchived(store));
     boolean first = true;
-    while (next != null) {
-      Page<Row> page = rows.page(Long.parseLong(next));
+    while (page != null) {
+      Future<Page<Row>> next = readAhead(rows, page.next());
       List<Row> orders = page.items();
       boolean header = first;
       if (!orders.isEmpty()
@@ -53,12 +56,23 @@ public final class OrderExportCommand extends ToyctlCommand {
         return ExitCode.OK;
       }
       first &= orders.isEmpty();
-      next = page.next();
+      page = next == null ? null : ParallelTasks.resultOf(next);
     }
     if (first) {
       output.noElements(Row.class, true);
     }
     return ExitCode.OK;
+  }
+
+  /** The store reads the next page while this command prints the present one. */
+  private static @Nullable Future<Page<Row>> readAhead(
+      ExportedOrders rows, @Nullable String after) {
+    if (after == null) {
+      return null;
+    }
+    FutureTask<Page<Row>> page = new FutureTask<>(() -> rows.page(Long.parseLong(after)));
+    Thread.startVirtualThread(page);
+    return page;
   }
 
   private long lastArchived(ToyStore store) throws InterruptedException {
