@@ -1173,7 +1173,7 @@ export interface components {
             owed: components["schemas"]["Amount"];
             /** @description Oldest first. */
             payouts: components["schemas"]["Payout"][];
-            /** @description That of the order, also if it is archived. Older nodes leave it out. */
+            /** @description That of the order, also if it is archived. */
             proof?: components["schemas"]["Proof"];
         };
         /** @description What people read in place of the name. */
@@ -1268,7 +1268,6 @@ export interface components {
              *     answers of older nodes during an upgrade, and a single order while there is no leader.
              */
             cancelled?: number;
-            /** @description Older nodes leave it out of events during an upgrade. */
             proof?: components["schemas"]["Proof"];
             paid_by?: components["schemas"]["PaidBy"];
             /** @description The order that was exchanged for this one. */
@@ -1422,7 +1421,7 @@ export interface components {
                 unit_price: components["schemas"]["Price"];
                 /** @description Present if the checkout is confirmed. */
                 order_number?: components["schemas"]["OrderNumber"];
-                /** @description Comes with `order_number`. Older nodes leave it out of events during an upgrade. */
+                /** @description Comes with `order_number`. */
                 proof?: components["schemas"]["Proof"];
             }[];
         };
@@ -1439,7 +1438,6 @@ export interface components {
             /** @description Only in the feed. */
             checkout?: components["schemas"]["CheckoutId"];
             customer?: components["schemas"]["Customer"];
-            /** @description Older nodes leave it out during an upgrade. */
             proof?: components["schemas"]["Proof"];
             /** @description The pool whose call-off has made this refund. */
             called_off?: components["schemas"]["Name"];
@@ -1634,7 +1632,7 @@ export interface components {
                 at?: components["schemas"]["Place"];
                 places?: components["schemas"]["Places"];
                 by?: components["schemas"]["By"];
-                /** @description That of the order. Older nodes leave it out during an upgrade. */
+                /** @description That of the order. */
                 proof?: components["schemas"]["Proof"];
             };
         };
@@ -2937,7 +2935,7 @@ export interface operations {
                      *     its `ETag` is older than the purchase.
                      */
                     "Product-Version": number;
-                    /** @description The proof of the order. Older nodes leave it out during an upgrade. */
+                    /** @description The proof of the order. */
                     "Order-Proof"?: components["schemas"]["Proof"];
                     /** @description Present if an earlier request with the same key placed the order. */
                     "Idempotent-Replayed"?: "true";

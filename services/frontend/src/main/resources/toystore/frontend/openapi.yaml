@@ -489,7 +489,7 @@ paths:
               required: true
               schema: {type: integer, minimum: 0}
             Order-Proof:
-              description: The proof of the order. Older nodes leave it out during an upgrade.
+              description: The proof of the order.
               schema: {$ref: "#/components/schemas/Proof"}
             Idempotent-Replayed:
               description: Present if an earlier request with the same key placed the order.
@@ -2604,7 +2604,7 @@ components:
           $ref: "#/components/schemas/Amount"
         payouts: {description: Oldest first., type: array, items: {$ref: "#/components/schemas/Payout"}}
         proof:
-          description: That of the order, also if it is archived. Older nodes leave it out.
+          description: That of the order, also if it is archived.
           $ref: "#/components/schemas/Proof"
     Title: {description: What people read in place of the name., type: string, maxLength: 200}
     Group: {description: The show or the line of goods., type: string, maxLength: 100}
@@ -2690,9 +2690,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-        proof:
-          description: Older nodes leave it out of events during an upgrade.
-          $ref: "#/components/schemas/Proof"
+        proof: {$ref: "#/components/schemas/Proof"}
         paid_by: {$ref: "#/components/schemas/PaidBy"}
         exchange_of:
           description: The order that was exchanged for this one.
@@ -2838,7 +2836,7 @@ components:
                 description: Present if the checkout is confirmed.
                 $ref: "#/components/schemas/OrderNumber"
               proof:
-                description: Comes with `order_number`. Older nodes leave it out of events during an upgrade.
+                description: Comes with `order_number`.
                 $ref: "#/components/schemas/Proof"
     Cancellation:
       description: The fields `name`, `unit_price`, `checkout`, `customer` and `proof` describe the order.
@@ -2861,9 +2859,7 @@ components:
           description: Only in the feed.
           $ref: "#/components/schemas/CheckoutId"
         customer: {$ref: "#/components/schemas/Customer"}
-        proof:
-          description: Older nodes leave it out during an upgrade.
-          $ref: "#/components/schemas/Proof"
+        proof: {$ref: "#/components/schemas/Proof"}
         called_off:
           description: The pool whose call-off has made this refund.
           $ref: "#/components/schemas/Name"
@@ -3056,7 +3052,7 @@ components:
             places: {$ref: "#/components/schemas/Places"}
             by: {$ref: "#/components/schemas/By"}
             proof:
-              description: That of the order. Older nodes leave it out during an upgrade.
+              description: That of the order.
               $ref: "#/components/schemas/Proof"
 
     StreamEvent:
