@@ -248,7 +248,7 @@ public class CatalogFixture implements AutoCloseable {
         List.of(),
         null,
         false,
-        false,
+        null,
         null);
   }
 

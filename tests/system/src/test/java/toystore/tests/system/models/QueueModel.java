@@ -344,7 +344,7 @@ final class QueueModel extends SaleModel<QueueModel> {
             1,
             null,
             customer.equals("t"),
-            "pt".contains(customer) ? null : true,
+            !"pt".contains(customer),
             null);
     CheckoutAttempt attempt = new CheckoutAttempt(create);
     attempt.want(wanted(steps.size(), create.keyId(), create.lines()), customer);

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -41,7 +40,7 @@ class GoneBackTest {
   private final PlayedCatalog catalog = new PlayedCatalog();
   @AutoClose private final InstantLog log;
   private final PlayedLeader leader;
-  private final CheckoutRequest ann = create("ann", true, null);
+  private final CheckoutRequest ann = create("ann", true, false);
   private final UUID reserved;
   private final UUID bob;
   private final WentBack.Report stop;
@@ -53,12 +52,12 @@ class GoneBackTest {
     log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SAFE_DEFAULTS));
     leader.settle();
     done(ann);
-    reserved = done(create("cy", false, null)).checkout().id();
+    reserved = done(create("cy", false, false)).checkout().id();
     bob = done(create("bob", false, true)).checkout().id();
     stop = new WentBack.Report(journal().goingBack().history(), new WentBack(0, false));
   }
 
-  private static CheckoutRequest create(String customer, boolean confirm, @Nullable Boolean waits) {
+  private static CheckoutRequest create(String customer, boolean confirm, boolean waits) {
     return new CheckoutRequest.Create(
         Uuids.fresh(), ONE, customer, null, 600, null, confirm, waits, null);
   }
@@ -96,7 +95,7 @@ class GoneBackTest {
 
     for (CheckoutRequest request :
         List.of(
-            create("di", true, null),
+            create("di", true, false),
             create("di", false, true),
             new CheckoutRequest.Purchase(Uuids.fresh(), ONE.getFirst(), "di", null),
             new CheckoutRequest.Confirm(reserved, false),
@@ -194,7 +193,7 @@ class GoneBackTest {
     assertThat(check(List.of(), cancel(1))).containsExactly(404);
     catalog.hall.onHand += 2;
     leader.settle();
-    done(create("di", true, null));
+    done(create("di", true, false));
     CheckoutRequest.Cancel stored = cancel(1);
     var _ = decide(stored);
     var proof =

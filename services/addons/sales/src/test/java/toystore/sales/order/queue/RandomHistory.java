@@ -160,7 +160,7 @@ final class RandomHistory implements AutoCloseable {
     switch (step) {
       case ENTER -> decide(basket(random.nextInt(6) == 0 ? NEVER_FITS : 1, true));
       case ENTER_AS_RELEASED -> enterWithoutDraw();
-      case BUY -> decide(basket(1, null));
+      case BUY -> decide(basket(1, false));
       case CONFIRM -> {
         UUID id = checkout();
         if (decide(new CheckoutRequest.Confirm(id, true)) instanceof CheckoutAnswer.Lapsed) {
@@ -310,7 +310,7 @@ final class RandomHistory implements AutoCloseable {
     return state().nowMs();
   }
 
-  CheckoutRequest.Create basket(int units, @Nullable Boolean waits) {
+  CheckoutRequest.Create basket(int units, boolean waits) {
     List<Basket.Line> lines = List.of(new Basket.Line("Adult", units));
     String customer = "c" + random.nextInt(CUSTOMERS);
     return new CheckoutRequest.Create(
