@@ -2,7 +2,6 @@ package toystore.catalog;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
@@ -13,9 +12,7 @@ import java.util.function.BooleanSupplier;
 import toystore.catalog.state.CatalogState;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.stored.catalog.Hold;
 import toystore.internal.time.Deadline;
 import toystore.node.cache.ChangePublisher;
@@ -186,15 +183,10 @@ final class CatalogMaintenance implements AutoCloseable {
     if (doubtful.isEmpty()) {
       return;
     }
-    NodeReply reply =
-        orders.call(
-            ApiPaths.RESOLUTIONS,
-            MessageCodec.toCbor(new Hold.InDoubtBatch(doubtful)),
+    Hold.Report outcomes =
+        orders.ask(
+            OrderCalls.RESOLUTIONS.with(new Hold.InDoubtBatch(doubtful)),
             Deadline.in(RESOLVE_TIMEOUT));
-    if (!reply.ok()) {
-      throw new IOException("the order leader responded with status " + reply.status());
-    }
-    Hold.Report outcomes = MessageCodec.fromCbor(reply.body(), Hold.Report.class);
     if (outcomes.isEmpty()) {
       // The journal has taken these holds, and its moves are on their way.
       return;

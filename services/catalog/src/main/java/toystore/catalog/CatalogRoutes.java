@@ -1,55 +1,44 @@
 package toystore.catalog;
 
-import io.helidon.http.HeaderName;
-import io.helidon.http.HeaderNames;
-import io.helidon.webserver.http.Handler;
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.hold.EndedHoldKey;
 import toystore.catalog.product.RowFilter;
 import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.catalog.state.CatalogState;
 import toystore.db.log.NotLeaderException;
-import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.Encoded;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
+import toystore.internal.http.Data;
 import toystore.internal.http.InputLimits;
 import toystore.internal.http.ShortProduct;
 import toystore.internal.message.CacheLeaseMessages;
 import toystore.internal.message.CatalogEdits;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.OrderHead;
 import toystore.internal.message.ProductPageRequest;
 import toystore.internal.message.ProductReadRequest;
 import toystore.internal.stored.catalog.Hold;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.step.BasketHold;
-import toystore.node.access.Access;
 import toystore.node.cache.CacheSessions;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
 import toystore.node.requestlog.RequestLog;
+import toystore.node.rpc.CallContext;
+import toystore.protocol.api.Product;
 import toystore.replica.LeaderReadCheck;
-import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
 import toystore.settings.CacheSettings;
 import toystore.settings.StoreConfig;
 
-/**
- * The HTTP endpoints of a catalog. Only the leader answers, and readers get the published state.
- */
+/** Serves the calls of a catalog for products and stock. Readers get the published state. */
 final class CatalogRoutes {
-  private static final HeaderName ETAG = HeaderNames.ETAG;
-
   private final Replica<CatalogState> replica;
   private final HoldService holds;
   private final ProductEditor editor;
@@ -101,61 +90,42 @@ final class CatalogRoutes {
   }
 
   NodeRoutes routes() {
-    ReadGuard guard = replica.readGuard();
-    Handler products = guard.leaderOnly(this::products);
-    String filtered = CheckoutPaths.FILTERED + ApiPaths.PRODUCTS;
+    CatalogState state = replica.state();
     return new NodeRoutes()
-        .message(
-            ApiPaths.HOLDS, Hold.Batch.class, Set.of(PeerRole.ORDER), guard.leaderOnly(this::holds))
-        .message(
-            ApiPaths.PRODUCT_READS,
-            ProductReadRequest.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::productReads))
-        .message(
-            ApiPaths.PRODUCT_PAGES,
-            ProductPageRequest.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::productPage))
-        .message(
-            ApiPaths.LEASE,
-            CacheLeaseMessages.Renewal.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::lease))
-        .message(
-            ApiPaths.LEASE_RETURN,
-            CacheLeaseMessages.Return.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::leaseReturn))
-        .message(
-            CheckoutPaths.HOLDS,
-            BasketHold.Batch.class,
-            Set.of(PeerRole.ORDER),
-            guard.leaderOnly(this::baskets))
-        .message(
-            CheckoutPaths.POOL_EDITS,
-            ProductChanges.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::changeProducts))
-        .get(CheckoutPaths.FULL + ApiPaths.PRODUCTS + "/{name}", guard.leaderOnly(this::product))
-        .get(CheckoutPaths.FULL + ApiPaths.PRODUCTS, products)
-        .get(ApiPaths.PRODUCTS + "/{name}", guard.leaderOnly(this::product))
-        .get(ApiPaths.PRODUCTS, products)
-        .get(filtered, products)
-        .get(CheckoutPaths.FULL + filtered, products)
-        .get(ApiPaths.HOLDS + "/{id}", guard.leaderOnly(this::holdStatus))
-        .get(ApiPaths.STOCK, guard.leaderOnly(this::stock))
-        .get(CatalogEdits.PATH, guard.leaderOnly(this::edits))
-        .post(ApiPaths.FENCE, guard.leaderOnly(this::fence))
-        .get(ApiPaths.FENCED_STOCK, this::fencedStock)
-        .get(ApiPaths.PRODUCT_CHANGES, guard.leaderOnly(this::productChanges))
-        .get(Access.NODE, ApiPaths.ACCOUNTED_ORDERS, guard.leaderOnly(this::accounted))
-        .get(Access.NODE, CatalogCatchUp.CHANGES_PATH, this::missedChanges)
-        .get(Access.NODE, CatalogCatchUp.PATH, this::missedState);
+        .serve(CatalogCalls.HOLDS, this::holds)
+        .serve(CatalogCalls.BASKET_HOLDS, this::baskets)
+        .serve(CatalogCalls.PRODUCT_READS, this::productReads)
+        .serve(CatalogCalls.PRODUCT_VERSIONS, this::productPage)
+        .serve(CatalogCalls.RENEW_LEASE, this::lease)
+        .serve(CatalogCalls.RETURN_LEASE, this::leaseReturn)
+        .serve(CatalogCalls.EDIT, this::changeProducts)
+        .serve(CatalogCalls.FULL_PRODUCT, this::fullProduct)
+        .serve(CatalogCalls.FULL_PRODUCTS, this::fullProducts)
+        .serve(CatalogCalls.PRODUCT, this::product)
+        .serve(CatalogCalls.PRODUCTS, this::products)
+        // Only a front end of release 2.0.0 asks at these two paths.
+        .serve(CatalogCalls.PRODUCTS.at("/filtered/products"), this::products)
+        .serve(CatalogCalls.FULL_PRODUCTS.at("/full/filtered/products"), this::fullProducts)
+        .serve(CatalogCalls.HOLD_STATUS, hold -> committed().holds().status(hold.id()))
+        .serve(CatalogCalls.STOCK, _ -> committed().report())
+        .serve(CatalogCalls.EDITS, this::edits)
+        .serve(CatalogCalls.GLANCE_AT_EDITS, _ -> state.products().mark(process))
+        .serve(CatalogCalls.FENCE, _ -> new Stock.Fence(proposer.fence()))
+        .serve(CatalogCalls.FENCED_STOCK, this::fencedStock)
+        .serve(CatalogCalls.PRODUCT_CHANGES, this::productChanges)
+        .serve(CatalogCalls.ACCOUNTED_ORDERS, _ -> comparison.storeAccounted())
+        .serve(
+            CatalogCatchUp.CHANGES,
+            known -> CatalogCatchUp.changes(state, known.after(), known.index()))
+        .serve(
+            CatalogCatchUp.STATE,
+            known -> CatalogCatchUp.page(state, new EndedHoldKey(known.after(), known.hold())));
   }
 
-  private void accounted(ServerRequest request, ServerResponse response) throws Exception {
-    ApiResponses.sendJson(request, response, comparison.storeAccounted());
+  /** The state, once it has all committed entries. */
+  private CatalogState committed() throws InterruptedException {
+    replica.readGuard().awaitAllCommitted(timeout);
+    return replica.state();
   }
 
   private Hold.Answers holds(Hold.Batch batch) throws Exception {
@@ -167,23 +137,6 @@ final class CatalogRoutes {
   private BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
     opening.awaitOpen(timeout);
     return holds.baskets(batch);
-  }
-
-  private static boolean wantsFull(ServerRequest request) {
-    return request.path().path().startsWith(CheckoutPaths.FULL);
-  }
-
-  /** The view of a product that a request asks for. */
-  private Object view(ServerRequest request, ProductViews.Shown shown) {
-    return wantsFull(request) ? views.full(shown, refills) : shown.product().product();
-  }
-
-  /** Makes a read linearizable. Only the full view depends on sale times. */
-  private void awaitCurrent(ServerRequest request) throws Exception {
-    readCheck.await();
-    if (wantsFull(request)) {
-      clock.advance();
-    }
   }
 
   private ProductReadRequest.Answers productReads(ProductReadRequest reads) throws Exception {
@@ -204,26 +157,43 @@ final class CatalogRoutes {
                 + (found.retired() ? "retired" : found.product().quantity() + " left"));
   }
 
-  private void product(ServerRequest request, ServerResponse response) throws Exception {
-    String name = InputLimits.checkName(request.path().pathParameters().get("name"));
-    awaitCurrent(request);
-    ProductViews.Shown shown = views.product(name);
-    logRead(shown.product());
-    response.header(ETAG, "\"" + shown.product().version() + "\"");
-    ApiResponses.sendData(request, response, view(request, shown));
+  private Encoded<Data<ShortProduct>> product(CatalogCalls.Name product) throws Exception {
+    readCheck.await();
+    return Encoded.data(shown(product).product().product());
   }
 
-  private void products(ServerRequest request, ServerResponse response) throws Exception {
-    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
-    awaitCurrent(request);
-    String after = RequestParameters.afterName(request);
-    List<Object> products =
-        views
-            .page(after, limit, RowFilter.of(request, replica.state().products()::poolsAfter, zone))
-            .stream()
-            .map(product -> view(request, product))
-            .toList();
-    ApiResponses.sendData(request, response, products);
+  private Encoded<Data<Product>> fullProduct(CatalogCalls.Name product, CallContext call)
+      throws Exception {
+    call.await(_ -> awaitCurrentTimes(), timeout);
+    return Encoded.data(views.full(shown(product), refills));
+  }
+
+  private ProductViews.Shown shown(CatalogCalls.Name product) {
+    ProductViews.Shown shown = views.product(InputLimits.checkName(product.name()));
+    logRead(shown.product());
+    return shown;
+  }
+
+  /** Makes a read of the full view linearizable, which also depends on sale times. */
+  private void awaitCurrentTimes() throws Exception {
+    readCheck.await();
+    clock.advance();
+  }
+
+  private Encoded<Data<List<ShortProduct>>> products(CatalogCalls.Listing listing)
+      throws Exception {
+    readCheck.await();
+    return Encoded.data(page(listing).map(shown -> shown.product().product()).toList());
+  }
+
+  private Encoded<Data<List<Product>>> fullProducts(CatalogCalls.Listing listing) throws Exception {
+    awaitCurrentTimes();
+    return Encoded.data(page(listing).map(shown -> views.full(shown, refills)).toList());
+  }
+
+  private Stream<ProductViews.Shown> page(CatalogCalls.Listing listing) {
+    RowFilter filter = RowFilter.of(listing, replica.state().products()::poolsAfter, zone);
+    return views.page(listing.after(), listing.limit(), filter).stream();
   }
 
   private ProductReadRequest.Answers productPage(ProductPageRequest page) throws Exception {
@@ -240,27 +210,13 @@ final class CatalogRoutes {
     return refused.decide(changes, () -> editor.edit(changes, encrypted));
   }
 
-  /** The record of all changes of products. */
-  private void productChanges(ServerRequest request, ServerResponse response) throws Exception {
-    replica.readGuard().awaitAllCommitted(timeout);
-    var _ = replica.state().persist().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    long after = RequestParameters.after(request);
-    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE);
-    List<ProductChanges.Listed> recorded =
-        replica.state().file().changesAfter(after, Long.MAX_VALUE, limit).stream()
+  private Encoded<Data<List<ProductChanges.Listed>>> productChanges(CatalogCalls.ChangesAfter page)
+      throws Exception {
+    var _ = committed().persist().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    return Encoded.data(
+        replica.state().file().changesAfter(page.after(), Long.MAX_VALUE, page.limit()).stream()
             .map(row -> ProductChanges.Listed.of(row.recorded(), row.changeId()))
-            .toList();
-    ApiResponses.sendData(request, response, recorded);
-  }
-
-  private void missedChanges(ServerRequest request, ServerResponse response) {
-    ApiResponses.sendMessage(
-        request,
-        response,
-        CatalogCatchUp.changes(
-            replica.state(),
-            RequestParameters.after(request),
-            RequestParameters.number(request, "index", 0)));
+            .toList());
   }
 
   private CacheLeaseMessages.Grant lease(CacheLeaseMessages.Renewal renewal) throws Exception {
@@ -279,56 +235,19 @@ final class CatalogRoutes {
     return message;
   }
 
-  /** The applied state with all quantities, so that the stock can be verified. */
-  private void stock(ServerRequest request, ServerResponse response) throws Exception {
-    replica.readGuard().awaitAllCommitted(timeout);
-    ApiResponses.sendJson(request, response, replica.state().report());
-  }
-
-  private void edits(ServerRequest request, ServerResponse response) throws Exception {
-    if (request.query().contains(OrderHead.GLANCE)) {
-      ApiResponses.sendJson(request, response, replica.state().products().mark(process));
-      return;
-    }
-    boolean known = process.toString().equals(RequestParameters.text(request, "process"));
-    long after = known ? RequestParameters.after(request) : -1;
+  private CatalogEdits edits(CatalogCalls.EditsAfter known) throws Exception {
     readCheck.await();
-    ApiResponses.sendJson(request, response, replica.state().products().editsAfter(process, after));
+    return replica
+        .state()
+        .products()
+        .editsAfter(process, process.equals(known.process()) ? known.after() : -1);
   }
 
-  private void holdStatus(ServerRequest request, ServerResponse response) throws Exception {
-    UUID holdId = holdId(request.path().pathParameters().get("id"));
-    replica.readGuard().awaitAllCommitted(timeout);
-    ApiResponses.sendJson(request, response, replica.state().holds().status(holdId));
-  }
-
-  private void fence(ServerRequest request, ServerResponse response) throws Exception {
-    ApiResponses.sendJson(request, response, new Stock.Fence(proposer.fence()));
-  }
-
-  /**
-   * Answers with the stock of this replica at a fence. Does not wait until the fence is applied.
-   */
-  private void fencedStock(ServerRequest request, ServerResponse response) {
-    Stock.Fenced fenced = replica.state().fenced(RequestParameters.number(request, "index", 0));
+  private Stock.Fenced fencedStock(CatalogCalls.FenceIndex fence) {
+    Stock.Fenced fenced = replica.state().fenced(fence.index());
     if (fenced == null) {
       throw new ApiException(404, "this catalog does not know that fence");
     }
-    ApiResponses.sendJson(request, response, fenced);
-  }
-
-  private void missedState(ServerRequest request, ServerResponse response) {
-    EndedHoldKey after =
-        new EndedHoldKey(
-            RequestParameters.number(request, "after", 0), holdId(request.query().get("hold")));
-    ApiResponses.sendMessage(request, response, CatalogCatchUp.page(replica.state(), after));
-  }
-
-  private static UUID holdId(String text) {
-    try {
-      return UUID.fromString(text);
-    } catch (IllegalArgumentException e) {
-      throw new ApiException(400, "hold must be a UUID", e);
-    }
+    return fenced;
   }
 }

@@ -40,7 +40,10 @@ final class DefaultRefills {
   private volatile @Nullable CompletableFuture<Void> endedIn;
 
   DefaultRefills(
-      CatalogState state, CatalogProposer proposer, CatalogOpening opening, CatalogCommits commits) {
+      CatalogState state,
+      CatalogProposer proposer,
+      CatalogOpening opening,
+      CatalogCommits commits) {
     this.state = state;
     this.proposer = proposer;
     this.opening = opening;

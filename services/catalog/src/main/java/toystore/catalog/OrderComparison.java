@@ -10,10 +10,8 @@ import java.util.function.Consumer;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.OrderCalls;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.stored.checkout.StockMove;
 import toystore.internal.stored.order.OrdersSince;
 import toystore.internal.time.Deadline;
@@ -168,12 +166,9 @@ final class OrderComparison implements LeadershipListener {
   private void followJournal() throws Exception {
     long end = Long.MAX_VALUE;
     for (long from = state.followed(); from < end; from = state.followed()) {
-      NodeReply reply =
-          orders.call(
-              CheckoutPaths.MOVES,
-              MessageCodec.toCbor(new StockMove.Since(from)),
-              Deadline.in(REQUEST_TIMEOUT));
-      StockMove.Page page = decode(reply, StockMove.Page.class);
+      StockMove.Page page =
+          orders.ask(
+              OrderCalls.STOCK_MOVES.with(new StockMove.Since(from)), Deadline.in(REQUEST_TIMEOUT));
       journal.observe(page);
       end = Math.min(end, page.count());
       if (page.count() < from) {
@@ -282,8 +277,7 @@ final class OrderComparison implements LeadershipListener {
    */
   private int account(List<OrdersSince.Sale> sales, long ordersBelow) throws Exception {
     CatalogCommand.Result result =
-        commits.commit(
-            new CatalogCommand.Account(proposer.timeMs(), sales, ordersBelow), Set.of());
+        commits.commit(new CatalogCommand.Account(proposer.timeMs(), sales, ordersBelow), Set.of());
     return result.unknown().size();
   }
 
@@ -301,21 +295,14 @@ final class OrderComparison implements LeadershipListener {
   }
 
   private OrdersSince.Page fetch(long from) throws IOException {
-    NodeReply reply =
-        orders.call(
-            ApiPaths.ORDERS_SINCE,
-            MessageCodec.toCbor(new OrdersSince(from)),
-            Deadline.in(REQUEST_TIMEOUT));
-    if (reply.status() == 410) {
-      throw new OrdersArchivedException(from);
+    try {
+      return orders.ask(
+          OrderCalls.ORDERS_SINCE.with(new OrdersSince(from)), Deadline.in(REQUEST_TIMEOUT));
+    } catch (RefusedCallException e) {
+      if (e.status() == 410) {
+        throw new OrdersArchivedException(from);
+      }
+      throw e;
     }
-    return decode(reply, OrdersSince.Page.class);
-  }
-
-  private static <T> T decode(NodeReply reply, Class<T> type) throws IOException {
-    if (!reply.ok()) {
-      throw new IOException("the order leader responded with status " + reply.status());
-    }
-    return MessageCodec.fromCbor(reply.body(), type);
   }
 }

@@ -1,27 +1,22 @@
 package toystore.catalog;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Set;
 import toystore.catalog.pool.QueueLengths;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.product.RowFilter;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.times.NextOpening;
-import toystore.db.log.tls.PeerRole;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.Encoded;
+import toystore.internal.http.Data;
 import toystore.internal.http.InputLimits;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.PoolChanges;
-import toystore.internal.message.RehearsalCue;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
+import toystore.node.rpc.CallContext;
+import toystore.protocol.api.Pool;
 import toystore.replica.LeaderReadCheck;
-import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
 import toystore.settings.StoreConfig;
 
@@ -62,17 +57,14 @@ final class PoolRoutes {
   }
 
   NodeRoutes addTo(NodeRoutes routes) {
-    ReadGuard guard = replica.readGuard();
     return routes
-        .message(
-            CheckoutPaths.POOL_CHANGES,
-            PoolChanges.Since.class,
-            Set.of(PeerRole.ORDER),
-            guard.leaderOnly(this::changes))
-        .get(RehearsalCue.NEXT_OPENING, guard.leaderOnly(this::nextOpening))
-        .get(ApiPaths.POOLS + "/{name}", guard.leaderOnly(this::pool))
-        .get(CheckoutPaths.FILTERED + ApiPaths.POOLS, guard.leaderOnly(this::pools))
-        .get(ApiPaths.POOLS, guard.leaderOnly(this::pools));
+        .serve(CatalogCalls.POOL_CHANGES, this::changes)
+        .serve(CatalogCalls.NEXT_OPENING, _ -> nextOpening.idleMs(clock.nowMs()))
+        .serve(CatalogCalls.NEXT_OPENING_AT_ANY_LOAD, _ -> nextOpening.untilMs(clock.nowMs()))
+        .serve(CatalogCalls.POOL, this::pool)
+        .serve(CatalogCalls.POOLS, this::pools)
+        // Only a front end of release 2.0.0 asks at this path.
+        .serve(CatalogCalls.POOLS.at("/filtered/pools"), this::pools);
   }
 
   private PoolChanges.Page changes(PoolChanges.Since since) throws Exception {
@@ -84,30 +76,20 @@ final class PoolRoutes {
     return pools.poolChanges(since);
   }
 
-  private void nextOpening(ServerRequest request, ServerResponse response) {
-    boolean atAnyLoad = "any".equals(RequestParameters.text(request, "load"));
-    long nowMs = clock.nowMs();
-    ApiResponses.sendJson(
-        request, response, atAnyLoad ? nextOpening.untilMs(nowMs) : nextOpening.idleMs(nowMs));
-  }
-
-  private void pool(ServerRequest request, ServerResponse response) throws Exception {
-    String name = InputLimits.checkName(request.path().pathParameters().get("name"));
-    awaitCurrent();
-    ApiResponses.sendData(
-        request,
-        response,
+  private Encoded<Data<Pool>> pool(CatalogCalls.Name pool, CallContext call) throws Exception {
+    String name = InputLimits.checkName(pool.name());
+    call.await(_ -> awaitCurrent(), timeout);
+    return Encoded.data(
         lengths.views(List.of(replica.state().products().pool(name, false))).getFirst());
   }
 
-  private void pools(ServerRequest request, ServerResponse response) throws Exception {
-    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
-    String after = RequestParameters.afterName(request);
+  private Encoded<Data<List<Pool>>> pools(CatalogCalls.Listing listing) throws Exception {
+    String after = listing.after();
     awaitCurrent();
     ProductRow last = after == null ? null : replica.state().products().pool(after, true);
     RowFilter.Rows all = replica.state().products()::poolsAfter;
-    List<ProductRow> pools = RowFilter.of(request, all, zone).pools(all, last, limit);
-    ApiResponses.sendData(request, response, lengths.views(pools));
+    return Encoded.data(
+        lengths.views(RowFilter.of(listing, all, zone).pools(all, last, listing.limit())));
   }
 
   private void awaitCurrent() throws Exception {

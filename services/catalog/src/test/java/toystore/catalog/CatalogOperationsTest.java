@@ -286,7 +286,8 @@ class CatalogOperationsTest {
     assertThat(holdService.hold(batch("Tux", 101)))
         .containsExactly(new Hold.InsufficientStock(0, false));
     assertThat(holdService.doubtBeforeMs()).isZero();
-    assertThat(holdService.hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
+    assertThat(holdService.hold(batch("Tux", 1)))
+        .containsExactly(new Hold.InsufficientStock(0, true));
     assertThat(holdService.doubtBeforeMs()).as("old holds get resolved").isPositive();
     assertThat(holdService.hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
     assertThat(log.status().commitIndex()).isEqualTo(before);

@@ -32,9 +32,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.LogStatus;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.storage.WriteBehind;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.id.Uuids;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
 import toystore.internal.stored.catalog.Hold;
@@ -151,11 +149,11 @@ class OrderComparisonTest {
     if (!orderLeaderResponds) {
       return CompletableFuture.completedFuture(new NodeReply(503, new byte[0], null));
     }
-    if (url.endsWith(CheckoutPaths.MOVES)) {
+    if (url.endsWith("/stock-moves")) {
       return CompletableFuture.completedFuture(
           new NodeReply(200, MessageCodec.toCbor(new StockMove.Page(0, List.of(), 0)), null));
     }
-    assertThat(url).endsWith(ApiPaths.ORDERS_SINCE);
+    assertThat(url).endsWith("/orders-since");
     calls.incrementAndGet();
     try {
       long from = MessageCodec.fromCbor(Objects.requireNonNull(body), OrdersSince.class).from();
@@ -256,9 +254,11 @@ class OrderComparisonTest {
       order(hold);
     }
     var _ =
-        operations.holds().hold(
-            new Hold.Batch(
-                List.of(), new Hold.Report(settled.subList(0, count - open), List.of())));
+        operations
+            .holds()
+            .hold(
+                new Hold.Batch(
+                    List.of(), new Hold.Report(settled.subList(0, count - open), List.of())));
   }
 
   private void assertExact() {

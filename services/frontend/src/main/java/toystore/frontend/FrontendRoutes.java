@@ -7,8 +7,6 @@ import static toystore.node.access.Access.OPERATE;
 import static toystore.node.access.Access.READ;
 
 import java.security.GeneralSecurityException;
-import java.util.Set;
-import toystore.db.log.tls.PeerRole;
 import toystore.frontend.addon.PagesAddOn;
 import toystore.frontend.addon.SalesAddOn;
 import toystore.frontend.http.CrossOriginReads;
@@ -29,6 +27,7 @@ import toystore.internal.message.CacheLeaseMessages;
 import toystore.node.Node;
 import toystore.node.cache.ProductCache;
 import toystore.node.http.NodeRoutes;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.StoreConfig;
 
 /**
@@ -60,7 +59,7 @@ record FrontendRoutes(Node node, Leaders leaders, NodeReaders readers, Products 
             readers.restores(),
             leaders.orders(),
             config.http().requestDeadline());
-    ProductQueries products = new ProductQueries(stock.reader(), stock.catalog());
+    ProductQueries products = new ProductQueries(stock.reader(), stock.catalog().pages());
     PoolQueries pools = new PoolQueries(stock.catalog().pages());
     ProductChangesRoute changes = new ProductChangesRoute(leaders.catalog(), config.http());
     ReadMetrics reads = new ReadMetrics(node.metrics());
@@ -85,11 +84,7 @@ record FrontendRoutes(Node node, Leaders leaders, NodeReaders readers, Products 
         .get(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::list)
         .get(READ, ApiPaths.ORDERS + "/{number}/origin", orders::origin)
         .get(READ, "/openapi", new OpenApiRoute())
-        .message(
-            ApiPaths.INVALIDATION,
-            CacheLeaseMessages.Invalidation.class,
-            Set.of(PeerRole.CATALOG),
-            this::invalidate);
+        .serve(NodeCalls.INVALIDATE, this::invalidate);
   }
 
   private NodeRoutes withFilters(StoreConfig config) throws GeneralSecurityException {

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.OrderCalls;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.ArchivedOrders;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.order.LoggedOrder;
@@ -62,7 +62,7 @@ public record Archiver(
   public record Result(
       @Nullable String directory, long archived, long dropped, @Nullable String kept) {}
 
-  private record Answer(Node leader, byte[] body) {}
+  private record Answer<A>(Node leader, A value) {}
 
   /**
    * Archives all orders except the newest ones, and none from the first that is still needed.
@@ -102,7 +102,10 @@ public record Archiver(
     for (Map.Entry<Long, String> step : steps.entrySet()) {
       long begunNanos = System.nanoTime();
       leader =
-          post(leader, ApiPaths.ARCHIVE + "?end=" + step.getKey() + "&hash=" + step.getValue())
+          ask(
+                  leader,
+                  OrderCalls.DROP_ARCHIVED.with(
+                      new OrderCalls.ArchiveEnd(step.getKey(), step.getValue())))
               .leader();
       // Purchases get the processors and the disks for at least half of the time.
       Deadline.in(MAX_REST).pause(Duration.ofNanos(System.nanoTime() - begunNanos));
@@ -117,8 +120,9 @@ public record Archiver(
       throws IOException, InterruptedException {
     Node leader = lastLeader;
     for (long from = first; from < end; from += ArchivedOrders.MAX_DROPPED) {
-      Answer answer = post(leader, ApiPaths.ARCHIVE_CHECK + "?from=" + from + "&end=" + end);
-      ArchivedOrders.Needed[] found = Json.fromJson(answer.body(), ArchivedOrders.Needed[].class);
+      var answer =
+          ask(leader, OrderCalls.FIRST_NEEDED.with(new OrderCalls.ArchiveRange(from, end)));
+      ArchivedOrders.Needed[] found = answer.value();
       if (found.length > 0) {
         return found[0];
       }
@@ -200,21 +204,17 @@ public record Archiver(
   }
 
   /** Sends a request to the leader, and retries until the time limit. */
-  private Answer post(Node lastLeader, String target) throws InterruptedException {
+  private <A> Answer<A> ask(Node lastLeader, CallRequest<?, A> request)
+      throws InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     Node leader = lastLeader;
     while (true) {
       String reason;
       try {
-        ApiHttpClient.Response answer = client.post(leader, target, timeout);
-        if (answer.ok()) {
-          return new Answer(leader, answer.body());
-        }
-        reason =
-            answer.status() == 404
-                ? answer.errorMessage() + ", so " + leader.name() + " may need an upgrade"
-                : answer.errorMessage();
-        if (answer.status() != 421 && answer.status() != 503) {
+        return new Answer<>(leader, client.ask(leader, request, timeout));
+      } catch (RefusedCallException e) {
+        reason = e.problem().message();
+        if (e.status() != 421 && e.status() != 503) {
           throw notDropped(ExitCode.FAILED, reason);
         }
       } catch (IOException e) {

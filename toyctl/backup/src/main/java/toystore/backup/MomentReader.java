@@ -1,5 +1,7 @@
 package toystore.backup;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.message.CatalogEdits;
 import toystore.internal.message.OrderHead;
 import toystore.internal.time.Deadline;
@@ -79,14 +82,8 @@ final class MomentReader {
 
   /** Finds both leaders, and tells whether they have anything that a moment lacks. */
   boolean hasMoreThan(@Nullable Moment moment) throws IOException, InterruptedException {
-    OrderHead head =
-        ask(orders, OrderHead.PATH + "?" + OrderHead.GLANCE, OrderHead.class, GLANCE_TIME);
-    CatalogEdits.Mark mark =
-        ask(
-            catalogs,
-            CatalogEdits.PATH + "?" + OrderHead.GLANCE,
-            CatalogEdits.Mark.class,
-            GLANCE_TIME);
+    OrderHead head = ask(orders, OrderCalls.GLANCE_AT_HEAD.with(NOTHING), GLANCE_TIME);
+    CatalogEdits.Mark mark = ask(catalogs, CatalogCalls.GLANCE_AT_EDITS.with(NOTHING), GLANCE_TIME);
     return moment == null || !head.hasSameRows(moment.head()) || !mark.equals(moment.mark());
   }
 
@@ -100,8 +97,8 @@ final class MomentReader {
           edits.then(
               ask(
                   catalogs,
-                  CatalogEdits.PATH + "?process=" + before.process() + "&after=" + before.edits(),
-                  CatalogEdits.class,
+                  CatalogCalls.EDITS.with(
+                      new CatalogCalls.EditsAfter(before.process(), before.edits())),
                   timeout));
       if (edits.mark().equals(before) || (tries >= TRIES && patience.passed())) {
         return new Found(System.currentTimeMillis(), head, edits);
@@ -111,7 +108,7 @@ final class MomentReader {
 
   /** Where the store's rows end. A new leader has applied all entries once it has answered. */
   OrderHead head() throws IOException, InterruptedException {
-    return ask(orders, OrderHead.PATH, OrderHead.class, timeout);
+    return ask(orders, OrderCalls.HEAD.with(NOTHING), timeout);
   }
 
   /** Whether the store has everything of a moment, and can give all later rows. */
@@ -121,7 +118,7 @@ final class MomentReader {
         && changes().lastOf(moment.state().changes()).equals(moment.state().lastChange());
   }
 
-  private <T> T ask(List<Node> group, String path, Class<T> type, Duration first)
+  private <T> T ask(List<Node> group, CallRequest<?, T> request, Duration first)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     Map<String, String> reasons = new TreeMap<>();
@@ -130,11 +127,7 @@ final class MomentReader {
       for (int i = 0; i < group.size(); i++) {
         Node node = group.getFirst();
         try {
-          ApiHttpClient.Response answer = client.get(node, path, limit);
-          if (answer.ok()) {
-            return Json.fromJson(answer.body(), type);
-          }
-          reasons.put(node.name(), node.name() + ": " + answer.errorMessage());
+          return client.ask(node, request, limit);
         } catch (IOException e) {
           reasons.put(node.name(), node.name() + ": " + ErrorText.reason(e));
         }

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.Encoded;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.backup.ChangesFile;
@@ -50,13 +52,16 @@ record ProductHistory(StockReader catalog, Duration timeout) {
   }
 
   List<ProductChangeLine> after(long last, long limit) throws InterruptedException {
-    String query = "?view=full&limit=" + Math.min(limit, ApiPaths.PRODUCT_PAGE) + "&after=" + last;
-    List<ProductChangeLine> page =
-        catalog.get(ApiPaths.PRODUCT_CHANGES + query, ProductHistory::page, Deadline.in(timeout));
+    var next = new CatalogCalls.ChangesAfter(last, (int) Math.min(limit, ApiPaths.PRODUCT_PAGE));
+    Encoded<?> page = catalog.ask(CatalogCalls.PRODUCT_CHANGES.with(next), Deadline.in(timeout));
     if (page == null) {
       throw unanswered();
     }
-    return page;
+    try {
+      return page(page.bytes());
+    } catch (IOException _) {
+      throw unanswered();
+    }
   }
 
   static ToyctlException unanswered() {

@@ -1,11 +1,11 @@
 package toystore.backup;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.stored.journal.WentBack;
 import toystore.protocol.api.Restore;
 import toystore.settings.StoreConfig;
@@ -15,16 +15,11 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 /** Asks the order leader whether the store has stopped its sales, and tells it of a loss. */
 public record SalesStop(StoreConfig config, NodeClient client, Duration timeout) {
   public WentBack.State state() throws IOException, InterruptedException {
-    ApiHttpClient.Response answer = client.get(leader(), WentBack.PATH, timeout);
-    // A leader of the last release lacks the route.
-    return answer.status() == 404
-        ? new WentBack.State("", false)
-        : Json.fromJson(body(answer), WentBack.State.class);
+    return client.ask(leader(), OrderCalls.LOSS_STATE.with(NOTHING), timeout);
   }
 
   List<Restore> restores() throws IOException, InterruptedException {
-    return List.of(
-        Json.fromJson(body(client.get(leader(), ApiPaths.RESTORES, timeout)), Restore[].class));
+    return List.of(client.ask(leader(), OrderCalls.RESTORES.with(NOTHING), timeout));
   }
 
   /** Lets the store sell again. From this order number on, a write needs its proof. */
@@ -33,20 +28,12 @@ public record SalesStop(StoreConfig config, NodeClient client, Duration timeout)
   }
 
   void report(WentBack.Report report) throws IOException, InterruptedException {
-    var _ = body(client.post(leader(), WentBack.PATH, Json.toJson(report), timeout));
+    var _ = client.ask(leader(), OrderCalls.REPORT_LOSS.with(report), timeout);
   }
 
   private Node leader() throws IOException, InterruptedException {
     MomentReader store = new MomentReader(config, client, timeout);
     var _ = store.head();
     return store.orderReplicas().getFirst();
-  }
-
-  private static byte[] body(ApiHttpClient.Response answer) throws IOException {
-    if (!answer.ok()) {
-      throw new IOException(
-          answer.status() == 404 ? "this needs all replicas upgraded" : answer.errorMessage());
-    }
-    return answer.body();
   }
 }

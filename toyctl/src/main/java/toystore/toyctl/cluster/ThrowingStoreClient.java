@@ -320,7 +320,7 @@ public final class ThrowingStoreClient {
   private static boolean isStop(StoreResult.Failed<?> failed) {
     return failed instanceof StoreResult.Refused<?> refused
         && refused.status() == WentBack.REFUSAL.code()
-        && WentBack.PATH.equals(refused.error().path("requested").textValue());
+        && WentBack.CODE.equals(refused.error().path("requested").textValue());
   }
 
   /** The error of a command that meets a store which has stopped its sales. */

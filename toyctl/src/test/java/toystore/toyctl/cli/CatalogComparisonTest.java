@@ -15,7 +15,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import toystore.client.internal.ApiHttpClient;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.time.Deadline;
 import toystore.settings.StoreConfig;
@@ -61,14 +60,14 @@ class CatalogComparisonTest {
   }
 
   private Reply answer(String node, Request request) {
-    if (request.path().equals(ApiPaths.FENCE)) {
+    if (request.path().equals("/fence")) {
       return node.equals(LEADER)
           ? Reply.ok(new Stock.Fence(FENCE))
           : Reply.problem(421, node + " does not lead");
     }
     Stock.Fenced fenced = states.get(node);
     boolean knownFence =
-        request.path().equals(ApiPaths.FENCED_STOCK) && request.parameter("index", 0) == FENCE;
+        request.path().equals("/fenced-stock") && request.parameter("index", 0) == FENCE;
     return !knownFence
             || fenced == null
             || (node.equals("catalog") && tooEarly.getAndDecrement() > 0)

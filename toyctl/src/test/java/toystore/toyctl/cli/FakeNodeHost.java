@@ -109,7 +109,7 @@ final class FakeNodeHost {
   private Reply answer(Request request) throws IOException {
     return switch (request.path()) {
       case ApiPaths.STATUS -> {
-        if (request.query().contains(ReleaseCheck.PARAMETER)) {
+        if (request.query().contains("release")) {
           yield Reply.ok(
               new ReleaseCheck.Told(self.name(), config.cluster(), ReleaseCheck.RELEASE));
         }
@@ -119,14 +119,14 @@ final class FakeNodeHost {
         yield Reply.ok(
             status(isOutsider() || Files.deleteIfExists(data.resolve(self.name(), "electing"))));
       }
-      case MemberGroup.PATH -> {
+      case "/group" -> {
         UUID group = new UUID(0, isOutsider() ? 2 : 1);
         yield Reply.ok(
             MemberGroup.of(config, self, new Founding("", group, List.of(group)), group));
       }
-      case ApiPaths.LEADERSHIP -> Reply.ok(List.of());
-      case ApiPaths.MEMBERS -> Reply.ok(new GroupMembers(List.of("order-1", "order-2", "order-3")));
-      case NodeSettings.PATH -> Reply.ok(new NodeSettings(config.sharedValues(), null));
+      case "/leadership" -> Reply.ok(List.of());
+      case "/members" -> Reply.ok(new GroupMembers(List.of("order-1", "order-2", "order-3")));
+      case "/settings" -> Reply.ok(new NodeSettings(config.sharedValues(), null));
       default -> Reply.problem(404, "no such path");
     };
   }

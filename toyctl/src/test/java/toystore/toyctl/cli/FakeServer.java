@@ -7,11 +7,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import toystore.internal.codec.CborWriter;
 import toystore.internal.codec.Json;
+import toystore.internal.codec.RecordCodec;
 import toystore.internal.http.ApiProblem;
+import toystore.internal.stored.order.LoggedOrder;
 import toystore.protocol.api.Refusal;
 
 /** An HTTP server on the loopback address that passes each request to a handler. */
@@ -44,6 +48,11 @@ public final class FakeServer implements AutoCloseable {
 
     public static Reply data(Object data) {
       return ok(Map.of("data", data));
+    }
+
+    /** Rows of the order log, as a replica stores them. */
+    public static Reply orders(List<LoggedOrder> rows) {
+      return ok(CborWriter.bytes(out -> out.list(rows, RecordCodec::write)));
     }
 
     /** A page that another one follows. */

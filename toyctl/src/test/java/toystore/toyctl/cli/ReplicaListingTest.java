@@ -45,17 +45,15 @@ class ReplicaListingTest {
             request ->
                 switch (request.path()) {
                   case ApiPaths.STATUS -> Reply.ok(status);
-                  case ApiPaths.ARCHIVE -> Reply.ok(new ArchivedOrders(archived, "", 0, Map.of()));
-                  case ApiPaths.LOG -> {
+                  case "/archive" -> Reply.ok(new ArchivedOrders(archived, "", 0, Map.of()));
+                  case "/log" -> {
                     long first = request.parameter("after", -1) + 1;
                     List<LoggedOrder> rows =
                         LongStream.range(first, count)
                             .limit(Math.min(2_000, request.parameter("limit", 0)))
                             .mapToObj(n -> new LoggedOrder(n, id, id, product, 2, 1, 1, 1, n, ""))
                             .toList();
-                    yield first < archived
-                        ? Reply.problem(410, "archived")
-                        : Reply.ok(new LoggedOrder.Page(9, rows));
+                    yield first < archived ? Reply.problem(410, "archived") : Reply.orders(rows);
                   }
                   default -> Reply.problem(404, "no such path");
                 }));

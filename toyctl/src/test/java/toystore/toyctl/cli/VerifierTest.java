@@ -25,12 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.CborWriter;
-import toystore.internal.codec.RecordCodec;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.ArchivedOrders;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.ChecksumProgress;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeStatus;
@@ -403,21 +400,21 @@ class VerifierTest {
   private Reply answer(String node, Request request) {
     return switch (request.path()) {
       case ApiPaths.STATUS -> Reply.ok(status(node));
-      case ApiPaths.FENCE ->
+      case "/fence" ->
           node.equals(leader)
               ? Reply.ok(
                   new LoggedOrder.Fence(30, logs.isEmpty() ? 0 : expectedOrders(), records()))
               : Reply.problem(421, "this replica does not lead");
-      case ApiPaths.LOG -> orders(node, page(node, request.parameter("after", -1)));
-      case CheckoutPaths.JOURNAL -> records(node, request);
-      case ApiPaths.ARCHIVE -> Reply.ok(archived.getOrDefault(node, ArchivedOrders.NONE));
-      case ApiPaths.STOCK -> {
+      case "/log" -> Reply.orders(page(node, request.parameter("after", -1)));
+      case "/journal" -> records(node, request);
+      case "/archive" -> Reply.ok(archived.getOrDefault(node, ArchivedOrders.NONE));
+      case "/stock" -> {
         Stock exact = TestStock.plain("Tux", 1599, 100, 76, 0, 24, 25);
         Reply reply = Reply.ok(new Stock.Report(12, List.of(stockChange.apply(exact)), records()));
         stockReads.incrementAndGet();
         yield reply;
       }
-      case ChecksumProgress.PATH ->
+      case "/checksums" ->
           node.equals(OLDER) ? Reply.problem(404, "no such path") : checked(node, request);
       default -> Reply.problem(404, "no such path");
     };
@@ -539,15 +536,6 @@ class VerifierTest {
         node.equals(garbled) ? new byte[] {1} : MessageCodec.toCbor(new JournalRecord.Page(page)));
   }
 
-  private static Reply orders(String node, LoggedOrder.Page page) {
-    return node.equals(OLDER)
-        ? Reply.ok(page)
-        : new Reply(
-            200,
-            CborWriter.bytes(out -> out.list(page.orders(), RecordCodec::write)),
-            Map.of("Content-Type", "application/cbor"));
-  }
-
   private static JournalRecord reservation(String customer) {
     var checkout =
         new CheckoutRow(
@@ -574,10 +562,8 @@ class VerifierTest {
     return logs("order-3").isEmpty() ? 0 : ORDERS;
   }
 
-  private LoggedOrder.Page page(String node, long after) {
-    return new LoggedOrder.Page(
-        applied.getOrDefault(node, 0L),
-        logs(node).stream().filter(row -> row.number() > after).limit(pageSize).toList());
+  private List<LoggedOrder> page(String node, long after) {
+    return logs(node).stream().filter(row -> row.number() > after).limit(pageSize).toList();
   }
 
   private NodeStatus status(String node) {

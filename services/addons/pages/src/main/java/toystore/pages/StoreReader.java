@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.frontend.addon.SalesAddOn;
 import toystore.frontend.leader.OrderReader;
 import toystore.frontend.leader.RestoreReader;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.Encoded;
 import toystore.internal.http.ShortProduct;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.message.ProductPageRequest;
 import toystore.internal.message.ProductReadRequest;
 import toystore.internal.time.Deadline;
@@ -66,8 +66,8 @@ record StoreReader(
   }
 
   @Override
-  public byte[] read(String path) throws Exception {
-    return orders.read(path);
+  public byte[] read(CallRequest<?, ? extends Encoded<?>> request) throws Exception {
+    return orders.read(request).bytes();
   }
 
   @Override
@@ -78,15 +78,9 @@ record StoreReader(
   @Override
   public List<ShortProduct.Versioned> products(@Nullable String after, int limit)
       throws IOException {
-    NodeReply reply =
-        catalog.call(
-            ApiPaths.PRODUCT_PAGES,
-            MessageCodec.toCbor(new ProductPageRequest(after, limit)),
-            Deadline.in(timeout));
-    byte[] body = reply.bodyFrom("the catalog");
+    var page = CatalogCalls.PRODUCT_VERSIONS.with(new ProductPageRequest(after, limit));
     List<ShortProduct.Versioned> products = new ArrayList<>();
-    for (ProductReadRequest.Answer answer :
-        MessageCodec.fromCbor(body, ProductReadRequest.Answers.class).answers()) {
+    for (ProductReadRequest.Answer answer : catalog.ask(page, Deadline.in(timeout)).answers()) {
       if (answer.product() != null) {
         products.add(answer.product());
       }

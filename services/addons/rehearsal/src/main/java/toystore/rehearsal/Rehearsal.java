@@ -1,12 +1,12 @@
 package toystore.rehearsal;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
+import static java.util.Objects.requireNonNullElse;
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -15,23 +15,21 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.patience.Patience;
 import toystore.db.log.threads.Daemons;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.db.log.tls.PeerRole;
-import toystore.internal.codec.Json;
+import toystore.internal.call.Call;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ApiException;
-import toystore.internal.message.NodeReply;
 import toystore.internal.message.RehearsalCheck;
 import toystore.internal.message.RehearsalCue;
 import toystore.internal.message.RehearsalState;
 import toystore.internal.time.Deadline;
 import toystore.node.Node;
 import toystore.node.Understudy;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.runtime.call.NodeCaller;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.ConfigException;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -86,12 +84,10 @@ public final class Rehearsal implements AutoCloseable {
 
   /** Adds the routes and metrics, and begins to wait for an occasion. */
   public Rehearsal start(NodeRoutes routes) {
-    routes.message(
-        RehearsalCheck.PATH, RehearsalCheck.class, Set.of(PeerRole.FRONTEND), this::answer);
     routes
-        .onObservePort()
-        .get(RehearsalState.PATH, this::sendState)
-        .post(RehearsalState.PATH, this::obey);
+        .serve(NodeCalls.CHECK_REHEARSAL, this::answer)
+        .serve(NodeCalls.REHEARSAL, _ -> agenda.state())
+        .serve(NodeCalls.REHEARSE, this::obey);
     Meters.gauge(
         node.metrics(),
         "toystore.rehearsing",
@@ -113,14 +109,9 @@ public final class Rehearsal implements AutoCloseable {
         asNode.serves(), asNode.lacksHeap(), asNode.rehearses() || hasTurn, agenda.isAutomatic());
   }
 
-  private void sendState(ServerRequest request, ServerResponse response) {
-    ApiResponses.sendJson(request, response, agenda.state());
-  }
-
-  private void obey(ServerRequest request, ServerResponse response) {
-    RequestParameters.allowOnly(request, "seconds");
+  private RehearsalState obey(NodeCalls.Rehearse request) {
     long longest = RehearsalState.LONGEST.toSeconds();
-    long seconds = RequestParameters.number(request, "seconds", longest);
+    long seconds = requireNonNullElse(request.seconds(), longest);
     if (seconds > longest) {
       throw ApiException.badRequest("seconds must be from 0 to " + longest);
     }
@@ -130,7 +121,7 @@ public final class Rehearsal implements AutoCloseable {
       agenda.demand(Duration.ofSeconds(seconds));
       demands.release();
     }
-    sendState(request, response);
+    return agenda.state();
   }
 
   private void run() throws InterruptedException {
@@ -151,15 +142,14 @@ public final class Rehearsal implements AutoCloseable {
   }
 
   private boolean isIdleBeforeOpening() {
-    Duration time = askCatalog(RehearsalCue.NEXT_OPENING);
+    Duration time = askCatalog(CatalogCalls.NEXT_OPENING);
     return time != null && time.compareTo(SHORTEST) >= 0;
   }
 
   /** The time until a near opening: zero if there is none, and null without an answer. */
-  private @Nullable Duration askCatalog(String path) {
+  private @Nullable Duration askCatalog(Call<Call.Nothing, Long> call) {
     try {
-      NodeReply reply = catalog.call(path, null, Deadline.in(POLL));
-      return reply.ok() ? Duration.ofMillis(Json.fromJson(reply.body(), Long.class)) : null;
+      return Duration.ofMillis(catalog.ask(call.with(NOTHING), Deadline.in(POLL)));
     } catch (ApiException | IOException _) {
       return null;
     }
@@ -196,7 +186,7 @@ public final class Rehearsal implements AutoCloseable {
   private @Nullable Objection rehearse(StoreConfig config, RehearsalWatch watch, int portBase)
       throws InterruptedException {
     Duration demanded = agenda.demanded();
-    Duration opening = askCatalog(RehearsalCue.NEXT_OPENING_AT_ANY_LOAD);
+    Duration opening = askCatalog(CatalogCalls.NEXT_OPENING_AT_ANY_LOAD);
     if (opening == null) {
       return Objection.occupied("the catalog does not answer");
     }
@@ -225,7 +215,7 @@ public final class Rehearsal implements AutoCloseable {
         objection = watch.next();
         // The opening may be moved.
         if (objection == null && nextQuestion.passed()) {
-          Duration time = askCatalog(RehearsalCue.NEXT_OPENING_AT_ANY_LOAD);
+          Duration time = askCatalog(CatalogCalls.NEXT_OPENING_AT_ANY_LOAD);
           objection = time == null ? null : judge(time, demanded == null, POLL);
           nextQuestion = Deadline.in(POLL.dividedBy(2));
         }

@@ -1,6 +1,5 @@
 package toystore.rehearsal;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,10 +13,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.patience.Patience;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.RehearsalCheck;
 import toystore.runtime.call.NodeCaller;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
@@ -114,11 +113,11 @@ final class RehearsalWatch {
   }
 
   private @Nullable Objection askOthers() throws InterruptedException {
-    Map<Node, CompletableFuture<NodeReply>> replies = new LinkedHashMap<>();
+    Map<Node, CompletableFuture<RehearsalCheck.Answer>> replies = new LinkedHashMap<>();
     for (Node node : others) {
       long asked = System.nanoTime();
-      CompletableFuture<NodeReply> reply =
-          caller.call(config.url(node) + RehearsalCheck.PATH, MessageCodec.toCbor(check), TIMEOUT);
+      CompletableFuture<RehearsalCheck.Answer> reply =
+          caller.askLater(config.url(node), NodeCalls.CHECK_REHEARSAL.with(check), TIMEOUT);
       // The answer of another host may be late because of the network.
       if (isOnThisHost(node) && answered.contains(node)) {
         reply.thenRun(() -> own.patience().observeDelay(System.nanoTime() - asked));
@@ -126,7 +125,7 @@ final class RehearsalWatch {
       replies.put(node, reply);
     }
     Objection gravest = null;
-    for (Map.Entry<Node, CompletableFuture<NodeReply>> each : replies.entrySet()) {
+    for (Map.Entry<Node, CompletableFuture<RehearsalCheck.Answer>> each : replies.entrySet()) {
       Objection objection = await(each.getKey(), each.getValue());
       if (objection != null
           && (gravest == null || objection.kind().compareTo(gravest.kind()) > 0)) {
@@ -136,16 +135,16 @@ final class RehearsalWatch {
     return gravest;
   }
 
-  private @Nullable Objection await(Node node, CompletableFuture<NodeReply> call)
+  private @Nullable Objection await(Node node, CompletableFuture<RehearsalCheck.Answer> call)
       throws InterruptedException {
     try {
-      NodeReply reply = call.get();
-      if (reply.ok()) {
-        answered.add(node);
-        return judge(node, MessageCodec.fromCbor(reply.body(), RehearsalCheck.Answer.class));
-      }
-    } catch (ExecutionException | IOException _) {
-      if (node.role() == Role.FRONTEND && !answered.contains(node)) {
+      RehearsalCheck.Answer answer = call.get();
+      answered.add(node);
+      return judge(node, answer);
+    } catch (ExecutionException e) {
+      if (!(e.getCause() instanceof RefusedCallException)
+          && node.role() == Role.FRONTEND
+          && !answered.contains(node)) {
         // A stopped front end serves nobody, and must not keep the others from rehearsing.
         others.remove(node);
         return null;

@@ -8,10 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import toystore.frontend.leader.NodeErrors;
 import toystore.frontend.token.ClientTokens;
 import toystore.internal.http.ApiException;
-import toystore.internal.message.MessageCodec;
 import toystore.internal.message.RehearsalCue;
 import toystore.internal.text.FailureText;
 import toystore.node.Understudy;
@@ -19,6 +17,7 @@ import toystore.rehearsal.crowd.Crowd;
 import toystore.runtime.authority.TokenRole;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
@@ -59,10 +58,7 @@ final class ThrowawaySale implements RehearsalRun.Sale {
     this.stage = real.forRehearsal(cue.frontEnd(), cue.portBase());
     this.cue = cue;
     this.replicas =
-        stage.nodes().stream()
-            .filter(node -> node.role() != Role.FRONTEND)
-            .map(node -> real.url(node) + RehearsalCue.PATH)
-            .toList();
+        stage.nodes().stream().filter(node -> node.role() != Role.FRONTEND).map(real::url).toList();
     this.caller = caller;
     this.understudy = understudy;
     this.permitted = permitted;
@@ -81,7 +77,7 @@ final class ThrowawaySale implements RehearsalRun.Sale {
       // Only this thread sends cues, so that no start can follow its end.
       var _ = understudy.follow(cue.end());
       for (String replica : replicas) {
-        var _ = caller.call(replica, MessageCodec.toCbor(cue.end()), TIMEOUT);
+        var _ = caller.askLater(replica, NodeCalls.CUE_REHEARSAL.with(cue.end()), TIMEOUT);
       }
     }
   }
@@ -91,9 +87,8 @@ final class ThrowawaySale implements RehearsalRun.Sale {
       if (!awaitTurn(0)) {
         return;
       }
-      var _ =
-          NodeErrors.bodyOfMessage(
-              caller.send(replica, MessageCodec.toCbor(cue), TIMEOUT, SilentNodePolicy.NONE));
+      var start = NodeCalls.CUE_REHEARSAL.with(cue);
+      var _ = start.answerIn(caller.exchange(replica, start, TIMEOUT, SilentNodePolicy.NONE));
       Thread.sleep(BETWEEN_STARTS);
     }
     if (!awaitTurn(0)) {

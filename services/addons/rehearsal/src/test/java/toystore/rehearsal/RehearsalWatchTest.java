@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import toystore.db.log.patience.Patience;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
-import toystore.internal.message.RehearsalCheck;
 import toystore.internal.message.RehearsalCheck.Answer;
 import toystore.rehearsal.Objection.Kind;
 import toystore.settings.StoreConfig;
@@ -48,7 +47,7 @@ class RehearsalWatchTest {
           61_000);
 
   private static String url(String node) {
-    return CONFIG.url(CONFIG.node(node)) + RehearsalCheck.PATH;
+    return CONFIG.url(CONFIG.node(node)) + "/rehearsal-checks";
   }
 
   private void answers(String node, Answer answer) {

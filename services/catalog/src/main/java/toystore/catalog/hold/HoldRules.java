@@ -90,8 +90,7 @@ public final class HoldRules {
       return new Hold.NeedsBasket();
     }
     return product.onHand() < wanted.quantity()
-        ? new Hold.InsufficientStock(
-            product.onHand(), product.mayCover(wanted.quantity()))
+        ? new Hold.InsufficientStock(product.onHand(), product.mayCover(wanted.quantity()))
         : null;
   }
 

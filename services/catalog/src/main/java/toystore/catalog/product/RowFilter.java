@@ -2,7 +2,6 @@ package toystore.catalog.product;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.helidon.webserver.http.ServerRequest;
 import java.text.Normalizer;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -14,10 +13,10 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.text.ProductName;
 import toystore.node.http.EveningFilter;
-import toystore.node.http.RequestParameters;
 import toystore.protocol.api.PoolUse;
 
 /**
@@ -69,14 +68,15 @@ public record RowFilter(
           Map.entry("’", "'"),
           Map.entry("–", "-"));
 
-  public static RowFilter of(ServerRequest request, Rows pools, ZoneId zone) {
-    EveningFilter dates = EveningFilter.of(request);
-    String search = RequestParameters.text(request, "search");
+  public static RowFilter of(CatalogCalls.Listing listing, Rows pools, ZoneId zone) {
+    EveningFilter dates =
+        EveningFilter.of(listing.dated(), listing.startsFrom(), listing.startsBefore());
+    String search = listing.search();
     return of(
         search,
         search == null ? Map.of() : new DatedRows(EveningFilter.NONE, pools).beginnings(zone),
-        RequestParameters.text(request, "pool"),
-        RequestParameters.text(request, "group"),
+        listing.pool(),
+        listing.group(),
         dates.equals(EveningFilter.NONE) ? null : new DatedRows(dates, pools));
   }
 

@@ -1,14 +1,19 @@
 package toystore.catalog.recovery;
 
+import static toystore.internal.call.Encoding.cbor;
+
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 import toystore.catalog.hold.EndedHoldKey;
 import toystore.catalog.product.ProductChangeRow;
 import toystore.catalog.state.CatalogPage;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.OtherCatalogs;
+import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.Call;
+import toystore.internal.call.IfAbsent;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.message.MessageCodec;
 import toystore.replica.MissedStateFetcher;
 import toystore.replica.PeerReader;
 
@@ -21,10 +26,20 @@ import toystore.replica.PeerReader;
  * transaction. After an interruption, it begins again.
  */
 public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
-  public static final String PATH = "/missed";
+  /** The key of the last ended hold that the caller has. */
+  public record After(long after, UUID hold) {}
 
-  /** The path at which a catalog returns its record of all changes of products. */
-  public static final String CHANGES_PATH = "/missed-changes";
+  /** Asks for the changes of products after a number, up to an index of the log. */
+  public record ChangesAfter(@IfAbsent(-1) long after, long index) {}
+
+  public record Changes(List<ProductChangeRow> rows) {}
+
+  public static final Call<After, CatalogPage> STATE =
+      Call.get("/missed", After.class, cbor(CatalogPage.class)).onlyFor(PeerRole.CATALOG);
+
+  public static final Call<ChangesAfter, Changes> CHANGES =
+      Call.get("/missed-changes", ChangesAfter.class, cbor(Changes.class))
+          .onlyFor(PeerRole.CATALOG);
 
   /** The response to a request for the rows that follow a given key. */
   public static CatalogPage page(CatalogState state, EndedHoldKey after) {
@@ -35,16 +50,11 @@ public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
 
   @Override
   public CatalogPage fetch(String member, EndedHoldKey after) throws IOException {
-    return MessageCodec.fromCbor(
-        peers.get(member, PATH + "?after=" + after.logIndex() + "&hold=" + after.holdId()),
-        CatalogPage.class);
+    return peers.ask(member, STATE.with(new After(after.logIndex(), after.holdId())));
   }
 
-  /** The response to a request for changes of products. */
-  public record Changes(List<ProductChangeRow> rows) {}
-
   /** The response to a request for the changes after a number, up to an index of the log. */
-  public static Object changes(CatalogState state, long after, long maxLogIndex) {
+  public static Changes changes(CatalogState state, long after, long maxLogIndex) {
     // A change with the most pools has 10 kB, so these pages have fewer rows than others.
     return new Changes(state.file().changesAfter(after, maxLogIndex, ApiPaths.PRODUCT_PAGE));
   }
@@ -52,7 +62,6 @@ public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
   @Override
   public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
       throws IOException {
-    byte[] page = peers.get(member, CHANGES_PATH + "?after=" + after + "&index=" + maxLogIndex);
-    return MessageCodec.fromCbor(page, Changes.class).rows();
+    return peers.ask(member, CHANGES.with(new ChangesAfter(after, maxLogIndex))).rows();
   }
 }

@@ -57,11 +57,7 @@ public sealed interface CatalogCommand extends CborRecord {
    */
   @CborTag(9)
   record Import(
-      long timeMs,
-      int total,
-      int position,
-      List<Line> lines,
-      @Added boolean recordsRefills)
+      long timeMs, int total, int position, List<Line> lines, @Added boolean recordsRefills)
       implements CatalogCommand {
     public Import {
       lines = List.copyOf(lines);
@@ -221,11 +217,7 @@ public sealed interface CatalogCommand extends CborRecord {
    */
   @CborTag(10)
   record Restock(
-      long timeMs,
-      long wanted,
-      int limit,
-      @Added boolean skipsHeld,
-      @Added boolean skipsReserved)
+      long timeMs, long wanted, int limit, @Added boolean skipsHeld, @Added boolean skipsReserved)
       implements CatalogCommand {
     public Restock(long timeMs, long wanted, int limit) {
       this(timeMs, wanted, limit, false, false);

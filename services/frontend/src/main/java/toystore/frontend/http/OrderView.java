@@ -1,8 +1,11 @@
 package toystore.frontend.http;
 
 import io.helidon.webserver.http.ServerRequest;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
+import org.jspecify.annotations.Nullable;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.Encoded;
+import toystore.internal.call.OrderCalls;
+import toystore.internal.http.InputLimits;
 import toystore.node.access.AccessControl;
 import toystore.node.http.RequestParameters;
 
@@ -20,20 +23,33 @@ public enum OrderView {
     return AccessControl.maySell(request) ? WITH_BUYERS : FULL;
   }
 
-  /** The address at an order replica for what follows {@code /orders} in a request. */
-  public String path(String rest) {
-    return switch (this) {
-      case PLAIN -> ApiPaths.ORDERS + rest;
-      case FULL -> CheckoutPaths.FULL + ApiPaths.ORDERS + rest;
-      case WITH_BUYERS -> FULL.path(rest) + (rest.contains("?") ? "&" : "?") + "buyers=true";
-    };
+  /** The read of one order in this view. A full order has its cancelled units. */
+  public CallRequest<?, ? extends Encoded<?>> order(long number) {
+    var one = new OrderCalls.OneOrder(number, this == WITH_BUYERS, this != PLAIN);
+    return this == PLAIN ? OrderCalls.ORDER.with(one) : OrderCalls.FULL_ORDER.with(one);
   }
 
-  /** Like {@link #path}, but a full order has its cancelled units, unlike an event. */
-  public String pathWithCancelled(String rest) {
-    String path = path(rest);
-    return this == PLAIN
-        ? path
-        : path + (path.contains("?") ? "&" : "?") + CheckoutPaths.WITH_CANCELLED + "=true";
+  /**
+   * The read of a page of orders in this view.
+   *
+   * @param after null to begin with the first order that is not archived
+   * @param withCancelled whether a full order has its cancelled units, which an event has not
+   */
+  public CallRequest<?, ? extends Encoded<?>> page(
+      @Nullable Long after, int limit, boolean withCancelled) {
+    return range(after, limit, 0, withCancelled);
+  }
+
+  /** Like {@link #page}, for so many of the newest orders. */
+  public CallRequest<?, ? extends Encoded<?>> newest(int count, boolean withCancelled) {
+    return range(null, InputLimits.DEFAULT_LIMIT, count, withCancelled);
+  }
+
+  private CallRequest<?, ? extends Encoded<?>> range(
+      @Nullable Long after, int limit, int newest, boolean withCancelled) {
+    var range =
+        new OrderCalls.OrderRange(
+            after, limit, newest, this == WITH_BUYERS, withCancelled && this != PLAIN);
+    return this == PLAIN ? OrderCalls.ORDERS.with(range) : OrderCalls.FULL_ORDERS.with(range);
   }
 }

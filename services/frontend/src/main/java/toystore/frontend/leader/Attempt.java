@@ -1,7 +1,6 @@
 package toystore.frontend.leader;
 
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiProblem;
 
 /** What one attempt has found out about a request. */
 public sealed interface Attempt<A> {
@@ -14,6 +13,9 @@ public sealed interface Attempt<A> {
   /** The attempt may or may not have had an effect. */
   record Undecided<A>(String why) implements Attempt<A> {}
 
-  /** A node has refused to look at this attempt, which says nothing about earlier ones. */
-  record Refused<A>(ApiProblem problem) implements Attempt<A> {}
+  /**
+   * A node has refused to look at this attempt, and will probably refuse the next one too. This
+   * says nothing about an earlier leader that the same message may have reached.
+   */
+  record Refused<A>(String why) implements Attempt<A> {}
 }

@@ -9,21 +9,26 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import toystore.internal.call.Call;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.CatalogCalls.Listing;
+import toystore.internal.call.Encoded;
 import toystore.internal.http.ApiException;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
 import toystore.node.failure.OverloadedException;
+import toystore.node.overload.Bulkhead;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
 
 /**
- * Reads JSON from the catalog leader, with a bounded number of calls at a time. Equal queries that
- * wait at the same time share one call. None joins a call in flight, whose answer could be too old.
+ * Reads what no cache keeps from the catalog leader, with a bounded number of calls at a time.
+ * Equal queries that wait at the same time share one call. None joins a call in flight, whose
+ * answer could be too old.
  */
 public final class CatalogPages implements AutoCloseable {
-
   private static final int LANES = 2;
 
   /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
@@ -34,36 +39,45 @@ public final class CatalogPages implements AutoCloseable {
 
   private final LeaderClient catalog;
   private final Duration timeout;
-  private final Batcher<String, NodeReply> fullViews;
-  private final Batcher<String, ListingPage> shortPages;
-  private final Batcher<String, ListingPage> longPages;
+  private final ReadBatches batches;
+  private final Bulkhead singleReads = new Bulkhead(LANES, "reads");
+  private final Batcher<CallRequest<Listing, ?>, ListingPage> shortPages;
+  private final Batcher<CallRequest<Listing, ?>, ListingPage> longPages;
 
   public CatalogPages(LeaderClient catalog, StoreConfig config) {
     this.catalog = catalog;
     this.timeout = config.http().requestDeadline();
     int maxQueued = config.batch().maxQueued();
-    this.fullViews =
-        new Batcher<>(
-            "full-products",
-            MAX_PAGES,
-            maxQueued,
-            LANES,
-            paths -> fetchEach(paths, reply -> reply));
+    this.batches = new ReadBatches(catalog::exchange, config.batch());
     this.shortPages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
     // With one lane, the catalog keeps a core for other requests.
     this.longPages = new Batcher<>("long-pages", MAX_PAGES, maxQueued, 1, this::fetchPages);
   }
 
   /** Returns the body with one product or pool, or throws the error of the catalog. */
-  public byte[] one(String path) throws IOException, InterruptedException {
-    return NodeErrors.bodyOfGet(path, await(fullViews.submit(path), Deadline.in(timeout)));
+  public byte[] one(CallRequest<?, ? extends Encoded<?>> read) throws Exception {
+    Deadline deadline = Deadline.in(timeout);
+    NodeReply reply = batches.attempt(read, deadline);
+    if (reply == null) {
+      reply = singleReads.inTurn(deadline, () -> catalog.exchange(read, deadline));
+    }
+    return read.answerForClient(reply).bytes();
   }
 
-  /** Returns the reply to a query for at most {@code limit} rows, which may be an error. */
-  public ListingPage page(String path, int limit) throws InterruptedException {
+  /** Returns a page of products or pools, or throws the error of the catalog. */
+  public ListingPage page(
+      Call<Listing, ? extends Encoded<?>> call,
+      @Nullable String after,
+      int limit,
+      ListFilter filter)
+      throws IOException, InterruptedException {
+    var request = call.with(filter.listing(after, limit));
     // A filter can make the catalog read all rows.
-    boolean isLong = limit > SHORT_PAGE || path.contains(CheckoutPaths.FILTERED + "/");
-    return await((isLong ? longPages : shortPages).submit(path), Deadline.in(timeout));
+    boolean isLong = limit > SHORT_PAGE || !filter.equals(ListFilter.NONE);
+    ListingPage page =
+        await((isLong ? longPages : shortPages).submit(request), Deadline.in(timeout));
+    var _ = request.answerForClient(page.reply());
+    return page;
   }
 
   /**
@@ -90,27 +104,17 @@ public final class CatalogPages implements AutoCloseable {
     };
   }
 
-  private List<ListingPage> fetchPages(List<String> paths) throws IOException {
-    return fetchEach(paths, ListingPage::of);
-  }
-
-  @FunctionalInterface
-  private interface Reading<T> {
-    T of(NodeReply reply) throws IOException;
-  }
-
-  /** Answers a batch of queries. Queries with the same path share one call to the catalog. */
-  private <T> List<T> fetchEach(List<String> paths, Reading<T> reading) throws IOException {
-    Map<String, T> answers = new HashMap<>();
-    for (String path : new LinkedHashSet<>(paths)) {
-      answers.put(path, reading.of(catalog.call(path, null, Deadline.in(timeout))));
+  private List<ListingPage> fetchPages(List<CallRequest<Listing, ?>> requests) throws IOException {
+    Map<CallRequest<Listing, ?>, ListingPage> pages = new HashMap<>();
+    for (CallRequest<Listing, ?> request : new LinkedHashSet<>(requests)) {
+      pages.put(request, ListingPage.of(catalog.exchange(request, Deadline.in(timeout))));
     }
-    return paths.stream().map(answers::get).toList();
+    return requests.stream().map(pages::get).toList();
   }
 
   @Override
   public void close() {
-    fullViews.close();
+    batches.close();
     shortPages.close();
     longPages.close();
   }

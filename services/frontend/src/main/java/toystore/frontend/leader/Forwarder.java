@@ -7,7 +7,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiProblem;
 import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
 import toystore.node.failure.OverloadedException;
@@ -52,8 +51,8 @@ public final class Forwarder<R, A> implements AutoCloseable {
    * @param key the id by which the leader recognises the request, or null if the client can repeat
    *     it safely without a key
    * @throws OverloadedException if the queue has no room for the first attempt
-   * @throws ApiException if a node refuses the first attempt, and with status 503 if the outcome is
-   *     not known by the deadline
+   * @throws ApiException the leader's final error. It has status 503 if a node refuses to look at
+   *     the first attempt, or if the outcome is not known by the deadline
    */
   public A decide(R request, @Nullable UUID key, Deadline deadline) throws InterruptedException {
     Runnable endTurn = order.awaitTurn(key, deadline);
@@ -86,9 +85,9 @@ public final class Forwarder<R, A> implements AutoCloseable {
             }
             case Attempt.Rejected<A>(ApiException error) -> throw error;
             case Attempt.Undecided<A> undecided -> why = undecided.why();
-            case Attempt.Refused<A>(ApiProblem problem) -> {
+            case Attempt.Refused<A> refused -> {
               if (unknown == null) {
-                throw new ApiException(problem);
+                throw unknownOutcome(refused.why(), keyed);
               }
               why = unknown;
             }

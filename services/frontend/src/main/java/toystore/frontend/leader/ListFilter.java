@@ -1,10 +1,11 @@
 package toystore.frontend.leader;
 
 import io.helidon.webserver.http.ServerRequest;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.node.http.EveningFilter;
@@ -28,25 +29,27 @@ public record ListFilter(
         group == null || group.isBlank()
             ? null
             : Description.checkText("group", group, Description.MAX_GROUP),
-        EveningFilter.of(request));
+        EveningFilter.of(
+            RequestParameters.text(request, "dated"),
+            RequestParameters.text(request, "starts_from"),
+            RequestParameters.text(request, "starts_before")));
+  }
+
+  /** Asks the catalog for a page with this filter. */
+  CatalogCalls.Listing listing(@Nullable String after, int limit) {
+    return new CatalogCalls.Listing(
+        after,
+        limit,
+        search,
+        pool,
+        group,
+        Objects.toString(dates.dated(), null),
+        SaleTimes.format(dates.fromMs()),
+        SaleTimes.format(dates.beforeMs()));
   }
 
   /** Adds the filter to the path of a page. */
   public String addTo(String path) {
-    String named = with(with(with(path, "search", search), "pool", pool), "group", group);
-    String dated = with(named, "dated", dates.dated() == null ? null : dates.dated().toString());
-    String from = with(dated, "starts_from", SaleTimes.format(dates.fromMs()));
-    return with(from, "starts_before", SaleTimes.format(dates.beforeMs()));
-  }
-
-  /** Like {@link #addTo}, for the catalog. */
-  public String atCatalog(String path) {
-    return equals(NONE) ? path : CheckoutPaths.FILTERED + addTo(path);
-  }
-
-  private static String with(String path, String name, @Nullable String value) {
-    return value == null
-        ? path
-        : path + (path.contains("?") ? "&" : "?") + name + "=" + ApiPaths.encode(value);
+    return CatalogCalls.PRODUCTS.at(path).with(listing(null, ApiPaths.PRODUCT_PAGE)).address();
   }
 }

@@ -2,13 +2,11 @@ package toystore.frontend.leader;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import toystore.internal.http.ApiPaths;
 import toystore.node.Node;
 import toystore.runtime.call.NodeCaller;
-import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.cluster.ClusterReader;
 import toystore.runtime.cluster.StatusClient;
-import toystore.settings.StoreConfig;
 
 /**
  * What a front end reads without a leader: the status of each node, and orders from any replica.
@@ -22,21 +20,20 @@ public record NodeReaders(ClusterReader statuses, OrderReader orders, RestoreRea
    *
    * @param busy whether this front end is busy
    */
-  public static NodeReaders of(Node node, NodeCaller caller, BooleanSupplier busy) {
-    StoreConfig config = node.config();
-    StatusClient.StatusCall call =
-        (other, limit) ->
-            caller.send(
-                config.url(other) + ApiPaths.FULL_STATUS, null, limit, SilentNodePolicy.NONE);
+  public static NodeReaders of(Node node, SocketNodeCaller caller, BooleanSupplier busy) {
+
     ClusterReader statuses =
         new ClusterReader(
             node::config,
-            new StatusClient(config, call),
+            StatusClient.over(node.config(), caller),
             node.name(),
             STATUS_TIMEOUT,
             busy,
             caller.patience());
-    OrderReader orders = new OrderReader(caller, node::config, statuses::isSilent);
+    // Reads that a replica answers late must not keep purchases from getting connections.
+    NodeCaller own = node.onStop("caller of reads", caller.withOwnConnections());
+    OrderReader orders =
+        node.onStop("order reads", new OrderReader(own, node::config, statuses::isSilent));
     return new NodeReaders(statuses, orders, new RestoreReader(orders));
   }
 }

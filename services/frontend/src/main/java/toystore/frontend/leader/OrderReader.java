@@ -6,33 +6,30 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.RefusedCallException;
+import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
-import toystore.node.failure.ErrorResponses;
-import toystore.node.http.CheapRead;
 import toystore.node.overload.Bulkhead;
 import toystore.node.overload.Cost;
 import toystore.runtime.call.NodeCaller;
+import toystore.runtime.call.SilentNodePolicy;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * Reads orders from any order replica that answers. Any replica can answer, because orders never
- * change.
+ * Reads from any order replica that answers. Any replica can answer, because it first applies all
+ * committed entries, or shows only orders, which never change.
  */
-public final class OrderReader {
+public final class OrderReader implements AutoCloseable {
   /** If a replica does not answer within this time, the reader asks the next replica. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -59,7 +56,10 @@ public final class OrderReader {
   /** Otherwise each of the costly reads that wait would spend its turn on a silent replica. */
   private final Map<String, Deadline> avoided = new ConcurrentHashMap<>();
 
-  private record Answer(String replica, NodeReply reply) {}
+  private final ReadBatches batches;
+
+  /** A costly read asks this replica first, because it is known to answer. */
+  private volatile @Nullable String answeredLast;
 
   /**
    * @param settings returns the present settings, whose order replicas can change
@@ -70,44 +70,48 @@ public final class OrderReader {
     this.caller = caller;
     this.settings = settings;
     this.timeout = settings.get().http().requestDeadline();
+    this.batches =
+        new ReadBatches(
+            (batch, deadline) -> send(batch, nextUrls(null), deadline, false),
+            settings.get().batch());
   }
 
-  /** Returns the body of the answer to {@link #get}, or throws the error of the replica. */
-  public byte[] read(String path) throws IOException, InterruptedException {
-    return NodeErrors.bodyOfGet(path, get(path));
+  /**
+   * Sends one read to one replica after another, until a replica answers.
+   *
+   * @throws ApiException the error of the replica, or status 503 if none answers in time
+   */
+  public <A> A read(CallRequest<?, A> read) throws IOException, InterruptedException {
+    return read.answerForClient(send(read, nextUrls(null), Deadline.in(timeout), false));
   }
 
   /** Makes the answer for a client from that of a replica. */
   @FunctionalInterface
-  public interface Conversion<T> {
-    T from(byte[] body) throws IOException;
+  public interface Conversion<A, T> {
+    T from(A answer) throws IOException;
   }
 
   /**
-   * Like {@link #read}, for a client's query that may be costly. It then waits here for its turn,
-   * where it occupies no connection to a replica. The turn includes the conversion. The replica
-   * that has told the cost is asked first, because it is known to answer.
+   * Like {@link #read}, for the query of a client, which travels in a batch. If the replica finds
+   * it costly, it waits here for its turn, where it occupies no connection to a replica, and is
+   * then sent alone. The turn includes the conversion.
    */
-  public <T> T readInTurn(String path, Conversion<T> conversion) throws Exception {
+  public <A, T> T readForClient(CallRequest<?, A> read, Conversion<A, T> conversion)
+      throws Exception {
     Deadline deadline = Deadline.in(timeout);
-    Answer cheap = get(CheapRead.of(path), nextUrls(null), deadline, true);
-    int bytes = CheapRead.costIn(cheap.reply());
+    NodeReply cheap = batches.attempt(read, deadline);
+    if (cheap == null) {
+      cheap = send(read.ifCheap(), nextUrls(null), deadline, true);
+    }
+    if (cheap.status() != CallRequest.TOO_COSTLY) {
+      return conversion.from(read.answerForClient(cheap));
+    }
     return costly.run(
-        new Cost(path, bytes),
+        new Cost(read.address(), Json.tree(cheap.body()).at("/error/requested").asInt()),
         deadline,
-        () -> {
-          Answer whole = bytes == 0 ? cheap : get(path, nextUrls(cheap.replica()), deadline, false);
-          return conversion.from(NodeErrors.bodyOfGet(path, whole.reply()));
-        });
-  }
-
-  /**
-   * Sends a GET request to one order replica after another until a replica answers.
-   *
-   * @throws ApiException with status 503 if no replica answers in time
-   */
-  public NodeReply get(String path) throws InterruptedException {
-    return get(path, nextUrls(null), Deadline.in(timeout), false).reply();
+        () ->
+            conversion.from(
+                read.answerForClient(send(read, nextUrls(answeredLast), deadline, false))));
   }
 
   /**
@@ -116,7 +120,7 @@ public final class OrderReader {
    *
    * @param leader the name of the order leader, or null if it is not known
    */
-  public byte[] readFromFollower(String path, @Nullable String leader, Deadline deadline)
+  public <A> A readFromFollower(CallRequest<?, A> read, @Nullable String leader, Deadline deadline)
       throws IOException, InterruptedException {
     StoreConfig config = settings.get();
     List<String> urls =
@@ -126,10 +130,11 @@ public final class OrderReader {
                 .findFirst()
                 .map(config::url)
                 .orElse(null));
-    return NodeErrors.bodyOfGet(path, get(path, urls, deadline, false).reply());
+    return read.answerForClient(send(read, urls, deadline, false));
   }
 
-  private Answer get(String path, List<String> urls, Deadline deadline, boolean limited)
+  private NodeReply send(
+      CallRequest<?, ?> read, List<String> urls, Deadline deadline, boolean limited)
       throws InterruptedException {
     Throwable last = null;
     for (int i = 0; !deadline.passed(); i++) {
@@ -139,13 +144,13 @@ public final class OrderReader {
             limited
                 ? cheapReads
                     .computeIfAbsent(replica, _ -> new Bulkhead(MAX_CHEAP_READS, "reads"))
-                    .run(() -> attempt(replica, path, deadline))
-                : attempt(replica, path, deadline);
-        if (reply.status() < 500 || reply.status() == CheckoutPaths.NOT_UPGRADED) {
-          return new Answer(replica, reply);
+                    .run(() -> attempt(replica, read, deadline))
+                : attempt(replica, read, deadline);
+        if (reply.status() < 500 || reply.status() == RefusedCallException.NOT_UPGRADED) {
+          answeredLast = replica;
+          return reply;
         }
-        last =
-            new IOException(replica + ErrorResponses.forLog(path) + " answered " + reply.status());
+        last = new IOException(replica + read.call().path() + " answered " + reply.status());
       } catch (InterruptedException e) {
         throw e;
       } catch (Exception e) {
@@ -158,23 +163,21 @@ public final class OrderReader {
     throw new ApiException(503, "no order replica can answer now", last);
   }
 
-  private NodeReply attempt(String replica, String path, Deadline deadline) throws Exception {
+  private NodeReply attempt(String replica, CallRequest<?, ?> read, Deadline deadline)
+      throws IOException, InterruptedException {
     Duration timeout = caller.patience().stretch(ATTEMPT_TIMEOUT);
-    Duration limit = deadline.atMost(timeout);
     // The caller has its own timer and its own exception, so the time tells a timeout.
     Deadline slow = Deadline.in(timeout.dividedBy(2));
-    CompletableFuture<NodeReply> call = caller.call(replica + path, null, limit);
     try {
-      NodeReply reply = call.get(limit.toMillis() + 1, TimeUnit.MILLISECONDS);
+      NodeReply reply =
+          caller.exchange(replica, read, deadline.atMost(timeout), SilentNodePolicy.NONE);
       avoided.remove(replica);
       return reply;
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (IOException e) {
       if (slow.passed()) {
         avoided.put(replica, Deadline.in(AVOIDED_FOR));
       }
       throw e;
-    } finally {
-      call.cancel(true);
     }
   }
 
@@ -195,5 +198,10 @@ public final class OrderReader {
     Collections.rotate(answering, first < 0 ? nextFirst.getAndDecrement() : -first);
     answering.addAll(others);
     return answering;
+  }
+
+  @Override
+  public void close() {
+    batches.close();
   }
 }

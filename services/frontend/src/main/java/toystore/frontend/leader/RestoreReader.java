@@ -1,12 +1,12 @@
 package toystore.frontend.leader;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.LostPeriod;
-import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
 import toystore.protocol.api.Restore;
 
@@ -31,10 +31,7 @@ public final class RestoreReader {
     Known last = known;
     if (last.until().passed()) {
       Deadline until = Deadline.in(REUSE);
-      NodeReply reply = orders.get(ApiPaths.RESTORES);
-      Restore[] restores =
-          Json.fromJson(NodeErrors.bodyOfGet(ApiPaths.RESTORES, reply), Restore[].class);
-      last = new Known(List.of(restores), until);
+      last = new Known(List.of(orders.read(OrderCalls.RESTORES.with(NOTHING))), until);
       known = last;
     }
     return last.restores();
@@ -43,6 +40,6 @@ public final class RestoreReader {
   public List<LostPeriod> lostPeriods() throws IOException, InterruptedException {
     return all().isEmpty()
         ? List.of()
-        : List.of(Json.fromJson(orders.read(ApiPaths.LOST_PERIODS), LostPeriod[].class));
+        : List.of(orders.read(OrderCalls.LOST_PERIODS.with(NOTHING)));
   }
 }

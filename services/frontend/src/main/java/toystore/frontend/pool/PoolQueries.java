@@ -8,7 +8,7 @@ import toystore.frontend.http.PathPrefix;
 import toystore.frontend.leader.CatalogPages;
 import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
-import toystore.frontend.leader.NodeErrors;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
 import toystore.node.http.ApiResponses;
@@ -20,7 +20,8 @@ public record PoolQueries(CatalogPages catalog) {
   public void pool(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request);
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
-    ApiResponses.sendTagged(request, response, catalog.one(ApiPaths.pool(name)));
+    ApiResponses.sendTagged(
+        request, response, catalog.one(CatalogCalls.POOL.with(new CatalogCalls.Name(name))));
   }
 
   public void pools(ServerRequest request, ServerResponse response) throws Exception {
@@ -28,14 +29,13 @@ public record PoolQueries(CatalogPages catalog) {
         request, "after", "limit", "search", "group", "dated", "starts_from", "starts_before");
     ListFilter filter = ListFilter.of(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
-    String path = filter.atCatalog(pageAfter(RequestParameters.afterName(request), limit));
-    ListingPage page = catalog.page(path, limit);
-    byte[] body = NodeErrors.bodyOfGet(path, page.reply());
+    ListingPage page =
+        catalog.page(CatalogCalls.POOLS, RequestParameters.afterName(request), limit, filter);
     if (page.count() == limit) {
       PathPrefix.linkToNext(request, response, filter.addTo(pageAfter(page.last(), limit)));
     }
     response.header(HeaderNames.ETAG, page.tag());
-    ApiResponses.sendLarge(request, response, body);
+    ApiResponses.sendLarge(request, response, page.reply().body());
   }
 
   private static String pageAfter(@Nullable String name, int limit) {

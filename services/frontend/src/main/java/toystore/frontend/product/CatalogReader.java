@@ -9,16 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import toystore.frontend.leader.CatalogPages;
-import toystore.frontend.leader.ListFilter;
-import toystore.frontend.leader.ListingPage;
-import toystore.frontend.leader.NodeErrors;
-import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.message.ProductReadRequest;
 import toystore.internal.time.Deadline;
 import toystore.node.metrics.BatchSizes;
@@ -62,36 +54,6 @@ public final class CatalogReader implements AutoCloseable {
     return reads.submit(name);
   }
 
-  /**
-   * Returns a page of products in JSON, as the catalog has encoded them.
-   *
-   * @param after the name of the last product before the page, or null for the first page
-   * @throws ApiException with status 404 if the product {@code after} does not exist, and with
-   *     status 503 if the catalog does not answer in time
-   */
-  ListingPage readPage(@Nullable String after, int limit, boolean full, ListFilter filter)
-      throws IOException, InterruptedException {
-    String path =
-        (full ? CheckoutPaths.FULL : "") + filter.atCatalog(ApiPaths.products(after, limit));
-    ListingPage page = pages.page(path, limit);
-    NodeReply reply = page.reply();
-    if (full || !filter.equals(ListFilter.NONE)) {
-      var _ = NodeErrors.bodyOfGet(path, reply);
-    }
-    if (reply.status() == 404 && after != null) {
-      throw ApiException.notFound("product not found", after, null);
-    }
-    if (!reply.ok()) {
-      throw ApiException.unavailable("the catalog answered " + reply.status());
-    }
-    return page;
-  }
-
-  /** Returns the full view of a product in JSON, which no cache keeps. */
-  byte[] readFull(String path) throws IOException, InterruptedException {
-    return pages.one(CheckoutPaths.FULL + path);
-  }
-
   /** Sends batches of queries for single products. Queries for the same name share one answer. */
   private final class ProductBatches implements Batcher.Send<String, ProductReadRequest.Answer> {
     @Override
@@ -117,14 +79,12 @@ public final class CatalogReader implements AutoCloseable {
   }
 
   private List<ProductReadRequest.Answer> fetch(List<String> names) throws IOException {
-    NodeReply reply =
-        catalog.call(
-            ApiPaths.PRODUCT_READS,
-            MessageCodec.toCbor(new ProductReadRequest(names)),
-            Deadline.in(timeout));
-    byte[] body = reply.bodyFrom("the catalog");
     List<ProductReadRequest.Answer> answers =
-        MessageCodec.fromCbor(body, ProductReadRequest.Answers.class).answers();
+        catalog
+            .ask(
+                CatalogCalls.PRODUCT_READS.with(new ProductReadRequest(names)),
+                Deadline.in(timeout))
+            .answers();
     if (answers.size() != names.size()) {
       throw new IOException(
           "the catalog sent " + answers.size() + " answers to " + names.size() + " queries");

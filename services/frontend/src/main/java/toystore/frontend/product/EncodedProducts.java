@@ -6,8 +6,8 @@ import io.helidon.http.HeaderValues;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.Json;
+import toystore.internal.http.Data;
 import toystore.internal.http.ShortProduct;
-import toystore.node.http.ApiResponses;
 
 /**
  * Remembers how recent products were encoded, so that repeated queries need not encode them again.
@@ -32,7 +32,7 @@ final class EncodedProducts {
         new Encoded(
             state,
             HeaderValues.createCached(HeaderNames.ETAG, "\"" + state.version() + "\""),
-            Json.toJson(new ApiResponses.Data(state.product())));
+            Json.toJson(new Data<>(state.product())));
     slots.set(slot, encoded);
     return encoded;
   }

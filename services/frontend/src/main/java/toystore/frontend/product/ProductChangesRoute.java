@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.UUID;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.leader.KeyOrder;
-import toystore.frontend.leader.NodeErrors;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.Encoded;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.time.Deadline;
@@ -95,27 +93,23 @@ public final class ProductChangesRoute {
     if (changes.needKey()) {
       IdempotencyKey.require(request);
     }
-    byte[] message = MessageCodec.toCbor(changes);
-    if (changes.haveTerms() && message.length > MAX_POOL_EDIT_BYTES) {
+    if (changes.haveTerms() && MessageCodec.toCbor(changes).length > MAX_POOL_EDIT_BYTES) {
       throw new ApiException(
           413, "these changes are too large for one request; send fewer of them at a time");
     }
-    byte[] answer =
-        NodeErrors.bodyOfMessage(catalog.call(CheckoutPaths.POOL_EDITS, message, deadline));
-    return MessageCodec.fromCbor(answer, ProductChanges.Changed.class).products();
+    return catalog.askForClient(CatalogCalls.EDIT.with(changes), deadline).products();
   }
 
   public void list(ServerRequest request, ServerResponse response) throws Exception {
     long after = RequestParameters.after(request);
     int limit = RequestParameters.limit(request, MAX_LISTED);
-    // Without the view, a catalog of release 1.5.0 leaves out pools and automatic restocks.
-    String path = ApiPaths.PRODUCT_CHANGES + "?view=full&after=" + after + "&limit=" + limit;
+    var read = CatalogCalls.PRODUCT_CHANGES.with(new CatalogCalls.ChangesAfter(after, limit));
     Deadline deadline = Deadline.in(settings.requestDeadline());
-    NodeReply page =
+    Encoded<?> page =
         lists.run(
-            new Cost(path, limit * ByteBudget.FIXED),
+            new Cost(read.value(), limit * ByteBudget.FIXED),
             deadline,
-            () -> catalog.call(path, null, deadline));
-    ApiResponses.sendTagged(request, response, NodeErrors.bodyOfGet(path, page));
+            () -> catalog.askForClient(read, deadline));
+    ApiResponses.sendTagged(request, response, page.bytes());
   }
 }

@@ -4,8 +4,10 @@ import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import toystore.frontend.http.PathPrefix;
+import toystore.frontend.leader.CatalogPages;
 import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
 import toystore.node.http.ApiResponses;
@@ -15,10 +17,10 @@ import toystore.node.http.RequestParameters;
 /** Answers the queries for products. Only a single product's plain view comes from the cache. */
 public final class ProductQueries {
   private final ProductReader products;
-  private final CatalogReader catalog;
+  private final CatalogPages catalog;
   private final EncodedProducts encodedProducts = new EncodedProducts();
 
-  public ProductQueries(ProductReader products, CatalogReader catalog) {
+  public ProductQueries(ProductReader products, CatalogPages catalog) {
     this.products = products;
     this.catalog = catalog;
   }
@@ -27,7 +29,10 @@ public final class ProductQueries {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
     if (RequestParameters.wantsFullView(request)) {
       response.header(CacheStatus.BYPASS.header());
-      ApiResponses.sendTagged(request, response, catalog.readFull(ApiPaths.product(name)));
+      ApiResponses.sendTagged(
+          request,
+          response,
+          catalog.one(CatalogCalls.FULL_PRODUCT.with(new CatalogCalls.Name(name))));
       return;
     }
     ProductReader.Found found = products.product(name);
@@ -45,7 +50,9 @@ public final class ProductQueries {
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
     boolean full = RequestParameters.wantsFullView(request);
     ListFilter filter = ListFilter.of(request);
-    ListingPage page = catalog.readPage(after, limit, full, filter);
+    ListingPage page =
+        catalog.page(
+            full ? CatalogCalls.FULL_PRODUCTS : CatalogCalls.PRODUCTS, after, limit, filter);
     if (page.count() == limit) {
       String next = filter.addTo(ApiPaths.products(page.last(), limit));
       PathPrefix.linkToNext(request, response, next + (full ? "&view=full" : ""));

@@ -13,10 +13,12 @@ import toystore.frontend.http.OrderView;
 import toystore.frontend.http.PathPrefix;
 import toystore.frontend.leader.OrderReader;
 import toystore.frontend.leader.RestoreReader;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.Encoded;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.message.NodeReply;
 import toystore.internal.message.OrderHistory;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.time.Deadline;
@@ -44,15 +46,7 @@ public record OrderQueries(
 
   public void order(ServerRequest request, ServerResponse response) throws Exception {
     long number = RequestParameters.orderNumber(request);
-    OrderView view = OrderView.of(request);
-    String rest = "/" + number;
-    // The buyer is in the record of the whole checkout.
-    ApiResponses.sendTagged(
-        request,
-        response,
-        view == OrderView.WITH_BUYERS
-            ? read(request, rest)
-            : orders.read(view.pathWithCancelled(rest)));
+    ApiResponses.sendTagged(request, response, read(OrderView.of(request).order(number)));
   }
 
   public void orders(ServerRequest request, ServerResponse response) throws Exception {
@@ -62,16 +56,15 @@ public record OrderQueries(
     }
     int newest = RequestParameters.newest(request, MAX_ORDERS);
     if (newest > 0) {
-      ApiResponses.sendTagged(request, response, read(request, "?newest=" + newest));
+      ApiResponses.sendTagged(request, response, read(OrderView.of(request).newest(newest, true)));
       return;
     }
     long after = RequestParameters.after(request);
     int limit = RequestParameters.limit(request, MAX_ORDERS);
-    // Without a position, a replica begins with the first order that is not archived.
-    String path =
-        OrderView.of(request)
-            .pathWithCancelled("?limit=" + limit + (after < 0 ? "" : "&after=" + after));
-    Linked page = orders.readInTurn(path, json -> new Linked(json, nextPage(json, limit)));
+    Linked page =
+        orders.readForClient(
+            OrderView.of(request).page(after < 0 ? null : after, limit, true),
+            json -> new Linked(json.bytes(), nextPage(json.bytes(), limit)));
     for (Restore restore : after < 0 ? List.<Restore>of() : restoreReader.all()) {
       if (restore.concerns(after)) {
         response
@@ -90,15 +83,9 @@ public record OrderQueries(
   /** Answers which replica placed an order, and where the order is in the Raft log. */
   public void origin(ServerRequest request, ServerResponse response) throws IOException {
     long number = RequestParameters.orderNumber(request);
-    // LeaderClient sends purchases to the node that answered last, so only the leader may answer.
-    NodeReply reply = leader.call(ApiPaths.ORIGINS + "/" + number, null, Deadline.in(timeout));
-    if (reply.status() == 410) {
-      throw new ApiException(410, Json.tree(reply.body()).at("/error/message").asText());
-    }
-    if (!reply.ok()) {
-      throw ApiException.unavailable("an order replica answered " + reply.status());
-    }
-    OrderHistory history = Json.mapper().readValue(reply.body(), OrderHistory.class);
+    OrderHistory history =
+        leader.askForClient(
+            OrderCalls.ORIGIN.with(new OrderCalls.OrderNumber(number)), Deadline.in(timeout));
     LoggedOrder order = history.order();
     if (order == null) {
       throw ApiException.notFound("order not found", Long.toString(number), null);
@@ -133,7 +120,7 @@ public record OrderQueries(
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Numbered(long number) {}
 
-  private byte[] read(ServerRequest request, String rest) throws Exception {
-    return orders.readInTurn(OrderView.of(request).pathWithCancelled(rest), page -> page);
+  private byte[] read(CallRequest<?, ? extends Encoded<?>> read) throws Exception {
+    return orders.readForClient(read, Encoded::bytes);
   }
 }

@@ -8,19 +8,20 @@ import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.frontend.leader.ProvenWrite;
+import toystore.frontend.leader.WriteSender;
+import toystore.internal.call.OrderCalls;
+import toystore.internal.id.OrderProof;
 import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.internal.stored.checkout.KeyIds;
 import toystore.internal.time.Deadline;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.metrics.PurchaseStages;
 import toystore.node.overload.Visit;
-import toystore.node.rpc.Arrivals;
-import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
@@ -35,7 +36,7 @@ public final class PurchaseSender implements AutoCloseable {
   private final DistributionSummary batchSizes;
   private final Timer queueTime;
   private final Timer leaderTime;
-  private final Forwarder<PurchaseRequest, PurchaseRequest.Answer> forwarder;
+  private final Forwarder<ProvenWrite<PurchaseRequest>, PurchaseRequest.Answer> forwarder;
 
   public PurchaseSender(LeaderClient orders, StoreConfig config, MeterRegistry metrics) {
     this.orders = orders;
@@ -50,42 +51,40 @@ public final class PurchaseSender implements AutoCloseable {
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
   PurchaseRequest.Answer buy(PurchaseRequest purchase) throws InterruptedException {
-    return forwarder.decide(purchase, purchase.orderId(), Visit.current().deadline(timeout));
-  }
-
-  private static Attempt<PurchaseRequest.Answer> attempt(PurchaseRequest.Answer answer) {
-    return answer instanceof PurchaseRequest.Undecided(String why)
-        ? new Attempt.Undecided<>(why)
-        : new Attempt.Decided<>(answer);
+    return forwarder.decide(
+        new ProvenWrite<>(purchase, null), purchase.orderId(), Visit.current().deadline(timeout));
   }
 
   /**
    * Large batches pay off, because a batch of any size costs a call and a sync at the catalog and
    * at each order replica.
    */
-  private final class Batches
-      implements Batcher.Send<DeadlineItem<PurchaseRequest>, Attempt<PurchaseRequest.Answer>> {
+  private final class Batches extends WriteSender<PurchaseRequest, PurchaseRequest.Answer> {
     @Override
-    public List<Attempt<PurchaseRequest.Answer>> send(List<DeadlineItem<PurchaseRequest>> batch)
-        throws IOException {
+    public List<Attempt<PurchaseRequest.Answer>> send(
+        List<DeadlineItem<ProvenWrite<PurchaseRequest>>> batch) throws IOException {
       batchSizes.record(batch.size());
       long begun = System.nanoTime();
       // All purchases have the same time limit, so the deadline tells when a purchase arrived.
       long leastLeft =
           batch.stream().mapToLong(each -> each.deadline().nanoTime() - begun).min().orElseThrow();
       queueTime.record(timeout.toNanos() - leastLeft, NANOSECONDS);
-      Deadline deadline = DeadlineItem.latest(batch);
-      List<PurchaseRequest> purchases = DeadlineItem.items(batch);
-      byte[] body =
-          MessageCodec.toCbor(new PurchaseRequest.Batch(deadline.left().toMillis(), purchases));
-      NodeReply reply =
-          Arrivals.of(batch, KeyIds::ofPurchase)
-              .sendWith(() -> orders.call(ApiPaths.PURCHASES, body, deadline));
+      List<Attempt<PurchaseRequest.Answer>> attempts = super.send(batch);
       leaderTime.record(System.nanoTime() - begun, NANOSECONDS);
-      byte[] answers = reply.bodyFrom("the order leader");
-      return MessageCodec.fromCbor(answers, PurchaseRequest.Answers.class).answers().stream()
-          .map(PurchaseSender::attempt)
-          .toList();
+      return attempts;
+    }
+
+    @Override
+    protected List<PurchaseRequest.Answer> call(
+        List<PurchaseRequest> purchases, @Nullable List<OrderProof> proofs, Deadline deadline)
+        throws IOException {
+      var batch = new PurchaseRequest.Batch(deadline.left().toMillis(), purchases);
+      return orders.ask(OrderCalls.PURCHASES.with(batch), deadline).answers();
+    }
+
+    @Override
+    protected @Nullable UUID repetitionId(PurchaseRequest purchase) {
+      return KeyIds.ofPurchase(purchase);
     }
 
     @Override

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.frontend.leader.NodeErrors;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.message.TokenMessages;
 import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
@@ -53,11 +51,9 @@ public final class TokenPoller implements AutoCloseable {
     TokenMessages.Poll poll = tokens.poll(frontEnd);
     long sentNanos = System.nanoTime();
     try {
-      byte[] body = MessageCodec.toCbor(poll);
+
       Deadline deadline = orders.patientDeadline(TIMEOUT, SLOW_TIMEOUT);
-      NodeReply reply = orders.call(TokenMessages.POLLS, body, deadline);
-      TokenMessages.Answer answer =
-          MessageCodec.fromCbor(NodeErrors.bodyOfMessage(reply), TokenMessages.Answer.class);
+      TokenMessages.Answer answer = orders.ask(OrderCalls.POLL_TOKENS.with(poll), deadline);
       tokens.accept(poll, answer, sentNanos);
       accepting = true;
       return !answer.tag().isEmpty() && answer.tag().equals(poll.tag());

@@ -27,7 +27,7 @@ class ForwarderTest {
   private static final UUID KEY = new UUID(0, 1);
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Attempt<String> REFUSED =
-      new Attempt.Refused<>(new ApiProblem(503, "this had no effect"));
+      new Attempt.Refused<>("a node runs an older version");
 
   private final AtomicInteger attempts = new AtomicInteger();
 
@@ -123,9 +123,10 @@ class ForwarderTest {
   }
 
   @Test
-  @DisplayName("A refusal of the first attempt is final")
+  @DisplayName("A refusal of the first attempt ends the request, and promises nothing about it")
   void firstRefusalIsFinal() {
-    assertThatThrownBy(() -> decide(LONG, (_, _) -> REFUSED)).hasMessage("this had no effect");
+    assertThatThrownBy(() -> decide(LONG, (_, _) -> REFUSED))
+        .hasMessageStartingWith("the outcome is not known yet (a node runs an older version)");
     assertThat(attempts).hasValue(1);
   }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static toystore.internal.call.Call.Option.BATCHED;
+import static toystore.internal.call.Encoding.encodedJson;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,12 +20,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.frontend.FrontendFixtures;
+import toystore.internal.call.Call;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.Encoded;
 import toystore.internal.message.NodeReply;
-import toystore.node.http.CheapRead;
 import toystore.runtime.call.NodeCaller;
 import toystore.settings.StoreConfig;
 
+/** The replicas in these tests know no batches, like those of release 2.0.0. */
 class OrderReaderTest {
+  private static final String IF_CHEAP = "?if_cheap=true";
+
+  private static final Call<CatalogCalls.Name, Encoded<String>> READ =
+      Call.get("/{name}", CatalogCalls.Name.class, encodedJson(), BATCHED);
+
   private final StoreConfig config = StoreConfig.load(null);
 
   @Test
@@ -35,23 +46,25 @@ class OrderReaderTest {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     NodeCaller caller =
         (url, _, _) -> {
-          if (url.contains("/large") && url.endsWith(CheapRead.of(""))) {
+          if (url.contains("/large") && url.endsWith(IF_CHEAP)) {
             declined.incrementAndGet();
             return FrontendFixtures.error(413, "wait", "600000");
           }
           return FrontendFixtures.reply(200, url.getBytes(UTF_8));
         };
-    OrderReader reader = new OrderReader(caller, FrontendFixtures::patient, _ -> false);
+    OrderReader reader =
+        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false);
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         for (int i = 0; i < crowd; i++) {
-          String path = "/large" + i;
+          String path = "large" + i;
           var _ =
-              clients.submit(() -> reader.readInTurn(path, _ -> begun.add(path) && ended.join()));
+              clients.submit(
+                  () -> reader.readForClient(read(path), _ -> begun.add(path) && ended.join()));
         }
         await().until(() -> declined.get() == crowd && !begun.isEmpty());
 
-        String small = reader.readInTurn("/small", body -> new String(body, UTF_8));
+        String small = reader.readForClient(read("small"), body -> new String(body.bytes(), UTF_8));
 
         assertThat(small).contains("/small");
         assertThat(begun).hasSizeLessThanOrEqualTo(crowd / 2);
@@ -64,7 +77,7 @@ class OrderReaderTest {
 
   @Test
   @DisplayName("The replicas that answer take turns, and a silent one is asked only if they fail")
-  void silentReplicaIsAskedLast() throws InterruptedException {
+  void silentReplicaIsAskedLast() throws Exception {
     String silent = config.url(config.node("order-2"));
     List<String> asked = new ArrayList<>();
     NodeCaller caller =
@@ -73,11 +86,12 @@ class OrderReaderTest {
           int status = url.endsWith("/new") && !url.startsWith(silent) ? 503 : 200;
           return CompletableFuture.completedFuture(new NodeReply(status, new byte[0], null));
         };
-    OrderReader reader = new OrderReader(caller, () -> config, node -> node.id() == 2);
+    OrderReader reader =
+        new OrderReader(withoutBatches(caller), () -> config, node -> node.id() == 2);
 
-    assertThat(List.of(reader.get(""), reader.get(""))).allMatch(NodeReply::ok);
-    assertThat(asked).hasSize(2).doesNotHaveDuplicates().doesNotContain(silent);
-    assertThat(reader.get("/new").ok()).isTrue();
+    assertThat(List.of(reader.read(read("old")), reader.read(read("old")))).doesNotContainNull();
+    assertThat(asked).hasSize(2).doesNotHaveDuplicates().doesNotContain(silent + "/old");
+    assertThat(reader.read(read("new")).bytes()).isEmpty();
     assertThat(asked).hasSize(5).endsWith(silent + "/new");
   }
 
@@ -88,15 +102,16 @@ class OrderReaderTest {
     NodeCaller caller =
         (url, _, _) -> {
           asked.add(url);
-          return url.endsWith(CheapRead.of(""))
+          return url.endsWith(IF_CHEAP)
               ? FrontendFixtures.error(413, "wait", "600000")
               : FrontendFixtures.reply(200, url.getBytes(UTF_8));
         };
-    OrderReader reader = new OrderReader(caller, FrontendFixtures::patient, _ -> false);
+    OrderReader reader =
+        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false);
 
-    String answered = reader.readInTurn("/large", body -> new String(body, UTF_8));
+    String answered = reader.readForClient(read("large"), body -> new String(body.bytes(), UTF_8));
 
-    assertThat(asked).containsExactly(CheapRead.of(answered), answered);
+    assertThat(asked).containsExactly(answered + IF_CHEAP, answered);
   }
 
   @Test
@@ -110,7 +125,7 @@ class OrderReaderTest {
     CompletableFuture<Boolean> allWait = new CompletableFuture<>();
     NodeCaller caller =
         (url, _, _) -> {
-          if (url.endsWith(CheapRead.of(""))) {
+          if (url.endsWith(IF_CHEAP)) {
             if (declined.incrementAndGet() == crowd) {
               allWait.complete(true);
             }
@@ -122,12 +137,13 @@ class OrderReaderTest {
           }
           return FrontendFixtures.reply(200, new byte[1]);
         };
-    OrderReader reader = new OrderReader(caller, FrontendFixtures::patient, _ -> false);
+    OrderReader reader =
+        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false);
     List<Future<byte[]>> reads = new ArrayList<>();
 
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < crowd; i++) {
-        reads.add(clients.submit(() -> reader.readInTurn("/large", body -> body)));
+        reads.add(clients.submit(() -> reader.readForClient(read("large"), Encoded::bytes)));
       }
     }
 
@@ -141,12 +157,23 @@ class OrderReaderTest {
     NodeCaller caller = (_, _, _) -> FrontendFixtures.error(501, "catalog is older", null);
     StoreConfig brief =
         FrontendFixtures.config(Duration.ofMillis(100), config.batch(), config.cache());
-    OrderReader reader = new OrderReader(caller, () -> brief, _ -> false);
+    OrderReader reader = new OrderReader(withoutBatches(caller), () -> brief, _ -> false);
 
     // After a stall, the deadline can pass before the first attempt.
     await()
         .untilAsserted(() ->
-            assertThatThrownBy(() -> reader.read("/full/checkouts"))
+            assertThatThrownBy(() -> reader.read(read("checkouts")))
                 .hasMessage("this request needs all replicas upgraded: catalog is older"));
+  }
+
+  private static CallRequest<?, Encoded<String>> read(String name) {
+    return READ.with(new CatalogCalls.Name(name));
+  }
+
+  private static NodeCaller withoutBatches(NodeCaller replicas) {
+    return (url, body, timeout) ->
+        body == null
+            ? replicas.call(url, null, timeout)
+            : FrontendFixtures.error(404, "no handler", null);
   }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import toystore.frontend.FrontendFixtures;
 import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ShortProduct;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
@@ -69,13 +70,15 @@ class CatalogReaderTest {
       for (int i = 0; i < 4; i++) {
         Thread client =
             Thread.ofVirtual()
-                .start(new FutureTask<>(() -> reader.readPage(null, 900, false, ListFilter.NONE)));
+                .start(
+                    new FutureTask<>(() ->
+                        reader.pages().page(CatalogCalls.PRODUCTS, null, 900, ListFilter.NONE)));
         await()
             .pollInterval(Duration.ofMillis(10))
             .until(() -> client.getState() == Thread.State.WAITING);
       }
 
-      assertThat(reader.readPage(null, 10, false, ListFilter.NONE))
+      assertThat(reader.pages().page(CatalogCalls.PRODUCTS, null, 10, ListFilter.NONE))
           .returns(1, ListingPage::count)
           .returns("Tux", ListingPage::last);
     } finally {

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.frontend.FrontendFixtures;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
@@ -46,7 +45,7 @@ class ProductChangesRouteTest {
           .contains("\"code\":413", "send fewer changes");
     }
 
-    assertThat(made).containsExactly(CheckoutPaths.POOL_EDITS, CheckoutPaths.POOL_EDITS);
+    assertThat(made).containsExactly("/pool-edits", "/pool-edits");
     assertThat(answers.subList(0, 2)).containsOnly("{\"data\":[]}");
     assertThat(answers.getLast()).contains("\"code\":503", "needs all replicas upgraded");
   }

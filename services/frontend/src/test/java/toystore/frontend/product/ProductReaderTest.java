@@ -26,7 +26,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.frontend.FrontendFixtures;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ShortProduct;
 import toystore.internal.id.Uuids;
 import toystore.internal.message.CacheLeaseMessages;
@@ -88,13 +87,13 @@ class ProductReaderTest {
 
   private CompletableFuture<NodeReply> catalog(
       String url, byte @Nullable [] body, Duration timeout) {
-    if (url.endsWith(ApiPaths.LEASE)) {
+    if (url.endsWith("/lease")) {
       return renews
           ? message(
               new CacheLeaseMessages.Grant(continues ? LEASE.toMillis() : 0, continues, CATALOG))
           : refused();
     }
-    return url.endsWith(ApiPaths.PRODUCT_READS) ? answer.apply(reads.getAndIncrement()) : refused();
+    return url.endsWith("/product-reads") ? answer.apply(reads.getAndIncrement()) : refused();
   }
 
   private static StoreConfig config(Duration deadline, boolean serveStale) {
@@ -348,7 +347,8 @@ class ProductReaderTest {
   @DisplayName("Only an old answer has an Age header, in whole seconds")
   void onlyAnOldAnswerHasAnAgeHeader() throws Exception {
     ProductQueries queries =
-        new ProductQueries(reader(config(LONG_DEADLINE, true)), Objects.requireNonNull(openReader));
+        new ProductQueries(
+            reader(config(LONG_DEADLINE, true)), Objects.requireNonNull(openReader).pages());
     try (var server =
         new FrontendFixtures.Server(new NodeRoutes().get("/products/{name}", queries::product))) {
       answer = before -> found(7, true);

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.internal.codec.Json;
+import toystore.internal.http.Data;
 import toystore.internal.http.ShortOrder;
-import toystore.node.http.ApiResponses;
 
 class OrderQueriesTest {
   @ParameterizedTest
@@ -18,13 +18,11 @@ class OrderQueriesTest {
   @ValueSource(strings = {"Tux", "a{", "{\"number\":7,", "\u00e4\ud83d\udc27\"", "\\"})
   void lastOrderOfPageIsFound(String name) throws Exception {
     byte[] page =
-        Json.toJson(
-            new ApiResponses.Data(
-                List.of(new ShortOrder(98, name, 1), new ShortOrder(99, name, 1))));
+        Json.toJson(new Data<>(List.of(new ShortOrder(98, name, 1), new ShortOrder(99, name, 1))));
 
     assertThat(OrderQueries.nextPage(page, 2)).isEqualTo("/orders?after=99&limit=2");
     assertThat(OrderQueries.nextPage(page, 3)).isNull();
-    assertThat(OrderQueries.nextPage(Json.toJson(new ApiResponses.Data(List.of())), 1)).isNull();
+    assertThat(OrderQueries.nextPage(Json.toJson(new Data<>(List.of())), 1)).isNull();
   }
 
   @Test

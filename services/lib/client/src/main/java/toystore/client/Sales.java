@@ -131,8 +131,7 @@ public final class Sales {
       @Nullable String after,
       int limit)
       throws InterruptedException {
-    String list =
-        query("/checkouts", "customer", customer, "reference", reference, "state", state);
+    String list = query("/checkouts", "customer", customer, "reference", reference, "state", state);
     return calls.get(query(list, "after", after, "limit", limit), page(Checkout.class));
   }
 

@@ -4,9 +4,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.metrics.Meters;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.notes.BackupState;
 
 /** Tells Prometheus and the other hosts what this host knows about backups. */
@@ -23,11 +23,7 @@ final class BackupMonitor {
   }
 
   void addTo(NodeRoutes routes, MeterRegistry metrics) {
-    routes
-        .onObservePort()
-        .get(
-            BackupState.PATH,
-            (request, response) -> ApiResponses.sendJson(request, response, state()));
+    routes.serve(NodeCalls.BACKUPS, _ -> state());
     Meters.gauge(
         metrics,
         "toystore.backup.age.seconds",

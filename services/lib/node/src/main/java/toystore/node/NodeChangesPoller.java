@@ -1,5 +1,7 @@
 package toystore.node;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -10,19 +12,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.NodeReply;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.cluster.MemberGroup;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.ConfigException;
 import toystore.settings.Founding;
 import toystore.settings.NodeChanges;
@@ -127,15 +125,11 @@ final class NodeChangesPoller implements AutoCloseable {
 
   private void ask(NodeCaller caller, Topology.Node source) {
     try {
-      NodeReply reply = get(caller, source, ApiPaths.NODES);
-      silent.remove(source);
-      NodeChanges changes = reply.ok() ? NodeChanges.parse(reply.body()) : NodeChanges.NONE;
+      NodeChanges changes = changesOf(caller, source);
       if (!settings.get().topology().changes().includes(changes)
           && hasSameHistory(caller, source.host())) {
         list.learn(changes);
       }
-    } catch (ExecutionException | TimeoutException _) {
-      silent.add(source);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException | ConfigException | LogStorageException e) {
@@ -150,7 +144,7 @@ final class NodeChangesPoller implements AutoCloseable {
    * restored. A host without files has no history yet.
    */
   private boolean hasSameHistory(NodeCaller caller, String otherHost)
-      throws IOException, ExecutionException, TimeoutException, InterruptedException {
+      throws IOException, InterruptedException {
     StoreConfig config = settings.get();
     for (Role role : List.of(Role.ORDER, Role.CATALOG)) {
       for (Topology.Node own : config.nodes(role)) {
@@ -158,7 +152,8 @@ final class NodeChangesPoller implements AutoCloseable {
         UUID group = own.host().equals(host) ? LogDirectory.groupIn(home) : null;
         for (Topology.Node other : config.nodes(role)) {
           if (group != null && other.host().equals(otherHost)) {
-            MemberGroup theirs = MemberGroup.parse(other, get(caller, other, MemberGroup.PATH));
+            MemberGroup theirs =
+                caller.ask(config.url(other), NodeCalls.GROUP.with(NOTHING), TIMEOUT);
             return theirs.group().equals(group)
                 || theirs.founding().id().equals(Founding.read(home).id());
           }
@@ -168,11 +163,18 @@ final class NodeChangesPoller implements AutoCloseable {
     return true;
   }
 
-  private NodeReply get(NodeCaller caller, Topology.Node node, String path)
-      throws ExecutionException, TimeoutException, InterruptedException {
-    return caller
-        .call(settings.get().url(node) + path, null, TIMEOUT)
-        .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  /** A replica that is silent, or still starts, tells no changes. */
+  private NodeChanges changesOf(NodeCaller caller, Topology.Node source)
+      throws InterruptedException {
+    try {
+      String url = settings.get().url(source);
+      NodeChanges changes = caller.ask(url, NodeCalls.NODE_CHANGES.with(NOTHING), TIMEOUT);
+      silent.remove(source);
+      return changes;
+    } catch (IOException _) {
+      silent.add(source);
+      return NodeChanges.NONE;
+    }
   }
 
   @Override

@@ -8,16 +8,15 @@ import java.lang.management.MemoryUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.files.DurableFiles;
-import toystore.db.log.tls.PeerRole;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.RehearsalCheck;
 import toystore.internal.message.RehearsalCue;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RealRequests;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 
@@ -69,10 +68,9 @@ public final class Understudy implements AutoCloseable {
 
   /** Lets front ends direct the copy of a replica. */
   void addTo(NodeRoutes routes) {
-    Set<PeerRole> senders = Set.of(PeerRole.FRONTEND);
     routes
-        .message(RehearsalCue.PATH, RehearsalCue.class, senders, this::follow)
-        .message(RehearsalCheck.PATH, RehearsalCheck.class, senders, this::answer);
+        .serve(NodeCalls.CUE_REHEARSAL, this::follow)
+        .serve(NodeCalls.CHECK_REHEARSAL, this::answer);
   }
 
   /** Whether the real node has requests, so that no buyer of a rehearsal may send one. */

@@ -1,6 +1,5 @@
 package toystore.replica;
 
-import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -11,9 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.Call;
 import toystore.internal.time.Deadline;
 import toystore.runtime.call.NodeCaller;
 import toystore.settings.Role;
@@ -50,6 +48,10 @@ final class FileLossMonitor implements AutoCloseable {
   record Notice(@Nullable String loss) {}
 
   record Answer(boolean hasFiles) {}
+
+  static final Call<Notice, Answer> CALL =
+      Call.message("/lost-files", Notice.class, Answer.class, PeerRole.ORDER)
+          .onlyFor(PeerRole.ORDER, PeerRole.CATALOG);
 
   private record Received(String loss, Deadline end) {}
 
@@ -158,17 +160,9 @@ final class FileLossMonitor implements AutoCloseable {
 
   private CompletableFuture<Boolean> ask(String url, Notice notice) {
     return caller
-        .call(url + ApiPaths.LOST_FILES, MessageCodec.toCbor(notice), NOTICE_TIME)
-        .handle((reply, failure) -> failure == null && hasFiles(reply))
+        .askLater(url, CALL.with(notice), NOTICE_TIME)
+        .handle((answer, failure) -> failure == null && answer.hasFiles())
         .completeOnTimeout(false, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  private static boolean hasFiles(NodeReply reply) {
-    try {
-      return reply.ok() && MessageCodec.fromCbor(reply.body(), Answer.class).hasFiles();
-    } catch (IOException _) {
-      return false;
-    }
   }
 
   @Override

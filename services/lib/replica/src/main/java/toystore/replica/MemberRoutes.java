@@ -1,65 +1,52 @@
 package toystore.replica;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import toystore.db.log.GroupMembership;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.GroupMembers;
 import toystore.node.Node;
-import toystore.node.http.ApiResponses;
-import toystore.node.http.RequestBody;
+import toystore.node.http.NodeRoutes;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.ConfigException;
 import toystore.settings.NodeChanges;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
-/** Names the members of this node's group, and changes them while this node leads. */
-record MemberRoutes(Node node, ReplicatedLog log) {
+/** Names the members of this node's group, and lets an operator change them and their leader. */
+record MemberRoutes(Node node, ReplicatedLog log, LeadershipDecline decline) {
   private static final System.Logger LOG = System.getLogger(MemberRoutes.class.getName());
 
   /** The client repeats a request that did not succeed in this time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final int MAX_BODY_BYTES = 1 << 18;
+  private static final Duration MAX_DECLINE = Duration.ofHours(1);
 
-  void listNodeChanges(ServerRequest request, ServerResponse response) {
-    ApiResponses.sendJson(request, response, node.config().topology().changes());
+  NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .serve(NodeCalls.NODE_CHANGES, _ -> node.config().topology().changes())
+        .serve(NodeCalls.LEARN_NODE_CHANGES, this::learn)
+        .serve(NodeCalls.MEMBERS, _ -> new GroupMembers(log.membership().names()))
+        .serve(NodeCalls.CHANGE_MEMBERS, this::change)
+        .serve(NodeCalls.DECLINE_LEADERSHIP, this::declineLeadership);
   }
 
-  /** Responds after the changes in the body are durable on this host. */
-  void learnNodeChanges(ServerRequest request, ServerResponse response) throws IOException {
-    NodeChanges changes;
-    try {
-      changes = NodeChanges.parse(RequestBody.readJson(request, MAX_BODY_BYTES));
-    } catch (IOException e) {
-      throw new ApiException(400, String.valueOf(e.getMessage()), e);
-    }
+  private NodeChanges learn(NodeChanges changes) throws IOException {
     try {
       node.learn(changes);
     } catch (ConfigException e) {
       throw new ApiException(409, String.valueOf(e.getMessage()), e);
     }
-    listNodeChanges(request, response);
+    return node.config().topology().changes();
   }
 
-  void list(ServerRequest request, ServerResponse response) {
-    send(request, response, log.membership());
-  }
-
-  /**
-   * Adds or removes one member: {@code add=NAME} or {@code remove=NAME}. The settings must name a
-   * new member already. A request for a change that was made before has no effect. The response has
-   * status 200 only after the change is committed.
-   */
-  void change(ServerRequest request, ServerResponse response) {
-    String added = parameter(request, "add");
-    String removed = parameter(request, "remove");
+  /** A request for a change that was made before has no effect. */
+  private GroupMembers change(NodeCalls.MemberChange change) {
+    String added = change.add();
+    String removed = change.remove();
     if ((added == null) == (removed == null)) {
       throw ApiException.badRequest("either add or remove must name a node");
     }
@@ -76,11 +63,27 @@ record MemberRoutes(Node node, ReplicatedLog log) {
     } catch (IOException e) {
       throw new ApiException(409, String.valueOf(e.getMessage()), e);
     }
-    send(request, response, membership);
+    return new GroupMembers(membership.names());
   }
 
-  private static @Nullable String parameter(ServerRequest request, String name) {
-    return request.query().contains(name) ? request.query().get(name) : null;
+  private String[] declineLeadership(NodeCalls.Decline request) {
+    long seconds = request.declines();
+    if (seconds < 0) {
+      throw ApiException.badRequest("declines must be a number of seconds");
+    }
+    String leader = request.leader();
+    if (leader != null
+        && node.config().nodes(node.self().role()).stream()
+            .noneMatch(member -> member.name().equals(leader))) {
+      throw ApiException.badRequest("leader must be a member of the group of " + node.name());
+    }
+    LOG.log(
+        Level.INFO,
+        "an operator asked {0} to {1} leadership",
+        node.name(),
+        seconds > 0 ? "decline" : "accept");
+    decline.set(Duration.ofSeconds(Math.min(seconds, MAX_DECLINE.toSeconds())), leader);
+    return new String[0];
   }
 
   private Member known(String name) throws IOException {
@@ -91,10 +94,5 @@ record MemberRoutes(Node node, ReplicatedLog log) {
       }
     }
     throw new IOException("the settings of " + node.name() + " do not name " + name + " yet");
-  }
-
-  private static void send(
-      ServerRequest request, ServerResponse response, GroupMembership membership) {
-    ApiResponses.sendJson(request, response, new GroupMembers(membership.names()));
   }
 }

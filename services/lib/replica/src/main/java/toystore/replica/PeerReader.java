@@ -2,12 +2,8 @@ package toystore.replica;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.CallRequest;
 import toystore.runtime.call.NodeCaller;
 import toystore.settings.ConfigException;
 import toystore.settings.StoreConfig;
@@ -21,37 +17,21 @@ public record PeerReader(NodeCaller caller, Supplier<StoreConfig> settings) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Returns the body of a member's response to a GET request.
+   * Returns the answer of a member.
    *
-   * @throws IOException if the member does not respond in time, if it responds with an error
-   *     status, or if the thread is interrupted
+   * @throws IOException if the member refuses the call or does not answer in time, if the settings
+   *     do not name it, or if the thread is interrupted
    */
-  public byte[] get(String member, String path) throws IOException {
-    NodeReply reply = reply(member, path);
-    if (!reply.ok()) {
-      throw new IOException(member + " responded to " + path + " with status " + reply.status());
-    }
-    return reply.body();
+  public <A> A ask(String member, CallRequest<?, A> request) throws IOException {
+    return ask(member, request, TIMEOUT);
   }
 
-  /**
-   * Returns the response of a member to a GET request, whatever its status is.
-   *
-   * @throws IOException if the member does not respond in time, if the settings do not name it, or
-   *     if the thread is interrupted
-   */
-  public NodeReply reply(String member, String path) throws IOException {
-    String url = url(member) + path;
-    CompletableFuture<NodeReply> response = caller.call(url, null, TIMEOUT);
+  <A> A ask(String member, CallRequest<?, A> request, Duration timeout) throws IOException {
     try {
-      return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      response.cancel(true);
-      throw new IOException(url + " did not respond", e);
+      return caller.ask(url(member), request, timeout);
     } catch (InterruptedException e) {
-      response.cancel(true);
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for " + url, e);
+      throw new IOException("interrupted while waiting for " + member, e);
     }
   }
 

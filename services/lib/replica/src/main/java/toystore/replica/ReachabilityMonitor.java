@@ -1,18 +1,19 @@
 package toystore.replica;
 
+import static toystore.internal.call.Call.NOTHING;
+
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.RefusedCallException;
 import toystore.node.Node;
 import toystore.node.rpc.LeaderClient;
 import toystore.runtime.call.NodeCaller;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 
 /**
@@ -107,11 +108,11 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
   private static boolean answers(NodeCaller caller, String url) throws InterruptedException {
     Duration timeout = caller.patience().stretch(TIMEOUT);
     try {
-      caller
-          .call(url + ApiPaths.STATUS, null, timeout)
-          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = caller.ask(url, NodeCalls.STATUS.with(NOTHING), timeout);
       return true;
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (RefusedCallException _) {
+      return true;
+    } catch (IOException e) {
       LOG.log(Level.DEBUG, url + " does not answer", e);
       return false;
     }

@@ -1,6 +1,5 @@
 package toystore.replica;
 
-import io.helidon.webserver.http.Handler;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -13,17 +12,18 @@ import toystore.db.log.ReplicatedLog;
 import toystore.internal.http.ApiException;
 import toystore.internal.time.Deadline;
 import toystore.node.failure.MisdirectedException;
-import toystore.node.rpc.MessageHandler;
+import toystore.node.rpc.CallContext;
+import toystore.node.rpc.CallServer;
 
 /**
  * Decides whether this member of a group may answer a request. There are four rules:
  *
  * <ul>
- *   <li><b>Changes</b>: only the leader answers ({@link #leaderOnly}).
+ *   <li><b>Changes</b>: only the leader answers ({@link #ifLeading}).
  *   <li><b>Reads of rows that never change</b>: any member answers. A member without the row first
  *       applies all committed entries ({@link #findImmutable}).
  *   <li><b>Listings of rows that never change</b>: any member answers after it has applied all
- *       committed entries ({@link #awaitAllCommitted}).
+ *       committed entries ({@link #awaitCurrent}).
  *   <li><b>Reads of rows that change</b>: only the leader answers, after the group has confirmed
  *       its leadership ({@link #leaderReads}).
  * </ul>
@@ -34,7 +34,7 @@ import toystore.node.rpc.MessageHandler;
  * <p>For products, the leader must have led in one term from the start of the request until a
  * barrier completed. A deposed leader may have applied changes that it has not published.
  */
-public final class ReadGuard {
+public final class ReadGuard implements CallServer.Leadership {
   private final String node;
   private final ReplicatedLog log;
   private final BooleanSupplier differs;
@@ -70,7 +70,7 @@ public final class ReadGuard {
     void complete() throws Exception;
   }
 
-  /** Sets what runs before each handler of {@link #leaderOnly}, so it must be cheap once done. */
+  /** Sets what runs before the work of {@link #ifLeading}, so it must be cheap once done. */
   public void prepareLeaderBy(Preparation preparation) {
     this.preparation = preparation;
   }
@@ -91,14 +91,20 @@ public final class ReadGuard {
    * @return the row, or null if the row did not exist when this method was called
    * @throws ApiException with status 503 if no leader confirms the commit index within the timeout
    */
-  public <T> @Nullable T findImmutable(Lookup<T> lookup, Duration timeout)
-      throws InterruptedException {
+  public <T> @Nullable T findImmutable(Lookup<T> lookup, CallContext call, Duration timeout)
+      throws Exception {
     T row = isOfStore.getAsBoolean() ? lookup.find() : null;
     if (row != null) {
       return row;
     }
-    awaitAllCommitted(timeout);
+    call.await(this::awaitAllCommitted, timeout);
     return lookup.find();
+  }
+
+  /** Admits a client's read of rows, and waits until this member has all committed entries. */
+  public void awaitCurrent(CallContext call, Duration timeout) throws Exception {
+    admitClient();
+    call.await(this::awaitAllCommitted, timeout);
   }
 
   /**
@@ -111,10 +117,10 @@ public final class ReadGuard {
     awaitAllCommitted(log, timeout);
   }
 
-  /** Like {@link #awaitAllCommitted}, but returns false instead of throwing status 503. */
-  public boolean isCurrentWithin(Duration timeout) throws InterruptedException {
+  /** Like {@link #awaitAllCommitted}, but waits only briefly, and returns false for status 503. */
+  public boolean isSoonCurrent(CallContext call) throws Exception {
     try {
-      awaitAllCommitted(timeout);
+      call.await(this::awaitAllCommitted, CallContext.SHORT_WAIT);
       return true;
     } catch (ApiException _) {
       return false;
@@ -139,27 +145,8 @@ public final class ReadGuard {
     return new LeaderReadCheck(log::status, open, this::awaitAllCommitted, timeout);
   }
 
-  /**
-   * Wraps a handler of HTTP requests. If this member does not lead, the wrapped handler responds
-   * with status 421 and the name of the leader.
-   */
-  public Handler leaderOnly(Handler handler) {
-    return (request, response) ->
-        ifLeading(() -> {
-          handler.handle(request, response);
-          return response;
-        });
-  }
-
-  /**
-   * Returns a handler that calls the given handler if this member leads. Otherwise, it responds
-   * with status 421 and the name of the leader.
-   */
-  public <T> MessageHandler<T> leaderOnly(MessageHandler<T> handler) {
-    return message -> ifLeading(() -> handler.answer(message));
-  }
-
-  private <T> T ifLeading(Callable<T> work) throws Exception {
+  @Override
+  public <T> T ifLeading(Callable<T> work) throws Exception {
     if (!log.leads()) {
       throw new MisdirectedException(node, log.status().leader());
     }

@@ -1,25 +1,23 @@
 package toystore.replica;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import static toystore.internal.call.Call.NOTHING;
+import static toystore.internal.call.Call.Option.LEADER_ONLY;
+
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import toystore.db.log.MemberRejoin;
-import toystore.internal.codec.Json;
+import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.Call;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.time.Deadline;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.cluster.MemberGroup;
+import toystore.runtime.cluster.NodeCalls;
+import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
@@ -31,11 +29,13 @@ final class RejoinPeers implements ReplicaJoin.Peers {
   private static final Duration FENCE_TIMEOUT = Duration.ofSeconds(10);
 
   private final StoreConfig config;
+  private final Role role;
   private final NodeCaller caller;
   private final LeaderClient leader;
 
   RejoinPeers(StoreConfig config, Topology.Node self, NodeCaller caller) {
     this.config = config;
+    this.role = self.role();
     this.caller = caller;
     this.leader =
         new LeaderClient(
@@ -58,17 +58,16 @@ final class RejoinPeers implements ReplicaJoin.Peers {
    */
   record Committed(String leader, long index) {}
 
-  /** The part of another member's answer about its group that a rejoin needs. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Members(List<String> members) {}
+  /** The call with which a member of a group asks the leader of that group for a no-op entry. */
+  static Call<Fence, Committed> call(Role group) {
+    return Call.message(
+        "/rejoin", Fence.class, Committed.class, PeerRole.valueOf(group.name()), LEADER_ONLY);
+  }
 
   @Override
   public MemberRejoin.NoOpEntry commitNoOp() throws IOException {
     try {
-      NodeReply reply =
-          leader.call(
-              ApiPaths.REJOIN, MessageCodec.toCbor(new Fence()), Deadline.in(FENCE_TIMEOUT));
-      Committed committed = MessageCodec.fromCbor(reply.bodyFrom("the leader"), Committed.class);
+      Committed committed = leader.ask(call(role).with(new Fence()), Deadline.in(FENCE_TIMEOUT));
       return new MemberRejoin.NoOpEntry(committed.leader(), committed.index());
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
@@ -77,7 +76,7 @@ final class RejoinPeers implements ReplicaJoin.Peers {
 
   @Override
   public MemberRejoin.PeerStatus status(String member) throws IOException {
-    NodeStatus status = get(member, ApiPaths.STATUS, NodeStatus.class);
+    NodeStatus status = ask(member, NodeCalls.STATUS);
     Long term = status.term();
     Long applied = status.appliedIndex();
     if (!status.node().equals(member)
@@ -96,31 +95,16 @@ final class RejoinPeers implements ReplicaJoin.Peers {
 
   @Override
   public List<String> members(String member) throws IOException {
-    return get(member, ApiPaths.MEMBERS, Members.class).members();
+    return ask(member, NodeCalls.MEMBERS).members();
   }
 
   @Override
   public MemberGroup group(String member) throws IOException {
-    return MemberGroup.parseOwn(config, config.node(member), ask(member, MemberGroup.PATH));
+    return ask(member, NodeCalls.GROUP).requireFrom(config, config.node(member));
   }
 
-  private <T> T get(String member, String path, Class<T> type) throws IOException {
-    return Json.fromJson(ask(member, path).bodyFrom("another member"), type);
-  }
-
-  /** Sends a GET request to another member. */
-  private NodeReply ask(String member, String path) throws IOException {
-    try {
-      String url = config.url(config.node(member)) + path;
-      Duration timeout = caller.patience().stretch(STATUS_TIMEOUT);
-      return caller.call(url, null, timeout).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException _) {
-      throw new SocketTimeoutException(member + " does not answer");
-    } catch (ExecutionException e) {
-      throw new IOException(member + " does not answer", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for " + member, e);
-    }
+  private <A> A ask(String member, Call<Call.Nothing, A> call) throws IOException {
+    return new PeerReader(caller, () -> config)
+        .ask(member, call.with(NOTHING), caller.patience().stretch(STATUS_TIMEOUT));
   }
 }

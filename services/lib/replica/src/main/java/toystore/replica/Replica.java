@@ -1,14 +1,10 @@
 package toystore.replica;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,30 +14,23 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
-import toystore.db.log.tls.PeerRole;
 import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
-import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.ChecksumProgress;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.stored.FeatureLevel;
 import toystore.node.DiskUsage;
 import toystore.node.LogDirectory;
 import toystore.node.Node;
 import toystore.node.SharedProcess;
-import toystore.node.access.Access;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
 import toystore.node.rpc.StampGuard;
 import toystore.replica.engine.LogEngines;
 import toystore.replica.start.PeerGroups;
 import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.cluster.MemberGroup;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.notes.Rescues;
 import toystore.settings.Founding;
 import toystore.settings.NodeChanges;
@@ -59,7 +48,6 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Replica.class.getName());
   private static final Duration FENCE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
-  private static final Duration MAX_DECLINE = Duration.ofHours(1);
 
   private final Node node;
   private final StorageFailureHandler storageFailure;
@@ -262,60 +250,15 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     return node.name().equals(leader) ? null : leader;
   }
 
-  /** Adds handlers for the requests and messages that every member of a group answers. */
+  /** Serves the calls that every member of a group answers. */
   public NodeRoutes withMemberRoutes(NodeRoutes routes) {
-    MemberRoutes members = new MemberRoutes(node, log);
-    return routes
-        .guardBy(log)
-        .get(ApiPaths.NODES, members::listNodeChanges)
-        .post(ApiPaths.NODES, members::learnNodeChanges)
-        .post(ApiPaths.MEMBERS, members::change)
-        .get(ApiPaths.MEMBERS, members::list)
-        .get(ChecksumProgress.PATH, rowCheck::answer)
-        .get(
-            Access.NODE,
-            CheckoutPaths.KNOWN,
-            (request, response) -> ApiResponses.sendJson(request, response, FeatureLevel.NEWEST))
-        .get(
-            MemberGroup.PATH,
-            (request, response) -> ApiResponses.sendJson(request, response, memberGroup()))
-        .post(ApiPaths.LEADERSHIP, this::setDeclinesLeadership)
-        .message(
-            ApiPaths.LOST_FILES,
-            FileLossMonitor.Notice.class,
-            Set.of(PeerRole.ORDER, PeerRole.CATALOG),
-            fileLoss::answer)
-        .message(
-            ApiPaths.REJOIN,
-            RejoinPeers.Fence.class,
-            Set.of(PeerRole.valueOf(node.self().role().name())),
-            readGuard.leaderOnly(this::fence));
-  }
-
-  /**
-   * Makes this member leave leadership to other members for {@code declines} seconds, and
-   * afterwards as long as the member {@code leader} leads. Without this parameter, the declining
-   * ends after these seconds, or after an hour if that is less. With {@code declines=0}, the member
-   * accepts leadership at once.
-   */
-  private void setDeclinesLeadership(ServerRequest request, ServerResponse response) {
-    long seconds = RequestParameters.number(request, "declines", -1);
-    if (seconds < 0) {
-      throw ApiException.badRequest("declines must be a number of seconds");
-    }
-    String leader = request.query().contains("leader") ? request.query().get("leader") : null;
-    if (leader != null
-        && node.config().nodes(node.self().role()).stream()
-            .noneMatch(member -> member.name().equals(leader))) {
-      throw ApiException.badRequest("leader must be a member of the group of " + node.name());
-    }
-    LOG.log(
-        Level.INFO,
-        "an operator asked {0} to {1} leadership",
-        node.name(),
-        seconds > 0 ? "decline" : "accept");
-    decline.set(Duration.ofSeconds(Math.min(seconds, MAX_DECLINE.toSeconds())), leader);
-    ApiResponses.sendJson(request, response, List.of());
+    return new MemberRoutes(node, log, decline)
+        .addTo(routes.serveAsMember(log, readGuard))
+        .serve(NodeCalls.CHECK_ROWS, rowCheck::answer)
+        .serve(NodeCalls.KNOWN_LEVEL, _ -> FeatureLevel.NEWEST)
+        .serve(NodeCalls.GROUP, _ -> memberGroup())
+        .serve(FileLossMonitor.CALL, fileLoss::answer)
+        .serve(RejoinPeers.call(node.self().role()), this::fence);
   }
 
   private RejoinPeers.Committed fence(RejoinPeers.Fence request) throws Exception {

@@ -1,7 +1,5 @@
 package toystore.replica;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -10,9 +8,9 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.RowChecksums;
 import toystore.db.storage.RowChecksums.Place;
 import toystore.internal.message.ChecksumProgress;
-import toystore.node.http.ApiResponses;
-import toystore.node.http.RequestParameters;
+import toystore.node.rpc.CallContext;
 import toystore.node.timer.RestingTimer;
+import toystore.runtime.cluster.NodeCalls;
 
 /**
  * Checks the rows of a replica against their {@link RowChecksums}: slowly and repeatedly in the
@@ -82,26 +80,18 @@ public final class RowCheck implements AutoCloseable {
   }
 
   /** Answers before the node halts, so that the operator learns of the damage. */
-  void answer(ServerRequest request, ServerResponse response) {
-    long block = RequestParameters.number(request, "block", 0);
-    Place from =
-        new Place(
-            request.query().contains("table") ? request.query().get("table") : "",
-            block == 0 ? Place.FIRST.block() : block);
+  ChecksumProgress answer(NodeCalls.CheckFrom from, CallContext call) {
+    long block = from.block() == 0 ? Place.FIRST.block() : from.block();
     try {
-      Place after = checksums.check(from, BLOCKS_PER_REQUEST);
-      ApiResponses.sendJson(
-          request,
-          response,
-          after == null
-              ? new ChecksumProgress(null, 0, null)
-              : new ChecksumProgress(after.table(), Math.max(0, after.block()), null));
+      Place after =
+          checksums.check(
+              new Place(Objects.requireNonNullElse(from.table(), ""), block), BLOCKS_PER_REQUEST);
+      return after == null
+          ? new ChecksumProgress(null, 0, null)
+          : new ChecksumProgress(after.table(), Math.max(0, after.block()), null);
     } catch (DamagedFileException e) {
-      try {
-        ApiResponses.sendJson(request, response, new ChecksumProgress(null, 0, e.getMessage()));
-      } finally {
-        onDamage.accept(e);
-      }
+      call.afterReply(() -> onDamage.accept(e));
+      return new ChecksumProgress(null, 0, e.getMessage());
     }
   }
 

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.http.ApiException;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.time.Deadline;
 
 /** Holds requests back until a store that has just started has what they need. */
@@ -25,7 +25,7 @@ public final class StartupWait {
    */
   public void await(BooleanSupplier ready, Supplier<String> obstacle) throws InterruptedException {
     if (!opens(ready)) {
-      throw new ApiException(CheckoutPaths.NOT_UPGRADED, obstacle.get());
+      throw new ApiException(RefusedCallException.NOT_UPGRADED, obstacle.get());
     }
   }
 

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.files.DurableFiles;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
 import toystore.settings.StoreConfig;
@@ -50,7 +49,7 @@ class FileLossMonitorTest {
   private CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     try {
       for (String name : running.keySet()) {
-        if (body != null && url.equals(CONFIG.url(CONFIG.node(name)) + ApiPaths.LOST_FILES)) {
+        if (body != null && url.equals(CONFIG.url(CONFIG.node(name)) + "/lost-files")) {
           var answer = of(name).answer(MessageCodec.fromCbor(body, FileLossMonitor.Notice.class));
           return CompletableFuture.completedFuture(
               new NodeReply(200, MessageCodec.toCbor(answer), null));

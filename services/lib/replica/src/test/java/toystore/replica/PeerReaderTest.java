@@ -1,12 +1,14 @@
 package toystore.replica;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.internal.call.Call.NOTHING;
 
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.runtime.call.SocketNodeCaller;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.StoreConfig;
 
 class PeerReaderTest {
@@ -18,7 +20,7 @@ class PeerReaderTest {
     try (SocketNodeCaller caller = new SocketNodeCaller(Duration.ofMillis(500))) {
       PeerReader reader = new PeerReader(caller, () -> config);
 
-      assertThatThrownBy(() -> reader.get("order-4", "/status"))
+      assertThatThrownBy(() -> reader.ask("order-4", NodeCalls.STATUS.with(NOTHING)))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("order-4");
     }

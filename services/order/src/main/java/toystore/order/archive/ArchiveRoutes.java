@@ -1,22 +1,19 @@
 package toystore.order.archive;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.codec.Json;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.ArchivedOrders;
-import toystore.internal.message.NodeReply;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.time.Deadline;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
 import toystore.node.rpc.LeaderClient;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
@@ -39,41 +36,30 @@ public record ArchiveRoutes(
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(ApiPaths.ARCHIVE, this::summary)
-        .post(ApiPaths.ARCHIVE_CHECK, replica.readGuard().leaderOnly(this::check))
-        .post(ApiPaths.ARCHIVE, replica.readGuard().leaderOnly(this::drop));
+        .serve(OrderCalls.ARCHIVED, _ -> replica.state().archiveSummary())
+        .serve(OrderCalls.FIRST_NEEDED, this::firstNeeded)
+        .serve(OrderCalls.DROP_ARCHIVED, this::drop);
   }
 
-  /** Returns what this replica has now, even if it lags behind. */
-  private void summary(ServerRequest request, ServerResponse response) {
-    ApiResponses.sendJson(request, response, replica.state().archiveSummary());
-  }
-
-  /** Returns a list with the first needed order of one step, or an empty list. */
-  private void check(ServerRequest request, ServerResponse response) throws Exception {
-    long from = RequestParameters.number(request, "from", 0);
-    long end =
-        Math.clamp(
-            RequestParameters.number(request, "end", 0), from, from + ArchivedOrders.MAX_DROPPED);
+  /** Looks only at as many orders as one step can drop. */
+  private ArchivedOrders.Needed[] firstNeeded(OrderCalls.ArchiveRange range) throws Exception {
+    long from = range.from();
+    long end = Math.clamp(range.end(), from, from + ArchivedOrders.MAX_DROPPED);
     replica.readGuard().awaitAllCommitted(timeout);
-    ApiResponses.sendJson(request, response, Stream.ofNullable(needs.first(from, end)).toList());
+    return Stream.ofNullable(needs.first(from, end)).toArray(ArchivedOrders.Needed[]::new);
   }
 
-  /**
-   * Drops the orders before the number {@code end}. The parameter {@code hash} is the running hash
-   * of the last of them in the archive. Repeating a request has no effect. The response is the
-   * number of all dropped orders.
-   */
-  private void drop(ServerRequest request, ServerResponse response) throws Exception {
-    long end = RequestParameters.number(request, "end", 0);
-    if (end == 0 || !request.query().contains("hash")) {
+  /** Repeating a request has no effect. */
+  private long drop(OrderCalls.ArchiveEnd request) throws Exception {
+    long end = request.end();
+    if (end == 0) {
       throw ApiException.badRequest("end and hash must name the last order to drop");
     }
     OrderLog log = replica.state();
     replica.readGuard().awaitAllCommitted(timeout);
     long first = log.archived();
     if (end > first) {
-      String hash = request.query().get("hash");
+      String hash = request.hash();
       requireDroppable(first, end, hash);
       requireAccounted(end);
       if (proposer.archive(first, end, hash) < end) {
@@ -85,7 +71,7 @@ public record ArchiveRoutes(
       // The next request waits until H2 has done the work, so that H2 keeps up with purchases.
       var _ = log.persist().join();
     }
-    ApiResponses.sendJson(request, response, log.archived());
+    return log.archived();
   }
 
   private void requireDroppable(long first, long end, String hash) throws IOException {
@@ -109,18 +95,15 @@ public record ArchiveRoutes(
   }
 
   /** The catalog can no longer learn of an order after the order was dropped. */
-  private void requireAccounted(long end) throws IOException {
-    NodeReply reply;
+  private void requireAccounted(long end) {
+    long accounted;
     try {
-      reply = catalog.call(ApiPaths.ACCOUNTED_ORDERS, null, Deadline.in(timeout.dividedBy(4)));
-    } catch (ApiException e) {
+      accounted =
+          catalog.ask(
+              CatalogCalls.ACCOUNTED_ORDERS.with(NOTHING), Deadline.in(timeout.dividedBy(4)));
+    } catch (ApiException | IOException e) {
       throw new ApiException(503, "the catalog does not say which orders it has accounted for", e);
     }
-
-    if (!reply.ok()) {
-      throw ApiException.unavailable("the catalog answered " + reply.status());
-    }
-    long accounted = Json.fromJson(reply.body(), Long.class);
     if (accounted < end) {
       throw ApiException.unavailable("the catalog has not yet accounted for order " + accounted);
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.internal.codec.Json;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.OrderHead;
@@ -14,9 +14,7 @@ import toystore.internal.message.ReplicaHashes;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.node.Node;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
 import toystore.node.metrics.Meters;
 import toystore.order.compare.HashVote.Position;
 import toystore.order.log.OrderLog;
@@ -60,16 +58,15 @@ public final class HashComparison implements AutoCloseable {
   }
 
   public NodeRoutes addTo(NodeRoutes routes) {
-    return routes.get(
-        ReplicaHashes.PATH,
-        (request, response) -> {
-          long orders = RequestParameters.number(request, "orders", -1);
-          long records = RequestParameters.number(request, "records", 0);
-          ReplicaHashes hashes = own(orders < 0 ? null : new Position(orders, records));
+    return routes.serve(
+        OrderCalls.HASHES,
+        at -> {
+          ReplicaHashes hashes =
+              own(at.orders() < 0 ? null : new Position(at.orders(), at.records()));
           if (hashes == null) {
             throw new ApiException(404, "this replica lacks these rows, or has archived them");
           }
-          ApiResponses.sendJson(request, response, hashes);
+          return hashes;
         });
   }
 
@@ -105,9 +102,12 @@ public final class HashComparison implements AutoCloseable {
     if (member.equals(node.name())) {
       return timer.isClosed() ? null : own(at);
     }
-    String query = at == null ? "" : "?orders=" + at.orders() + "&records=" + at.records();
+    OrderCalls.HashPosition wanted =
+        at == null
+            ? OrderCalls.HashPosition.NOW
+            : new OrderCalls.HashPosition(at.orders(), at.records());
     try {
-      return Json.fromJson(peers.get(member, ReplicaHashes.PATH + query), ReplicaHashes.class);
+      return peers.ask(member, OrderCalls.HASHES.with(wanted));
     } catch (IOException e) {
       LOG.log(Level.DEBUG, member + " tells no hashes", e);
       return null;

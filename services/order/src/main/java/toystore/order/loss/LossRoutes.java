@@ -1,16 +1,10 @@
 package toystore.order.loss;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiException;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.stored.journal.WentBack;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestBody;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
 import toystore.replica.Replica;
@@ -20,29 +14,22 @@ import toystore.replica.Replica;
  */
 public record LossRoutes(Replica<OrderLog> replica, OrderProposer proposer, Duration timeout) {
   private static final System.Logger LOG = System.getLogger(LossRoutes.class.getName());
-  private static final int MAX_BODY_BYTES = 1_024;
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(WentBack.PATH, replica.readGuard().leaderOnly(this::state))
-        .post(WentBack.PATH, replica.readGuard().leaderOnly(this::note));
+        .serve(OrderCalls.LOSS_STATE, _ -> state())
+        .serve(OrderCalls.REPORT_LOSS, this::note);
   }
 
-  private void state(ServerRequest request, ServerResponse response) throws InterruptedException {
+  private WentBack.State state() throws InterruptedException {
     replica.readGuard().awaitAllCommitted(timeout);
-    ApiResponses.sendJson(request, response, replica.state().journal().goingBack());
+    return replica.state().journal().goingBack();
   }
 
-  private void note(ServerRequest request, ServerResponse response) throws Exception {
-    WentBack.Report report;
-    try {
-      report = Json.fromJson(RequestBody.readJson(request, MAX_BODY_BYTES), WentBack.Report.class);
-    } catch (IOException e) {
-      throw new ApiException(400, "the body is not the report of a loss", e);
-    }
+  private WentBack.State note(WentBack.Report report) throws Exception {
     proposer.noteLoss(report);
     LOG.log(
         Level.WARNING, proposer.stopsSales() ? WentBack.WHY : "an operator has accepted a loss");
-    state(request, response);
+    return state();
   }
 }

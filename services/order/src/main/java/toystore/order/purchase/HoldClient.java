@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.id.TimeOrderedIds;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.stored.catalog.Hold;
 import toystore.internal.time.Deadline;
 import toystore.node.rpc.Batcher;
@@ -189,12 +187,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
   }
 
   private List<Hold.Answer> post(Hold.Batch batch, Deadline deadline) throws IOException {
-    NodeReply reply = catalog.call(ApiPaths.HOLDS, MessageCodec.toCbor(batch), deadline);
-    if (!reply.ok()) {
-      throw new IOException(
-          "the catalog responded to a batch of holds with status " + reply.status());
-    }
-    Hold.Answers answers = MessageCodec.fromCbor(reply.body(), Hold.Answers.class);
+    Hold.Answers answers = catalog.ask(CatalogCalls.HOLDS.with(batch), deadline);
     catalogClock.observe(answers.logTimeMs());
     return answers.answers();
   }

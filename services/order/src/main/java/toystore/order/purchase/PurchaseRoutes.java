@@ -1,12 +1,9 @@
 package toystore.order.purchase;
 
 import java.time.Duration;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.tls.PeerRole;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.message.purchase.PurchaseRequest;
-import toystore.internal.stored.catalog.Hold;
 import toystore.internal.stored.checkout.KeyIds;
 import toystore.internal.stored.journal.CheckoutEntry;
 import toystore.internal.stored.journal.JournalRecord;
@@ -35,18 +32,8 @@ public record PurchaseRoutes(
                     || answer instanceof PurchaseRequest.Undecided),
             new PurchaseRequest.Undecided(RecentRefusals.IN_PROGRESS));
     return routes
-        .message(
-            ApiPaths.PURCHASES,
-            PurchaseRequest.Batch.class,
-            Set.of(PeerRole.FRONTEND),
-            replica
-                .readGuard()
-                .leaderOnly((PurchaseRequest.Batch batch) -> purchases(batch, refusals)))
-        .message(
-            ApiPaths.RESOLUTIONS,
-            Hold.InDoubtBatch.class,
-            Set.of(PeerRole.CATALOG),
-            replica.readGuard().leaderOnly(this::resolutions));
+        .serve(OrderCalls.PURCHASES, batch -> purchases(batch, refusals))
+        .serve(OrderCalls.RESOLUTIONS, doubtful -> proposer.resolve(doubtful.holds()));
   }
 
   private PurchaseRequest.Answers purchases(
@@ -73,9 +60,5 @@ public record PurchaseRoutes(
     return placing != null
         && placing.entry() instanceof CheckoutEntry change
         && change.checkout().customer() != null;
-  }
-
-  private Hold.Report resolutions(Hold.InDoubtBatch doubtful) throws Exception {
-    return proposer.resolve(doubtful.holds());
   }
 }

@@ -1,34 +1,31 @@
 package toystore.order.read;
 
 import java.time.Duration;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.http.LostPeriod;
 import toystore.internal.stored.order.LoggedOrder;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
+import toystore.node.rpc.CallContext;
 import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
+import toystore.protocol.api.Restore;
 import toystore.replica.Replica;
 
 /** The endpoints with which an order replica tells of its restores and accepted losses. */
 public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(
-            ApiPaths.RESTORES,
-            (request, response) -> ApiResponses.sendJson(request, response, begun().restores()))
-        .get(
-            ApiPaths.LOST_PERIODS,
-            (request, response) ->
-                ApiResponses.sendJson(
-                    request, response, begun().losses().stream().map(this::period).toList()));
+        .serve(OrderCalls.RESTORES, (_, call) -> begun(call).restores().toArray(Restore[]::new))
+        .serve(
+            OrderCalls.LOST_PERIODS,
+            (_, call) ->
+                begun(call).losses().stream().map(this::period).toArray(LostPeriod[]::new));
   }
 
   /** The journal, once it has the time of each restore. */
-  private JournalBook begun() throws Exception {
-    replica.readGuard().admitClient();
-    replica.readGuard().awaitAllCommitted(timeout);
+  private JournalBook begun(CallContext call) throws Exception {
+    replica.readGuard().awaitCurrent(call, timeout);
     JournalBook journal = replica.state().journal();
     if (journal.endsWithRestore()) {
       throw ApiException.unavailable("the restored store is starting");

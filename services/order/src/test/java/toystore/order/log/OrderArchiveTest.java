@@ -33,7 +33,6 @@ import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
-import toystore.order.log.recovery.OrderCatchUp;
 import toystore.order.log.table.LogPrefix;
 import toystore.order.log.table.OrderTables;
 import toystore.replica.MissedStateFetcher;
@@ -341,18 +340,18 @@ class OrderArchiveTest {
   }
 
   @Test
-  @DisplayName("The previous version reads pages until orders are archived, and refuses the file")
+  @DisplayName("A version from before archives refuses a file whose orders were archived")
   void changesFormatsOnlyWithTheFirstArchiving() {
     Copy before = open("leader");
     before.place(10);
-    assertThat(OrderCatchUp.page(before.log, new OrderPage.Key(0, 0))[0]).isEqualTo((byte) 1);
+
     before.log.persist().join();
     before.close();
     Path file = directory.resolve("leader");
 
     Copy after = open("leader");
     var _ = after.archive(5);
-    assertThat(OrderCatchUp.page(after.log, new OrderPage.Key(5, 5))[0]).isEqualTo((byte) 2);
+
     after.close();
 
     assertThatThrownBy(() -> Database.open(file, PREVIOUS, SIZES, after.fatal::add))

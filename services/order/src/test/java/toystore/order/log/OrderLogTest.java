@@ -783,7 +783,8 @@ class OrderLogTest {
   @DisplayName("A damaged page of missed orders is rejected")
   void rejectsADamagedPage() {
     orders.place(fresh(), fresh());
-    byte[] page = OrderCatchUp.page(orders.log, new OrderPage.Key(0, 0));
+    byte[] page =
+        OrderPageCodec.encode(OrderCatchUp.page(orders.log, new OrderCatchUp.Known(0, 0, 0)));
 
     assertThatThrownBy(() -> OrderPageCodec.decode(Arrays.copyOf(page, page.length - 3)))
         .isInstanceOf(IOException.class);

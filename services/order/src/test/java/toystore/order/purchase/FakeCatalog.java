@@ -9,7 +9,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
 import toystore.internal.stored.catalog.Hold;
@@ -34,7 +33,7 @@ final class FakeCatalog {
   }
 
   private CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
-    if (!url.endsWith(ApiPaths.HOLDS)) {
+    if (!url.endsWith("/holds")) {
       throw new AssertionError("unexpected call of " + url);
     }
     Hold.Batch batch;

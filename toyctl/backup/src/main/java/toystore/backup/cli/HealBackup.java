@@ -8,8 +8,9 @@ import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
 import toystore.backup.MomentChoice;
 import toystore.backup.NoBackupException;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.Encoded;
 import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.time.Deadline;
 import toystore.runtime.notes.BackupState;
@@ -99,21 +100,20 @@ final class HealBackup {
 
   /** Products have no running hash, so only a restore takes them from a backup. */
   static void compareCatalog(CommandContext context, StoreConfig config, BackupFiles backup)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     long saved = backup.manifest().changes().count();
     if (saved == 0) {
       return;
     }
     // Changes are numbered from 0, so this asks for the backup's last one.
-    Boolean lacks =
+    Encoded<?> last =
         new StockReader(config, context.clients().nodes(config))
-            .get(
-                ApiPaths.PRODUCT_CHANGES + "?view=full&limit=1&after=" + (saved - 2),
-                json -> Json.tree(json).path("data").isEmpty(),
+            .ask(
+                CatalogCalls.PRODUCT_CHANGES.with(new CatalogCalls.ChangesAfter(saved - 2, 1)),
                 Deadline.in(context.timeout()));
-    if (lacks == null) {
+    if (last == null) {
       context.output().warn("the catalog does not answer, so it was not compared with the backup");
-    } else if (lacks) {
+    } else if (Json.tree(last.bytes()).path("data").isEmpty()) {
       context
           .output()
           .warn(

@@ -244,8 +244,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
       return null;
     }
     LossNote note =
-        new LossNote(
-            place.target().address(), names(found.ends()), warning(found), weighed);
+        new LossNote(place.target().address(), names(found.ends()), warning(found), weighed);
     notes().note(note);
     return note;
   }

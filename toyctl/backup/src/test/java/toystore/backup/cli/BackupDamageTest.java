@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.ChangesFile;
 import toystore.internal.stored.backup.ProductChangeLine;
@@ -226,9 +225,8 @@ class BackupDamageTest extends FakeBackupSource {
               config.httpPort(node),
               request ->
                   switch (request.path()) {
-                    case ApiPaths.FENCE -> Reply.ok(new Stock.Fence(1));
-                    case ApiPaths.FENCED_STOCK ->
-                        Reply.ok(new Stock.Fenced(1, List.of(stock), 0, ""));
+                    case "/fence" -> Reply.ok(new Stock.Fence(1));
+                    case "/fenced-stock" -> Reply.ok(new Stock.Fenced(1, List.of(stock), 0, ""));
                     default -> answer(node.name(), request);
                   }));
     }

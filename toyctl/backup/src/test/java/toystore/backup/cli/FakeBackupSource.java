@@ -27,7 +27,6 @@ import toystore.internal.codec.CborWriter;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.ArchivedOrders;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.NodeDetails;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.stored.backup.BackupFiles;
@@ -116,19 +115,19 @@ public abstract class FakeBackupSource {
   synchronized Reply answer(String node, Request request) {
     return switch (request.path()) {
       case ApiPaths.STATUS -> Reply.ok(status(node));
-      case ApiPaths.FENCE ->
+      case "/fence" ->
           node.equals("order-3")
               ? Reply.ok(new LoggedOrder.Fence(30, fence, (long) journal.size()))
               : Reply.problem(421, "this replica does not lead");
-      case ApiPaths.LOG -> node.equals(broken) ? Reply.problem(500, "broken") : page(node, request);
-      case CheckoutPaths.JOURNAL -> records(node, request);
-      case ApiPaths.ARCHIVE_CHECK -> Reply.ok(List.of());
-      case ApiPaths.ARCHIVE ->
+      case "/log" -> node.equals(broken) ? Reply.problem(500, "broken") : page(node, request);
+      case "/journal" -> records(node, request);
+      case "/archive/check" -> Reply.ok(List.of());
+      case "/archive" ->
           Reply.ok(
               archived == 0
                   ? ArchivedOrders.NONE
                   : new ArchivedOrders(archived, orders.get(archived - 1).hash(), 0, Map.of()));
-      case ApiPaths.STOCK -> {
+      case "/stock" -> {
         duringBackup.run();
         long sold = orders.size();
         // One piece is held for a purchase that has not become an order.
@@ -174,14 +173,12 @@ public abstract class FakeBackupSource {
       return Reply.problem(410, "archived");
     }
     long limit = Math.min(PAGE, request.parameter("limit", PAGE));
-    return Reply.ok(
-        new LoggedOrder.Page(
-            30,
-            orders.stream()
-                .filter(o -> o.number() > after)
-                .limit(limit)
-                .map(o -> isDamaged(node, o.number()) ? flipped(o) : o)
-                .toList()));
+    return Reply.orders(
+        orders.stream()
+            .filter(o -> o.number() > after)
+            .limit(limit)
+            .map(o -> isDamaged(node, o.number()) ? flipped(o) : o)
+            .toList());
   }
 
   private NodeStatus status(String node) {

@@ -95,10 +95,10 @@ abstract class FakeFollowedStore extends FakeBackupSource {
   @Override
   synchronized Reply answer(String node, Request request) {
     paths.add(request.method() + " " + request.path() + "?" + request.query());
-    boolean glance = request.query().equals(OrderHead.GLANCE);
+    boolean glance = request.query().equals("glance");
     var mark = new CatalogEdits.Mark(process, prices.size(), prices.size());
     return switch (request.path()) {
-      case OrderHead.PATH -> {
+      case "/head" -> {
         if (!node.equals(leader)) {
           yield Reply.problem(421, "this replica does not lead");
         }
@@ -114,7 +114,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
         }
         yield Reply.ok(head);
       }
-      case WentBack.PATH -> {
+      case "/going-back" -> {
         if (request.method().equals("POST")) {
           append(report(request).loss());
         }
@@ -128,7 +128,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
                           || (record.entry() instanceof WentBack loss && loss.accepted()))
                   .map(record -> new Restore(record.orders(), record.stamp().wallMs()))
                   .toList());
-      case CatalogEdits.PATH -> {
+      case "/edits" -> {
         boolean whole = !request.query().contains(process.toString());
         List<Stock> rows = List.of(TestStock.plain(product, priceCents, STOCKED, STOCKED, 0, 0, 9));
         yield Reply.ok(

@@ -46,8 +46,7 @@ class ProofOfLossTest extends FakeFollowedStore {
   @Override
   synchronized Reply answer(String node, Request request) {
     silent |= silentAfterRestores && request.path().equals(ApiPaths.RESTORES);
-    return (silent && !node.equals(leader))
-            || (withoutOrders && request.path().equals(ApiPaths.LOG))
+    return (silent && !node.equals(leader)) || (withoutOrders && request.path().equals("/log"))
         ? Reply.problem(500, "busy")
         : super.answer(node, request);
   }

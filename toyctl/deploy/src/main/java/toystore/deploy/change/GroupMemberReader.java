@@ -1,17 +1,16 @@
 package toystore.deploy.change;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.GroupMembers;
 import toystore.internal.message.NodeStatus;
 import toystore.runtime.cluster.LeaderFinder;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -79,12 +78,9 @@ public final class GroupMemberReader {
         (one, other) -> Boolean.compare(other.name().equals(leader), one.name().equals(leader)));
     for (Node node : order) {
       try {
-        ApiHttpClient.Response answer = client.get(node, ApiPaths.MEMBERS, TIMEOUT);
-        if (answer.ok()) {
-          List<String> members = Json.fromJson(answer.body(), GroupMembers.class).members();
-          if (!members.isEmpty()) {
-            return members;
-          }
+        List<String> members = client.ask(node, NodeCalls.MEMBERS.with(NOTHING), TIMEOUT).members();
+        if (!members.isEmpty()) {
+          return members;
         }
       } catch (IOException _) {
         // The state of this node is "down". Another member may know the members.

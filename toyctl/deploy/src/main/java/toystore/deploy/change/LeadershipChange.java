@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.time.Deadline;
 import toystore.runtime.cluster.LeaderFinder;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -181,7 +180,7 @@ public final class LeadershipChange {
   }
 
   private void accept(Node node, Deadline deadline) throws InterruptedException {
-    post(node, "?declines=0", deadline);
+    send(node, new NodeCalls.Decline(0, null), deadline);
   }
 
   /**
@@ -191,29 +190,25 @@ public final class LeadershipChange {
   private void decline(Node node, @Nullable Node successor, Deadline deadline)
       throws InterruptedException {
     long seconds = deadline.left().plus(STOP_MARGIN).toSeconds();
-    post(
+    send(
         node,
-        "?declines=" + seconds + (successor == null ? "" : "&leader=" + successor.name()),
+        new NodeCalls.Decline(seconds, successor == null ? null : successor.name()),
         deadline);
   }
 
-  private void post(Node node, String parameters, Deadline deadline) throws InterruptedException {
-    String reason;
+  private void send(Node node, NodeCalls.Decline decline, Deadline deadline)
+      throws InterruptedException {
     try {
-      ApiHttpClient.Response answer =
-          client.post(node, ApiPaths.LEADERSHIP + parameters, deadline.atMost(REQUEST_TIMEOUT));
-      if (answer.ok()) {
-        return;
-      }
-      reason = answer.errorMessage();
+      var _ =
+          client.ask(
+              node, NodeCalls.DECLINE_LEADERSHIP.with(decline), deadline.atMost(REQUEST_TIMEOUT));
     } catch (IOException e) {
-      reason = ErrorText.reason(e);
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          node.name(),
+          "the node did not accept the change of the leader: " + ErrorText.reason(e),
+          "toyctl status");
     }
-    throw new ToyctlException(
-        ExitCode.FAILED,
-        node.name(),
-        "the node did not accept the change of the leader: " + reason,
-        "toyctl status");
   }
 
   private String awaitLeader(Role role, Predicate<String> wanted, String problem, Deadline deadline)

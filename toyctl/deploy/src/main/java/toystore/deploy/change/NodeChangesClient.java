@@ -1,5 +1,7 @@
 package toystore.deploy.change;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,9 +10,9 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.RefusedCallException;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.NodeChanges;
 import toystore.settings.StoreConfig;
@@ -45,9 +47,8 @@ public final class NodeChangesClient {
    * order, so the first replica refuses the later one of two changes that contradict each other.
    */
   void publish(Path data) throws IOException, InterruptedException {
-    byte[] changes = Json.toJson(config.topology().changes());
     for (Node replica : readAll().keySet()) {
-      requireSuccess(replica, client.post(replica, ApiPaths.NODES, changes, REQUEST_TIMEOUT));
+      var _ = ask(replica, NodeCalls.LEARN_NODE_CHANGES.with(config.topology().changes()));
     }
     Files.createDirectories(data);
     config.topology().changes().recordIn(data);
@@ -59,8 +60,11 @@ public final class NodeChangesClient {
    */
   void dismiss(Node removed) throws InterruptedException {
     try {
-      byte[] changes = Json.toJson(config.topology().changes());
-      var _ = client.post(removed, ApiPaths.NODES, changes, PROBE_TIMEOUT);
+      var _ =
+          client.ask(
+              removed,
+              NodeCalls.LEARN_NODE_CHANGES.with(config.topology().changes()),
+              PROBE_TIMEOUT);
     } catch (IOException _) {
       // It has stopped, or learns of its removal from the others.
     }
@@ -84,17 +88,18 @@ public final class NodeChangesClient {
         || probe.status().leader() == null) {
       return Optional.empty();
     }
-    ApiHttpClient.Response answer = client.get(replica, ApiPaths.NODES, REQUEST_TIMEOUT);
-    requireSuccess(replica, answer);
-    return Optional.of(NodeChanges.parse(answer.body()));
+    return Optional.of(ask(replica, NodeCalls.NODE_CHANGES.with(NOTHING)));
   }
 
-  private static void requireSuccess(Node replica, ApiHttpClient.Response answer) {
-    if (!answer.ok()) {
+  private NodeChanges ask(Node replica, CallRequest<?, NodeChanges> request)
+      throws IOException, InterruptedException {
+    try {
+      return client.ask(replica, request, REQUEST_TIMEOUT);
+    } catch (RefusedCallException e) {
       throw new ToyctlException(
           ExitCode.FAILED,
           replica.name(),
-          "the node refuses the change: " + answer.errorMessage(),
+          "the node refuses the change: " + e.getMessage(),
           "toyctl status");
     }
   }

@@ -10,13 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import toystore.client.internal.ApiHttpClient;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.deploy.change.GroupMemberReader.GroupMember;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.GroupMembers;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.time.Deadline;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.NodeChanges;
 import toystore.settings.Role;
@@ -293,8 +291,7 @@ public final class ReplicaChange {
 
   private boolean knows(Node frontEnd, Node added) throws InterruptedException {
     try {
-      ApiHttpClient.Response answer = client.get(frontEnd, ApiPaths.CLUSTER, PROBE_TIMEOUT);
-      for (JsonNode node : Json.tree(answer.body()).path("data").path("nodes")) {
+      for (JsonNode node : client.cluster(frontEnd, PROBE_TIMEOUT).path("nodes")) {
         if (node.path("node").asText().equals(added.name())) {
           return true;
         }
@@ -310,21 +307,21 @@ public final class ReplicaChange {
   private List<String> change(String action, Node node, Deadline deadline)
       throws InterruptedException {
     Node leader = config.node(leadership.awaitLeader(node.role(), deadline));
+    var change =
+        action.equals("add")
+            ? new NodeCalls.MemberChange(node.name(), null)
+            : new NodeCalls.MemberChange(null, node.name());
     String lastAnswer = "";
     while (true) {
       String reason;
       try {
-        ApiHttpClient.Response answer =
-            client.post(
-                leader,
-                ApiPaths.MEMBERS + "?" + action + "=" + node.name(),
-                deadline.atMost(REQUEST_TIMEOUT));
-        if (answer.ok()) {
-          return Json.fromJson(answer.body(), GroupMembers.class).members();
-        }
-        reason = answer.errorMessage();
+        return client
+            .ask(leader, NodeCalls.CHANGE_MEMBERS.with(change), deadline.atMost(REQUEST_TIMEOUT))
+            .members();
+      } catch (RefusedCallException e) {
+        reason = e.problem().message();
         lastAnswer = "; the last answer was: " + reason;
-        if (!MAY_SUCCEED_LATER.contains(answer.status())) {
+        if (!MAY_SUCCEED_LATER.contains(e.status())) {
           throw new ToyctlException(
               ExitCode.FAILED,
               node.name(),

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.internal.ApiHttpClient;
 import toystore.deploy.change.LeadershipChange;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.time.Deadline;
 import toystore.settings.Role;
 import toystore.settings.Topology;
@@ -40,7 +39,7 @@ class LeadershipChangeTest {
   private final List<String> declining = new CopyOnWriteArrayList<>();
 
   private Reply answer(CliHarness cli, String node, Request request) {
-    if (request.path().equals(ApiPaths.LEADERSHIP)) {
+    if (request.path().equals("/leadership")) {
       declines.put(node, request.parameter("declines", -1));
       if (request.parameter("declines", -1) > 0) {
         declining.add(node + " " + request.query());

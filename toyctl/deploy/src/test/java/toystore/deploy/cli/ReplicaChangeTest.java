@@ -19,7 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.internal.ApiHttpClient;
 import toystore.deploy.change.ReplicaChange;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.GroupMembers;
 import toystore.internal.time.Deadline;
 import toystore.settings.StoreConfig;
@@ -84,10 +83,10 @@ class ReplicaChangeTest {
   }
 
   private Reply answer(String node, Request request) {
-    if (request.path().equals(ApiPaths.LEADERSHIP)) {
+    if (request.path().equals("/leadership")) {
       return Reply.ok(List.of());
     }
-    if (request.path().equals(ApiPaths.MEMBERS)) {
+    if (request.path().equals("/members")) {
       if (request.method().equals("POST")) {
         changes.add(node + " " + request.query());
         if (!node.equals(laterLeader)) {

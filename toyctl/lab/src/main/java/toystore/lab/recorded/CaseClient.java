@@ -1,5 +1,7 @@
 package toystore.lab.recorded;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -10,9 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.Transport;
+import toystore.internal.call.CallRequest;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.message.MessageCodec;
 import toystore.internal.message.MessageFrames;
 import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
@@ -133,26 +135,28 @@ public final class CaseClient {
    * Sends a message as another node of the store would. Repeats the message while the node does not
    * lead or cannot answer now.
    */
-  public <T> T call(Node node, String path, Object message, Class<T> type)
-      throws IOException, InterruptedException {
+  public <A> A call(Node node, CallRequest<?, A> message) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(TIMEOUT);
-    NodeReply reply = send(node, path, message);
+    NodeReply reply = send(node, message);
     while ((reply.status() == MISDIRECTED || reply.status() == NOT_NOW) && !deadline.passed()) {
       deadline.pause(RETRY_PAUSE);
-      reply = send(node, path, message);
+      reply = send(node, message);
     }
-    CaseFailedException.expect("the status of " + node.name() + path, reply.status(), 200);
-    return MessageCodec.fromCbor(reply.body(), type);
+    CaseFailedException.expect(
+        "the status of " + node.name() + message.address(), reply.status(), 200);
+    return message.answerIn(reply);
   }
 
   /** Sends a message on a connection of its own. */
-  private NodeReply send(Node node, String path, Object message) throws IOException {
+  private NodeReply send(Node node, CallRequest<?, ?> message) throws IOException {
     try (Socket socket = new Socket()) {
       int millis = (int) TIMEOUT.toMillis();
       socket.connect(new InetSocketAddress(node.host(), config.httpPort(node)), millis);
       socket.setSoTimeout(millis);
       socket.getOutputStream().write(MessageFrames.preamble());
-      socket.getOutputStream().write(MessageFrames.request(path, MessageCodec.toCbor(message)));
+      socket
+          .getOutputStream()
+          .write(MessageFrames.request(message.address(), requireNonNull(message.body())));
       DataInputStream in = new DataInputStream(socket.getInputStream());
       byte[] frame = in.readNBytes(MessageFrames.length(in.readNBytes(MessageFrames.LENGTH)));
       return MessageFrames.decodeResponse(ByteBuffer.wrap(frame));

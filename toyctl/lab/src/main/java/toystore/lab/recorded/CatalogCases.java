@@ -5,6 +5,7 @@ import static toystore.lab.recorded.CaseFailedException.expect;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.id.Uuids;
 import toystore.internal.stored.catalog.Hold;
@@ -53,7 +54,7 @@ final class CatalogCases {
   private static List<Hold.Answer> send(CaseClient store, List<Hold> holds, Hold.Report outcomes)
       throws IOException, InterruptedException {
     return store
-        .call(store.catalog(), ApiPaths.HOLDS, new Hold.Batch(holds, outcomes), Hold.Answers.class)
+        .call(store.catalog(), CatalogCalls.HOLDS.with(new Hold.Batch(holds, outcomes)))
         .answers();
   }
 }

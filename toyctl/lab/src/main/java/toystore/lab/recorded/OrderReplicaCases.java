@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.internal.time.Deadline;
@@ -67,7 +68,7 @@ final class OrderReplicaCases {
   private static void followers(CaseClient store) throws IOException, InterruptedException {
     long number = store.buy("Fox", 1);
     Deadline deadline = Deadline.in(CaseClient.TIMEOUT);
-    String row = ApiPaths.LOG + "?limit=1&after=" + (number - 1);
+    String row = OrderCalls.LOG.with(new OrderCalls.Rows(number - 1, 1)).address();
     for (Node replica : store.orderReplicas()) {
       while (store.get(replica, row).json().at("/orders/0/number").asLong(-1) != number) {
         expectThat(
@@ -89,9 +90,7 @@ final class OrderReplicaCases {
     return store
         .call(
             store.preferredLeader(),
-            ApiPaths.PURCHASES,
-            new PurchaseRequest.Batch(5_000, List.of(purchase)),
-            PurchaseRequest.Answers.class)
+            OrderCalls.PURCHASES.with(new PurchaseRequest.Batch(5_000, List.of(purchase))))
         .answers()
         .getFirst();
   }

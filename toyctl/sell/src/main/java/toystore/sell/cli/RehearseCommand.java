@@ -1,5 +1,6 @@
 package toystore.sell.cli;
 
+import static toystore.internal.call.Call.NOTHING;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
@@ -11,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.RehearsalState;
 import toystore.internal.message.RehearsalState.Phase;
 import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
@@ -56,7 +58,7 @@ public final class RehearseCommand extends ToyctlCommand {
 
   @Override
   public Integer call() {
-    String query = "?seconds=" + seconds();
+    var rehearse = NodeCalls.REHEARSE.with(new NodeCalls.Rehearse(seconds()));
     StoreConfig config = context.settings().load(OWN_PORTS);
     List<Node> frontEnds = frontEnds(config);
     NodeClient client = context.clients().nodes(config);
@@ -65,7 +67,7 @@ public final class RehearseCommand extends ToyctlCommand {
     List<ToyctlException> failures = new ArrayList<>();
     for (Node node : frontEnds) {
       try {
-        RehearsalState state = follow(client, node, ask(client, node, query));
+        RehearsalState state = follow(client, node, ask(client, node, rehearse));
         states.add(state);
         if (!stop && state.phase() != Phase.FINISHED) {
           failures.add(failure(ExitCode.FAILED, state.sentence(), "toyctl status"));
@@ -138,25 +140,17 @@ public final class RehearseCommand extends ToyctlCommand {
       }
       output.describeProgress(state::sentence);
       deadline.pause(POLL);
-      state = ask(client, node, null);
+      state = ask(client, node, NodeCalls.REHEARSAL.with(NOTHING));
     }
     return state;
   }
 
-  /**
-   * @param query that of a POST, or null to only read the state
-   */
-  private RehearsalState ask(NodeClient client, Node node, @Nullable String query)
+  private RehearsalState ask(NodeClient client, Node node, CallRequest<?, RehearsalState> request)
       throws InterruptedException {
     try {
-      ApiHttpClient.Response answer =
-          query == null
-              ? client.getObserved(node, RehearsalState.PATH, context.timeout())
-              : client.postObserved(node, RehearsalState.PATH + query, context.timeout());
-      if (!answer.ok()) {
-        throw failure(ExitCode.FAILED, answer.errorMessage(), "toyctl status");
-      }
-      return Json.fromJson(answer.body(), RehearsalState.class);
+      return client.ask(node, request, context.timeout());
+    } catch (RefusedCallException e) {
+      throw failure(ExitCode.FAILED, e.problem().message(), "toyctl status");
     } catch (IOException e) {
       throw failure(
           ExitCode.NOT_RUNNING,

@@ -1,5 +1,9 @@
 package toystore.toyctl.cluster.nodes;
 
+import static java.util.Objects.requireNonNullElse;
+import static toystore.internal.call.Call.NOTHING;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -7,15 +11,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.client.internal.ApiHttpClient;
 import toystore.db.log.patience.Patience;
+import toystore.internal.call.Call;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.OrderCalls;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.ArchivedOrders;
-import toystore.internal.message.CheckoutPaths;
+import toystore.internal.message.NodeReply;
 import toystore.internal.message.ReplicaHashes;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.runtime.call.NodeCaller;
-import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.runtime.cluster.StatusClient;
 import toystore.settings.Role;
@@ -23,7 +31,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
-/** Sends requests to individual nodes, over the HTTP interface that nodes use internally. */
+/** Makes the calls of toyctl to individual nodes. */
 public final class NodeClient {
   private static final int PAGE = 2_000;
 
@@ -50,14 +58,7 @@ public final class NodeClient {
    * A client for polls. Its status requests reuse connections, which spares the nodes handshakes.
    */
   public NodeClient polling(NodeCaller caller) {
-    return new NodeClient(
-        http,
-        config,
-        new StatusClient(
-            config,
-            (node, limit) ->
-                caller.send(
-                    config.url(node) + ApiPaths.STATUS, null, limit, SilentNodePolicy.NONE)));
+    return new NodeClient(http, config, StatusClient.over(config, caller));
   }
 
   /**
@@ -87,24 +88,20 @@ public final class NodeClient {
    */
   public List<LoggedOrder> log(Node node, long after, int limit, Duration time)
       throws IOException, InterruptedException {
-    ApiHttpClient.Response answer =
-        ok(node, ApiPaths.LOG + "?view=stored&after=" + after + "&limit=" + limit, time);
-    // Release 1.5.0 answers with JSON.
-    return "application/cbor".equals(answer.header("Content-Type"))
-        ? orders.rows(answer.body())
-        : Json.fromJson(answer.body(), LoggedOrder.Page.class).orders();
+    return orders.rows(
+        ask(node, OrderCalls.STORED_LOG.with(new OrderCalls.Rows(after, limit)), time).bytes());
   }
 
   /** Reads the next records of a replica's journal. The list is empty if it has no more. */
   public List<JournalRecord> journal(Node node, long from, Duration time)
       throws IOException, InterruptedException {
-    String path = CheckoutPaths.JOURNAL + "?from=" + from;
-    byte[] stored = ok(node, path + "&view=stored", time).body();
+    var next = new OrderCalls.Records(from);
+    byte[] stored = ask(node, OrderCalls.STORED_JOURNAL.with(next), time).bytes();
     try {
       return records.rows(stored);
     } catch (IOException _) {
       // The replica now decodes the records itself, and so learns that its file is damaged.
-      return records.rows(ok(node, path, time).body());
+      return ask(node, OrderCalls.JOURNAL.with(next), time).records();
     }
   }
 
@@ -127,59 +124,34 @@ public final class NodeClient {
   /** Reads what an order replica knows about archived orders. */
   public ArchivedOrders archived(Node node, Duration time)
       throws IOException, InterruptedException {
-    return Json.fromJson(ok(node, ApiPaths.ARCHIVE, time).body(), ArchivedOrders.class);
-  }
-
-  private ApiHttpClient.Response ok(Node node, String path, Duration limit)
-      throws IOException, InterruptedException {
-    ApiHttpClient.Response answer = get(node, path, limit);
-    if (!answer.ok()) {
-      throw new IOException(answer.errorMessage());
-    }
-    return answer;
+    return ask(node, OrderCalls.ARCHIVED.with(NOTHING), time);
   }
 
   /**
-   * Sends a GET request.
+   * Makes a call to one node, and returns its answer.
    *
-   * @return the answer, with any HTTP status; on some paths, only the leader answers with status
-   *     200
+   * @throws RefusedCallException if the node replies with an error
    */
-  public ApiHttpClient.Response get(Node node, String path, Duration limit)
+  public <A> A ask(Node node, CallRequest<?, A> request, Duration limit)
       throws IOException, InterruptedException {
-    return http.get(config.url(node) + path, limit);
+    String url = NodeCalls.url(config, node, request.call()) + request.address();
+    ApiHttpClient.Response reply =
+        request.call().transport() == Call.Transport.GET
+            ? http.get(url, limit)
+            : http.post(url, requireNonNullElse(request.body(), new byte[0]), null, limit);
+    return request.answerIn(new NodeReply(reply.status(), reply.body(), null));
   }
 
-  /** Like {@link #get}, at the observe port. */
-  public ApiHttpClient.Response getObserved(Node node, String path, Duration limit)
-      throws IOException, InterruptedException {
-    return http.get(config.observeUrl(node) + path, limit);
-  }
-
-  /** Sends a POST request with an empty body to the observe port. */
-  public ApiHttpClient.Response postObserved(Node node, String path, Duration limit)
-      throws IOException, InterruptedException {
-    return http.post(config.observeUrl(node) + path, new byte[0], null, limit);
-  }
-
-  /** Sends a POST request with an empty body, and returns the answer, with any HTTP status. */
-  public ApiHttpClient.Response post(Node node, String path, Duration limit)
-      throws IOException, InterruptedException {
-    return post(node, path, new byte[0], limit);
-  }
-
-  /** Sends a POST request with a JSON body, and returns the answer, with any HTTP status. */
-  public ApiHttpClient.Response post(Node node, String path, byte[] json, Duration limit)
-      throws IOException, InterruptedException {
-    return http.post(config.url(node) + path, json, null, limit);
+  /** The state of all nodes as a front end sees it, from its public route. */
+  public JsonNode cluster(Node frontEnd, Duration limit) throws IOException, InterruptedException {
+    return Json.tree(http.get(config.url(frontEnd) + ApiPaths.CLUSTER, limit).body()).path("data");
   }
 
   /** Asks the front ends why nobody can buy. Null if people can buy, or no front end answers. */
   public @Nullable String whyNobodyCanBuy(Duration limit) {
     for (Node frontEnd : config.nodes(Role.FRONTEND)) {
       try {
-        byte[] state = get(frontEnd, ApiPaths.CLUSTER, limit).body();
-        return Json.tree(state).at("/data/verdict/reason").textValue();
+        return cluster(frontEnd, limit).at("/verdict/reason").textValue();
       } catch (IOException _) {
         // The next front end may answer.
       } catch (InterruptedException _) {

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.message.HoldStatus;
 import toystore.internal.message.OrderHistory;
 import toystore.internal.stored.checkout.CheckoutIds;
@@ -40,7 +40,8 @@ public final class OrderOriginReader {
     Map<Node, Optional<OrderHistory>> answers =
         ParallelTasks.forEach(
             config.nodes(Role.ORDER),
-            node -> ask(node, ApiPaths.LOG + "/" + number, OrderHistory.class, deadline));
+            node ->
+                ask(node, OrderCalls.HISTORY.with(new OrderCalls.OrderNumber(number)), deadline));
     List<OrderHistory> known = answers.values().stream().flatMap(Optional::stream).toList();
     LoggedOrder order =
         known.stream().map(OrderHistory::order).filter(Objects::nonNull).findFirst().orElse(null);
@@ -73,7 +74,7 @@ public final class OrderOriginReader {
   private @Nullable HoldStatus hold(UUID holdId, Deadline deadline) throws InterruptedException {
     for (Node node : config.nodes(Role.CATALOG)) {
       Optional<HoldStatus> status =
-          ask(node, ApiPaths.HOLDS + "/" + holdId, HoldStatus.class, deadline);
+          ask(node, CatalogCalls.HOLD_STATUS.with(new CatalogCalls.HoldId(holdId)), deadline);
       if (status.isPresent()) {
         return status.get();
       }
@@ -82,11 +83,10 @@ public final class OrderOriginReader {
   }
 
   /** The answer of one node, or empty if the node does not answer or refuses the request. */
-  private <T> Optional<T> ask(Node node, String path, Class<T> type, Deadline deadline)
+  private <T> Optional<T> ask(Node node, CallRequest<?, T> request, Deadline deadline)
       throws InterruptedException {
     try {
-      ApiHttpClient.Response answer = client.get(node, path, deadline.timeLimit());
-      return answer.ok() ? Optional.of(Json.fromJson(answer.body(), type)) : Optional.empty();
+      return Optional.of(client.ask(node, request, deadline.timeLimit()));
     } catch (IOException _) {
       // The report says that this node did not answer.
       return Optional.empty();

@@ -1,5 +1,7 @@
 package toystore.toyctl.cluster.verify;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -8,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.time.Deadline;
 import toystore.settings.Role;
@@ -87,11 +87,11 @@ public final class CatalogComparison {
       int refused = 0;
       for (Node node : config.nodes(Role.CATALOG)) {
         try {
-          ApiHttpClient.Response answer =
-              client.post(node, ApiPaths.FENCE, deadline.atMost(REQUEST_TIMEOUT));
-          if (answer.ok()) {
-            return new CatalogFence(node, Json.fromJson(answer.body(), Stock.Fence.class).index());
-          }
+          return new CatalogFence(
+              node,
+              client
+                  .ask(node, CatalogCalls.FENCE.with(NOTHING), deadline.atMost(REQUEST_TIMEOUT))
+                  .index());
         } catch (ConnectException _) {
           refused++;
         } catch (IOException _) {
@@ -111,12 +111,10 @@ public final class CatalogComparison {
   private Stock.@Nullable Fenced stateAt(Node node, long index) throws InterruptedException {
     while (true) {
       try {
-        ApiHttpClient.Response answer =
-            client.get(
-                node, ApiPaths.FENCED_STOCK + "?index=" + index, deadline.atMost(REQUEST_TIMEOUT));
-        if (answer.ok()) {
-          return Json.fromJson(answer.body(), Stock.Fenced.class);
-        }
+        return client.ask(
+            node,
+            CatalogCalls.FENCED_STOCK.with(new CatalogCalls.FenceIndex(index)),
+            deadline.atMost(REQUEST_TIMEOUT));
       } catch (ConnectException _) {
         // A catalog node that is not running cannot apply the fence entry.
         return null;

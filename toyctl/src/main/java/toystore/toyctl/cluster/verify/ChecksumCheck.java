@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.ChecksumProgress;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ErrorText;
@@ -30,27 +30,23 @@ final class ChecksumCheck {
 
   private static Optional<Failure> check(NodeClient client, Node node, Duration timeout)
       throws InterruptedException {
-    String query = "";
+    var from = new NodeCalls.CheckFrom(null, 0);
     try {
       while (true) {
-        ApiHttpClient.Response answer = client.get(node, ChecksumProgress.PATH + query, timeout);
-        if (answer.status() == 404) {
-          // A node of release 2.0.0 has no checksums.
-          return Optional.empty();
-        }
-        if (!answer.ok()) {
-          throw new IOException("it answers with status " + answer.status());
-        }
-        ChecksumProgress checked = Json.fromJson(answer.body(), ChecksumProgress.class);
+        ChecksumProgress checked = client.ask(node, NodeCalls.CHECK_ROWS.with(from), timeout);
         if (checked.table() == null) {
           return Optional.ofNullable(checked.damage())
               .map(damage ->
                   damage + ". The node halts, and its next start rebuilds the file if it can")
               .map(reason -> new Failure(node, VerifyReport.Result.DIVERGED, reason));
         }
-        query = "?table=" + checked.table() + "&block=" + checked.block();
+        from = new NodeCalls.CheckFrom(checked.table(), checked.block());
       }
     } catch (IOException e) {
+      if (e instanceof RefusedCallException refusal && refusal.status() == 404) {
+        // A node of release 2.0.0 has no checksums.
+        return Optional.empty();
+      }
       String reason = "its rows could not be checked: " + ErrorText.reason(e);
       return Optional.of(new Failure(node, VerifyReport.Result.INCOMPLETE, reason));
     }

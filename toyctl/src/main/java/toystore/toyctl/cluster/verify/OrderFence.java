@@ -1,6 +1,7 @@
 package toystore.toyctl.cluster.verify;
 
 import static java.util.Objects.requireNonNullElse;
+import static toystore.internal.call.Call.NOTHING;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -8,9 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.time.Deadline;
@@ -63,11 +62,8 @@ public record OrderFence(Node leader, LoggedOrder.Fence fence) {
       int refused = 0;
       for (Node node : replicas) {
         try {
-          ApiHttpClient.Response answer =
-              client.post(node, ApiPaths.FENCE, deadline.atMost(timeout));
-          if (answer.ok()) {
-            return new OrderFence(node, Json.fromJson(answer.body(), LoggedOrder.Fence.class));
-          }
+          return new OrderFence(
+              node, client.ask(node, OrderCalls.FENCE.with(NOTHING), deadline.atMost(timeout)));
         } catch (ConnectException _) {
           refused++;
         } catch (IOException _) {

@@ -1,6 +1,7 @@
 package toystore.toyctl.cluster.verify;
 
 import static java.util.Objects.requireNonNullElse;
+import static toystore.internal.call.Call.NOTHING;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -10,9 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.time.Deadline;
 import toystore.settings.Role;
@@ -40,28 +40,19 @@ public final class StockReader {
     this.client = client;
   }
 
-  /** Reads the body of an answer. */
-  @FunctionalInterface
-  public interface Decoder<T> {
-    T decode(byte[] json) throws IOException;
-  }
-
   /** The current stock, or null if no catalog leader answered before the deadline. */
   public Stock.@Nullable Report read(Deadline deadline) throws InterruptedException {
-    return get(ApiPaths.STOCK, json -> Json.fromJson(json, Stock.Report.class), deadline);
+    return ask(CatalogCalls.STOCK.with(NOTHING), deadline);
   }
 
   /** The answer to a request, or null if no catalog leader answered before the deadline. */
-  public <T> @Nullable T get(String path, Decoder<T> decoder, Deadline deadline)
+  public <T> @Nullable T ask(CallRequest<?, T> request, Deadline deadline)
       throws InterruptedException {
     while (true) {
       int refused = 0;
       for (Node node : catalogs) {
         try {
-          ApiHttpClient.Response answer = client.get(node, path, deadline.atMost(REQUEST_TIMEOUT));
-          if (answer.ok()) {
-            return decoder.decode(answer.body());
-          }
+          return client.ask(node, request, deadline.atMost(REQUEST_TIMEOUT));
         } catch (ConnectException _) {
           refused++;
         } catch (IOException _) {

@@ -49,13 +49,9 @@ final class EarlierOrders {
     this.freeMemory = freeMemory;
   }
 
-  private byte[] fetch(String query) throws Exception {
-    return sources.read(view.path(query));
-  }
-
   /** See {@link OrderFeed.OrderSource#read}. */
   OrderEvents read(long after, int limit) throws Exception {
-    return OrderEvents.of(fetch("?after=" + after + "&limit=" + limit), after);
+    return OrderEvents.of(sources.read(view.page(after, limit, false)), after);
   }
 
   /**
@@ -69,10 +65,10 @@ final class EarlierOrders {
    */
   long check(long position, List<Restore> restores) throws Exception {
     if (position == -1) {
-      JsonNode first = Json.mapper().readTree(fetch("?limit=1")).path("data");
+      JsonNode first = Json.mapper().readTree(sources.read(view.page(null, 1, false))).path("data");
       return first.isEmpty() ? -1 : first.get(0).path("number").asLong() - 1;
     }
-    JsonNode newest = Json.mapper().readTree(fetch("?newest=1")).path("data");
+    JsonNode newest = Json.mapper().readTree(sources.read(view.newest(1, false))).path("data");
     long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
     if (position > last && !restores.isEmpty()) {
       // This position can only be from before a restore.

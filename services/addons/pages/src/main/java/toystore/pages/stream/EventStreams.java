@@ -178,7 +178,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
         Topic.ORDERS,
         PAGE_INTERVAL,
         null,
-        new NewestOrdersSource(count -> sources.read(OrderView.PLAIN.path("?newest=" + count))));
+        new NewestOrdersSource(count -> sources.read(OrderView.PLAIN.newest(count, false))));
   }
 
   private void addFeed(

@@ -50,7 +50,7 @@ final class StreamRequest {
   static long position(ServerRequest request) {
     String id = lastEventId(request);
     if (id != null) {
-      return id.equals("-1") ? -1 : RequestParameters.number("Last-Event-ID", id);
+      return id.equals("-1") ? -1 : InputLimits.number("Last-Event-ID", id);
     }
     return request.query().contains("after") ? RequestParameters.after(request) : NEW_ORDERS;
   }

@@ -2,6 +2,9 @@ package toystore.pages.stream;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.OrderView;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.Encoded;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ShortProduct;
 import toystore.protocol.api.Restore;
@@ -12,12 +15,8 @@ import toystore.runtime.cluster.ClusterState;
  * status 503 if no node can answer in time.
  */
 public interface StreamSources {
-  /**
-   * Returns the response of an order replica to a GET request.
-   *
-   * @param path for example {@code /orders?after=16&limit=100}
-   */
-  byte[] read(String path) throws Exception;
+  /** Reads orders from a replica, as {@link OrderView} asks for them. */
+  byte[] read(CallRequest<?, ? extends Encoded<?>> orders) throws Exception;
 
   /** The restores of the store, oldest first. */
   List<Restore> restores() throws Exception;

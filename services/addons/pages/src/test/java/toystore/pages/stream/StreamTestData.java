@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.Encoded;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ShortProduct;
 import toystore.internal.message.NodeDetails;
 import toystore.internal.message.NodeStatus;
@@ -122,24 +124,20 @@ public final class StreamTestData implements StreamSources {
   }
 
   @Override
-  public synchronized byte[] read(String path) {
-    String query = path.substring(ApiPaths.ORDERS.length());
+  public synchronized byte[] read(CallRequest<?, ? extends Encoded<?>> request) {
+    var range = (OrderCalls.OrderRange) request.value();
     read();
     long from;
     long to;
-    if (query.startsWith("?newest=")) {
-      from = Math.max(0, orders - Long.parseLong(query.substring("?newest=".length())));
+    if (range.newest() > 0) {
+      from = Math.max(0, orders - range.newest());
       to = orders;
     } else {
-      String[] parts = query.split("[?&]limit=", -1);
-      from =
-          parts[0].isEmpty()
-              ? archived
-              : Long.parseLong(parts[0].substring("?after=".length())) + 1;
+      from = range.after() == null ? archived : range.after() + 1;
       if (from < archived) {
         throw ApiException.archived(from, archived);
       }
-      to = Math.min(orders, from + Long.parseLong(parts[1]));
+      to = Math.min(orders, from + range.limit());
     }
     return LongStream.range(from, to)
         .mapToObj(n -> "{\"number\":" + n + ",\"name\":\"" + name + "\",\"quantity\":1}")

@@ -5,6 +5,7 @@ import toystore.frontend.leader.Leaders;
 import toystore.frontend.leader.NodeReaders;
 import toystore.frontend.product.UnknownProducts;
 import toystore.node.Node;
+import toystore.sales.frontend.calloff.CallOffSender;
 import toystore.sales.frontend.checkout.CheckoutMetrics;
 import toystore.sales.frontend.checkout.CheckoutRefusals;
 import toystore.sales.frontend.checkout.CheckoutSender;
@@ -20,6 +21,7 @@ public final class FrontendSalesAddOn implements SalesAddOn {
         readers.orders(),
         node.onStop("checkouts", new CheckoutSender(leaders.orders(), node.config())),
         node.onStop("tickets", new TicketSender(leaders.orders(), node.config())),
+        node.onStop("call-offs", new CallOffSender(leaders.orders(), node.config())),
         new CheckoutRefusals(products, node.metrics()),
         new CheckoutMetrics(node.metrics()));
   }

@@ -11,14 +11,16 @@ import toystore.frontend.http.PagedStreams;
 import toystore.frontend.leader.OrderReader;
 import toystore.frontend.purchase.CustomerPurchases;
 import toystore.frontend.token.AccessRoute;
+import toystore.internal.call.Call;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.NodeDetails;
+import toystore.internal.message.RevenuePage;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 import toystore.node.overload.LongBodies;
 import toystore.node.rpc.LeaderClient;
 import toystore.sales.frontend.calloff.CallOffRoutes;
+import toystore.sales.frontend.calloff.CallOffSender;
 import toystore.sales.frontend.checkout.CheckoutMetrics;
 import toystore.sales.frontend.checkout.CheckoutQueries;
 import toystore.sales.frontend.checkout.CheckoutRefusals;
@@ -36,6 +38,7 @@ import toystore.sales.frontend.ticket.DoorMetrics;
 import toystore.sales.frontend.ticket.TicketQueries;
 import toystore.sales.frontend.ticket.TicketRoutes;
 import toystore.sales.frontend.ticket.TicketSender;
+import toystore.sales.message.SalesCalls;
 import toystore.settings.StoreConfig;
 
 /** The public routes of the add-on, each with the permission that it requires. */
@@ -45,6 +48,7 @@ record SalesRoutes(
     OrderReader replicas,
     CheckoutSender checkoutSender,
     TicketSender ticketSender,
+    CallOffSender callOffSender,
     CheckoutRefusals errors,
     CheckoutMetrics steps)
     implements SalesAddOn.Sales {
@@ -65,11 +69,10 @@ record SalesRoutes(
     TicketQueries tickets = new TicketQueries(journal);
     FeedRoutes feed = new FeedRoutes(replicas);
     RevenueReportRoute report =
-        new RevenueReportRoute(reports(CheckoutPaths.SALES), config.zoneId().getId());
-    TakingsRoute takings =
-        new TakingsRoute(reports(CheckoutPaths.TAKINGS), config.zoneId().getId());
-    ScanQueries scans = new ScanQueries(replicas, config.zoneId().getId());
-    CallOffRoutes callOffs = new CallOffRoutes(leader, journal, config.http());
+        new RevenueReportRoute(reports(SalesCalls.SALES), config.zoneId().getId());
+    TakingsRoute takings = new TakingsRoute(reports(SalesCalls.TAKINGS), config.zoneId().getId());
+    ScanQueries scans = new ScanQueries(journal, config.zoneId().getId());
+    CallOffRoutes callOffs = new CallOffRoutes(callOffSender, journal, config.http());
 
     routes
         .post(BUY, ApiPaths.CHECKOUTS, steps.creating(sales::create))
@@ -107,9 +110,9 @@ record SalesRoutes(
         .post(OPERATE, ApiPaths.POOLS + "/{name}" + ApiPaths.CALL_OFF, callOffs::callOff);
   }
 
-  private RevenueReports reports(String path) {
+  private RevenueReports reports(Call<SalesCalls.ReportPage, RevenuePage> pages) {
     return new RevenueReports(
-        path, replicas, leader::leader, node.config().http().requestDeadline());
+        pages, replicas, leader::leader, node.config().http().requestDeadline());
   }
 
   @Override

@@ -6,6 +6,7 @@ import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborTag;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
+import toystore.internal.message.UndecidedAnswer;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
 
@@ -49,7 +50,7 @@ public sealed interface TicketAnswer extends CborRecord {
 
   /** The request may or may not have had an effect, and must be repeated. */
   @CborTag(3)
-  record Undecided(String why) implements TicketAnswer {}
+  record Undecided(String why) implements TicketAnswer, UndecidedAnswer {}
 
   /** One answer for each request of a batch. */
   record Batch(List<TicketAnswer> answers) implements CborRecord {}

@@ -12,9 +12,6 @@ import toystore.protocol.api.Added;
 
 /** A change of a ticket that a front end passes to the order leader. It can be repeated safely. */
 public sealed interface TicketRequest extends CborRecord {
-  /** The order leader decides a {@link Batch} here. */
-  String PATH = "/ticket-requests";
-
   UUID keyId();
 
   long order();

@@ -103,9 +103,7 @@ final class OrderSales implements OrderAddOn.Sales {
     new CancellationRoutes(log, reads).addTo(routes);
     new ReplicaTicketRoutes(replica, this::changeTickets, book::checkout, proofs, timeout)
         .addTo(routes);
-    new ReplicaCallOffRoutes(
-            replica.readGuard(), callOffs, payouts, proofs, leader.comparison(), reads)
-        .addTo(routes);
+    new ReplicaCallOffRoutes(callOffs, payouts, proofs, leader.comparison(), reads).addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads).addTo(routes);
     new RevenuePageRoutes(replica, timeout).addTo(routes);
     new ScanRoutes(replica, book::cancelled, timeout).addTo(routes);

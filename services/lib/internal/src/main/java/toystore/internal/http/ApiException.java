@@ -10,6 +10,7 @@ public final class ApiException extends RuntimeException {
 
   private final transient ApiProblem problem;
   private transient @Nullable Refusal refusal;
+  private transient @Nullable ApiProblem withoutKey;
   private transient Map<String, String> fields = Map.of();
 
   public ApiException(int status, String message) {
@@ -114,5 +115,17 @@ public final class ApiException extends RuntimeException {
 
   public static ApiException unavailable(String message) {
     return new ApiException(503, message);
+  }
+
+  /** An error with status 503 that has another message for a request without an Idempotency-Key. */
+  public static ApiException unavailableWithKey(String message, String messageWithoutKey) {
+    ApiException error = unavailable(message);
+    error.withoutKey = new ApiProblem(503, messageWithoutKey);
+    return error;
+  }
+
+  /** What a request without a key gets instead of {@link #problem}, or null if it gets the same. */
+  public @Nullable ApiProblem withoutKey() {
+    return withoutKey;
   }
 }

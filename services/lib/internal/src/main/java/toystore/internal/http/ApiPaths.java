@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.id.RequestIds;
 import toystore.protocol.api.UnsendableTextException;
 
-/** The HTTP paths and headers that more than one process uses. */
+/** The paths and headers of the public API. */
 public final class ApiPaths {
   public static final String PRODUCTS = "/products";
   public static final String ORDERS = "/orders";
@@ -45,9 +45,6 @@ public final class ApiPaths {
 
   public static final String STATUS = "/status";
 
-  /** The status with all fields. A node of an earlier release ignores the parameter. */
-  public static final String FULL_STATUS = STATUS + "?view=full";
-
   /** The path at which a front end returns the answers of all nodes. */
   public static final String CLUSTER = "/cluster";
 
@@ -60,110 +57,8 @@ public final class ApiPaths {
    */
   public static final int PRODUCT_PAGE = 1_000;
 
-  /** The path at which the order leader places a batch of purchases. */
-  public static final String PURCHASES = "/purchases";
-
-  /**
-   * The path at which the order leader decides the outcome of holds (reservations of stock) whose
-   * outcome the catalog does not know.
-   */
-  public static final String RESOLUTIONS = "/resolutions";
-
-  /**
-   * The path at which the order leader returns committed orders and the ids of their holds
-   * (reservations of stock).
-   */
-  public static final String ORDERS_SINCE = "/orders-since";
-
-  /**
-   * The path at which the leader of a group commits a fence (a log entry at which replicas are
-   * compared).
-   */
-  public static final String FENCE = "/fence";
-
-  /**
-   * The path at which the leader of a group commits a log entry for a member that lost its data and
-   * rejoins the group.
-   */
-  public static final String REJOIN = "/rejoin";
-
-  /** The path at which a replica that has lost its files asks the others about theirs. */
-  public static final String LOST_FILES = "/lost-files";
-
-  /**
-   * The path at which every member of a group is told whether it should leave leadership to other
-   * members.
-   */
-  public static final String LEADERSHIP = "/leadership";
-
-  /**
-   * The path at which every member of a group names the members, and at which the leader adds and
-   * removes members.
-   */
-  public static final String MEMBERS = "/members";
-
-  /** The added and removed nodes that a replica knows. With POST, an operator reports more. */
-  public static final String NODES = "/nodes";
-
-  /**
-   * The path at which every order replica returns rows of the order log. Below this path, a replica
-   * returns what it knows about the origin of one order.
-   */
-  public static final String LOG = "/log";
-
-  /**
-   * The path at which every order replica describes its archived orders, and at which the order
-   * leader drops further orders that an operator has archived.
-   */
-  public static final String ARCHIVE = "/archive";
-
-  /** The path at which the order leader says which order an archive must leave in the store. */
-  public static final String ARCHIVE_CHECK = "/archive/check";
-
-  /**
-   * The path at which the catalog leader returns the order number below which its stock accounts
-   * for all orders.
-   */
-  public static final String ACCOUNTED_ORDERS = "/accounted-orders";
-
-  /** The path below which the order leader returns the origin of one order. */
-  public static final String ORIGINS = "/origins";
-
-  /**
-   * The path at which the catalog leader reserves stock, and receives the outcomes of earlier
-   * reservations. Below this path, it returns the state of one reservation.
-   */
-  public static final String HOLDS = "/holds";
-
-  /** The path at which the catalog leader returns the stock of all products. */
-  public static final String STOCK = "/stock";
-
-  /** The path at which the catalog leader returns several products. */
-  public static final String PRODUCT_READS = "/product-reads";
-
-  /** The path at which the catalog leader returns a page of products with their versions. */
-  public static final String PRODUCT_PAGES = "/product-pages";
-
-  /**
-   * The path at which the catalog leader and every front end change products, and return the record
-   * of all changes.
-   */
+  /** The path at which a front end changes products, and returns the record of all changes. */
   public static final String PRODUCT_CHANGES = "/product-changes";
-
-  /**
-   * The path at which every catalog replica returns the stock that it recorded at a fence (a log
-   * entry at which replicas are compared).
-   */
-  public static final String FENCED_STOCK = "/fenced-stock";
-
-  /** The path at which the catalog leader renews the cache lease of a front end. */
-  public static final String LEASE = "/lease";
-
-  /** The path at which a front end that stops returns its cache lease. */
-  public static final String LEASE_RETURN = "/lease-return";
-
-  /** The path at which every front end removes products from its cache. */
-  public static final String INVALIDATION = "/invalidation";
 
   /** The path at which every node returns metrics for Prometheus, on its observe port. */
   public static final String METRICS = "/metrics";
@@ -230,6 +125,13 @@ public final class ApiPaths {
     StringJoiner query = new StringJoiner("&", path + "?", "").setEmptyValue(path);
     parameters.forEach((name, value) -> query.add(name + "=" + encode(String.valueOf(value))));
     return query.toString();
+  }
+
+  /** An address with one more parameter, unless its value is null. */
+  public static String withParameter(String address, String name, @Nullable String value) {
+    return value == null
+        ? address
+        : address + (address.contains("?") ? "&" : "?") + name + "=" + encode(value);
   }
 
   /**

@@ -1,6 +1,7 @@
 package toystore.internal.http;
 
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.text.ProductName;
@@ -13,11 +14,16 @@ import toystore.protocol.api.RestockPolicy;
 public final class InputLimits {
   public static final int MAX_QUANTITY = 1_000_000;
 
+  /** The rows of a page if its request has no limit. */
+  public static final int DEFAULT_LIMIT = 100;
+
   /** The longest customer or reference, in characters. */
   public static final int MAX_LABEL = 128;
 
   /** The longest reason of a cancellation or of a correction, in characters. */
   public static final int MAX_REASON = 500;
+
+  private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
 
   private InputLimits() {}
 
@@ -106,5 +112,29 @@ public final class InputLimits {
       throw ApiException.badRequest("quantity must be a whole number from 1 to " + MAX_QUANTITY);
     }
     return (int) quantity;
+  }
+
+  /**
+   * Parses a number of at most 18 digits, without a sign.
+   *
+   * @throws ApiException with status 400 if the text is no such number
+   */
+  public static long number(String name, String text) {
+    if (!DIGITS.matcher(text).matches()) {
+      throw new ApiException(
+          new ApiProblem(400, name + " must be a whole number of at least 0", text, null));
+    }
+    return Long.parseLong(text);
+  }
+
+  /**
+   * Checks the largest number of rows that a page may have.
+   *
+   * @throws ApiException with status 400 if the number is out of range
+   */
+  public static void checkLimit(long limit, int max) {
+    if (limit < 1 || limit > max) {
+      throw ApiException.badRequest("limit must be from 1 to " + max);
+    }
   }
 }

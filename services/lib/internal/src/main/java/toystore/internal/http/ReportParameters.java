@@ -40,12 +40,22 @@ public final class ReportParameters {
    * @throws ApiException with status 400 if a value is invalid
    */
   public static SalesQuery parse(Function<String, @Nullable String> parameters) {
-    LocalDate from = date("from", parameters.apply("from"));
-    LocalDate to = date("to", parameters.apply("to"));
+    return parse(
+        parameters.apply("by"),
+        parameters.apply("from"),
+        parameters.apply("to"),
+        parameters.apply("zone"));
+  }
+
+  /** Like {@link #parse(Function)}, for the values themselves. */
+  public static SalesQuery parse(
+      @Nullable String by, @Nullable String first, @Nullable String last, @Nullable String zone) {
+    LocalDate from = date("from", first);
+    LocalDate to = date("to", last);
     if (from != null && to != null && from.isAfter(to)) {
       throw ApiException.badRequest("from (" + from + ") must not be after to (" + to + ")");
     }
-    return new SalesQuery(by(parameters.apply("by")), from, to, zone(parameters.apply("zone")));
+    return new SalesQuery(by(by), from, to, zone(zone));
   }
 
   /** Like {@link #parse}, for the parameters {@code day} and {@code zone}. The default is today. */

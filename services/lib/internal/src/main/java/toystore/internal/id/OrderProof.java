@@ -17,13 +17,7 @@ import toystore.internal.http.ApiPaths;
  * nothing about a key or a checkout. Stored data and clients depend on the formula.
  */
 public record OrderProof(long order, String text) implements CborRecord {
-  /** Comes before the path of a payout with a proof, which must stay out of the logged message. */
-  public static final String PREFIX = "/proven";
-
-  /** The query parameter with which a front end passes on the proof of a read. */
-  public static final String PARAMETER = "proof";
-
-  /** The value of {@link #PARAMETER} if the client has sent no proof. */
+  /** What a front end passes on for a read whose client has sent no proof. */
   public static final String NONE = "none";
 
   /** The status of a write that lacks its proof, although a lost order may have had its number. */

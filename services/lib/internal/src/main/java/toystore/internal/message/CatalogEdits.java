@@ -14,9 +14,6 @@ import toystore.internal.stored.catalog.Stock;
  * @param whole whether these are all rows, because the catalog does not know the reader's mark
  */
 public record CatalogEdits(Mark mark, long index, boolean whole, List<Stock> rows) {
-  /** The leader's route. With {@link OrderHead#GLANCE}, it answers with its mark alone. */
-  public static final String PATH = "/edits";
-
   /**
    * While the mark stays the same, nothing is edited, restocked, opened or closed.
    *

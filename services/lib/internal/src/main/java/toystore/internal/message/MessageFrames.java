@@ -3,9 +3,13 @@ package toystore.internal.message;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import toystore.db.log.framing.LengthPrefix;
 
 /**
@@ -81,6 +85,35 @@ public final class MessageFrames {
         .put(leader)
         .put(reply.body())
         .array();
+  }
+
+  /**
+   * Encodes the responses to a batch of reads, one after the other, as the body of one response.
+   */
+  public static byte[] responses(List<NodeReply> replies) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try {
+      for (NodeReply reply : replies) {
+        out.write(response(reply));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return out.toByteArray();
+  }
+
+  /** Decodes what {@link #responses} has encoded. */
+  public static List<NodeReply> decodeResponses(byte[] body) throws IOException {
+    ByteBuffer in = ByteBuffer.wrap(body);
+    List<NodeReply> replies = new ArrayList<>();
+    try {
+      while (in.hasRemaining()) {
+        replies.add(decodeResponse(ByteBuffer.wrap(bytes(in, length(bytes(in, LENGTH))))));
+      }
+    } catch (BufferUnderflowException e) {
+      throw new IOException("the responses are truncated", e);
+    }
+    return replies;
   }
 
   private static ByteBuffer begin(int length) throws IOException {

@@ -1,6 +1,5 @@
 package toystore.internal.message;
 
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,17 +12,5 @@ import org.jspecify.annotations.Nullable;
 public record NodeReply(int status, byte[] body, @Nullable String leader) {
   public boolean ok() {
     return status == 200;
-  }
-
-  /**
-   * Returns the body of a successful reply.
-   *
-   * @param sender how the error for any other reply names the node
-   */
-  public byte[] bodyFrom(String sender) throws IOException {
-    if (!ok()) {
-      throw new IOException(sender + " answered " + status);
-    }
-    return body;
   }
 }

@@ -7,8 +7,6 @@ package toystore.internal.message;
  * @param portBase identifies the rehearsal of the sender, as in its {@link RehearsalCue}
  */
 public record RehearsalCheck(int portBase) {
-  public static final String PATH = "/rehearsal-checks";
-
   /**
    * What a node says of itself.
    *

@@ -8,14 +8,6 @@ package toystore.internal.message;
  * @param millis how long the rehearsal lasts at most; 0 ends it
  */
 public record RehearsalCue(String frontEnd, int portBase, long millis) {
-  public static final String PATH = "/rehearsals";
-
-  /** The catalog leader tells the milliseconds until a near opening of an idle store, or else 0. */
-  public static final String NEXT_OPENING = "/next-opening";
-
-  /** The same, also while the store sells. */
-  public static final String NEXT_OPENING_AT_ANY_LOAD = NEXT_OPENING + "?load=any";
-
   /** The directory for the files of a rehearsal, within that of the node. */
   public static final String DIRECTORY = "rehearsal";
 

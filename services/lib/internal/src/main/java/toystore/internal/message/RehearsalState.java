@@ -13,12 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record RehearsalState(
     String node, Phase phase, @Nullable String reason, long requests, long seconds) {
-  /**
-   * The path on the observe port of a front end. A POST with the parameter {@code seconds} starts a
-   * rehearsal, or for 0 ends it.
-   */
-  public static final String PATH = "/rehearsal";
-
   public static final Duration LONGEST = Duration.ofSeconds(90);
 
   /** How far a rehearsal is. */

@@ -4,13 +4,12 @@ import java.util.UUID;
 
 /**
  * The running hashes of one order replica: its newest, or those after as many orders and records as
- * the parameters {@code orders} and {@code records} say.
+ * the caller has asked for.
  *
  * @param head its index is {@link #NO_INDEX} unless the log has exactly these rows at that index
  * @param differs whether this replica has found that it differs from the majority
  */
 public record ReplicaHashes(String release, UUID group, OrderHead head, boolean differs) {
-  public static final String PATH = "/hashes";
   public static final long NO_INDEX = -1;
 
   /** What a replica logs and {@code status} says after the name of a replica that differs. */

@@ -23,9 +23,6 @@ import toystore.protocol.api.SalesQuery;
 public record RevenuePage(
     boolean begins, List<Line> lines, String place, boolean last, @Nullable String firstDay)
     implements CborRecord.Lenient {
-  /** The parameter with the place after which a page begins. */
-  public static final String AFTER = "after";
-
   /** The refusal of a range, which the first day completes. */
   public static final String ARCHIVED =
       "this range reaches into archived orders; the first day that can be had is ";

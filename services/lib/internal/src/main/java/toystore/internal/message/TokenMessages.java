@@ -11,12 +11,6 @@ import toystore.internal.stored.token.TokenTable;
 
 /** What front ends and toyctl exchange with the order leader about tokens. */
 public final class TokenMessages {
-  /** An operator reads a {@link Listing} here, and posts a {@link TokenChange}. */
-  public static final String TOKENS = "/tokens";
-
-  /** Front ends send a {@link Poll} here. */
-  public static final String POLLS = "/door-token-polls";
-
   /** A front end accepts tokens for this long after it has sent a poll that was answered. */
   public static final Duration LEASE = Duration.ofSeconds(10);
 

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
 import toystore.internal.message.CacheLeaseMessages;
-import toystore.internal.message.MessageCodec;
 import toystore.internal.message.NodeReply;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.cluster.NodeCalls;
 
 /** Sends the invalidations of a round to front ends, and repeats each invalidation that failed. */
 record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
@@ -113,16 +113,16 @@ record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
   }
 
   private CompletableFuture<NodeReply> send(CacheSessions.Recipient recipient, List<String> names) {
-    return caller.call(
-        recipient.url() + ApiPaths.INVALIDATION, message(recipient, names), timeout(recipient));
+    CallRequest<?, ?> request = message(recipient, names);
+    return caller.call(recipient.url() + request.address(), request.body(), timeout(recipient));
   }
 
   private Response sendAndWait(CacheSessions.Recipient recipient, List<String> names)
       throws InterruptedException {
     try {
       NodeReply reply =
-          caller.send(
-              recipient.url() + ApiPaths.INVALIDATION,
+          caller.exchange(
+              recipient.url(),
               message(recipient, names),
               timeout(recipient),
               SilentNodePolicy.NONE);
@@ -132,8 +132,9 @@ record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
     }
   }
 
-  private static byte[] message(CacheSessions.Recipient recipient, List<String> names) {
-    return MessageCodec.toCbor(new CacheLeaseMessages.Invalidation(recipient.session(), names));
+  private static CallRequest<?, ?> message(CacheSessions.Recipient recipient, List<String> names) {
+    return NodeCalls.INVALIDATE.with(
+        new CacheLeaseMessages.Invalidation(recipient.session(), names));
   }
 
   /**

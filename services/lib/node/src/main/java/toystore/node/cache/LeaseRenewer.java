@@ -5,11 +5,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.UUID;
 import toystore.db.log.threads.PeriodicTask;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.CacheLeaseMessages;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
 import toystore.node.rpc.LeaderClient;
 
@@ -66,19 +64,15 @@ public final class LeaseRenewer implements AutoCloseable {
       ProductCache.PendingRenewal renewal = cache.beginRenewal(url);
       // A call that ends without an answer also ends its connection. During a rush, the next one
       // would need a handshake. So the call waits as long as the answer can be of use.
-      NodeReply reply =
-          catalog.call(ApiPaths.LEASE, MessageCodec.toCbor(renewal.message()), Deadline.in(lease));
-      if (reply.ok()) {
-        // The grant would hide that the lease has expired in the meantime.
-        countLoss();
-        boolean continues =
-            cache.processGrant(
-                renewal, MessageCodec.fromCbor(reply.body(), CacheLeaseMessages.Grant.class));
-        if (hasSession && !continues) {
-          LOG.log(Level.INFO, "the catalog has ended this session: the cache is dropped");
-        }
-        hasSession = continues;
+      CacheLeaseMessages.Grant grant =
+          catalog.ask(CatalogCalls.RENEW_LEASE.with(renewal.message()), Deadline.in(lease));
+      // The grant would hide that the lease has expired in the meantime.
+      countLoss();
+      boolean continues = cache.processGrant(renewal, grant);
+      if (hasSession && !continues) {
+        LOG.log(Level.INFO, "the catalog has ended this session: the cache is dropped");
       }
+      hasSession = continues;
     } catch (ApiException | IOException e) {
       LOG.log(Level.DEBUG, "the lease could not be renewed", e);
     } finally {
@@ -97,9 +91,8 @@ public final class LeaseRenewer implements AutoCloseable {
     cache.drop();
     try {
       var _ =
-          catalog.call(
-              ApiPaths.LEASE_RETURN,
-              MessageCodec.toCbor(new CacheLeaseMessages.Return(session)),
+          catalog.exchange(
+              CatalogCalls.RETURN_LEASE.with(new CacheLeaseMessages.Return(session)),
               Deadline.in(RETURN_TIME));
     } catch (ApiException e) {
       LOG.log(Level.DEBUG, "the lease could not be returned, so it will expire", e);

@@ -20,13 +20,13 @@ public final class UnknownOutcome {
 
   /** An error with status 503, which states a fact and invites the client to repeat its request. */
   public static ApiException of(String fact) {
-    return ApiException.unavailable(fact + REPEAT);
+    return ApiException.unavailableWithKey(fact + REPEAT, fact + LOOK_UP);
   }
 
   /** Takes the invitation back if the request has no key. Returns null in any other case. */
-  public static @Nullable ApiProblem withoutKey(ApiProblem problem, Headers request) {
-    return problem.code() == 503 && problem.message().endsWith(REPEAT) && !request.contains(KEY)
-        ? new ApiProblem(503, problem.message().replace(REPEAT, LOOK_UP))
+  public static @Nullable ApiProblem withoutKey(@Nullable Throwable error, Headers request) {
+    return error instanceof ApiException known && !request.contains(KEY)
+        ? known.withoutKey()
         : null;
   }
 }

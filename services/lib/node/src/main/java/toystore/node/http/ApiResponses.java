@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
-import toystore.internal.message.MessageCodec;
+import toystore.internal.http.Data;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.OverloadedException;
 import toystore.node.overload.MemoryBudget;
@@ -25,24 +25,19 @@ import toystore.node.overload.Visit;
 /** Sends responses in the format of the API. */
 public final class ApiResponses {
   private static final Header JSON = HeaderValues.CONTENT_TYPE_JSON;
-  private static final Header CBOR =
-      HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/cbor");
 
   private static final String NO_MEMORY = "too many long answers are being sent";
 
   private ApiResponses() {}
 
-  /** The format of every successful response of the public API: {@code {"data":…}}. */
-  public record Data(Object data) {}
-
   /** Sends a successful response of the public API. */
   public static void sendData(ServerRequest request, ServerResponse response, Object data) {
-    sendJson(request, response, new Data(data));
+    sendJson(request, response, new Data<>(data));
   }
 
   /** Like {@link #sendData}, for data with which clients that do not read could fill the heap. */
   public static void sendLargeData(ServerRequest request, ServerResponse response, Object data) {
-    sendLarge(request, response, Json.toJson(new Data(data)));
+    sendLarge(request, response, Json.toJson(new Data<>(data)));
   }
 
   /** Like {@link #sendLargeData}, for a body that is already encoded. */
@@ -101,11 +96,6 @@ public final class ApiResponses {
     }
   }
 
-  /** Sends a successful response to another node, with a body in CBOR. */
-  public static void sendMessage(ServerRequest request, ServerResponse response, Object body) {
-    send(request, response, 200, CBOR, MessageCodec.toCbor(body));
-  }
-
   public static void sendProblem(
       ServerRequest request, ServerResponse response, ApiProblem problem) {
     sendProblem(request, response, problem, null);
@@ -118,7 +108,7 @@ public final class ApiResponses {
       @Nullable Throwable error) {
     byte[] body =
         ErrorResponses.withRefusal(
-            ErrorFormat.encode(problem, request.headers(), response.headers()), error);
+            ErrorFormat.encode(problem, error, request.headers(), response.headers()), error);
     // A refusal can name each line of a basket. Any other error is about as long as its request.
     int reserved = error instanceof ApiException e && e.refusal() != null ? body.length : 0;
     if (!MemoryBudget.SENDING.tryReserve(reserved)) {

@@ -19,7 +19,7 @@ final class EarlyErrorResponses {
               new ApiProblem(
                   status.code(),
                   message == null || message.isBlank() ? status.reasonPhrase() : message);
-          byte[] body = ErrorFormat.encode(problem, request.headers(), headers);
+          byte[] body = ErrorFormat.encode(problem, null, request.headers(), headers);
           return DirectHandler.TransportResponse.builder()
               .status(status)
               .headers(headers)

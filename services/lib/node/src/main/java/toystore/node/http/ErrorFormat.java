@@ -8,6 +8,7 @@ import io.helidon.http.Headers;
 import io.helidon.http.ServerResponseHeaders;
 import io.helidon.http.Status;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ApiProblem;
@@ -56,10 +57,14 @@ final class ErrorFormat {
   }
 
   /** Returns the body of an error response, and sets the headers that belong to it. */
-  static byte[] encode(ApiProblem problem, Headers request, ServerResponseHeaders response) {
+  static byte[] encode(
+      ApiProblem problem,
+      @Nullable Throwable error,
+      Headers request,
+      ServerResponseHeaders response) {
     String id = id(request, response);
     response.set(BY_ACCEPT);
-    ApiProblem unrepeatable = UnknownOutcome.withoutKey(problem, request);
+    ApiProblem unrepeatable = UnknownOutcome.withoutKey(error, request);
     if (unrepeatable != null) {
       problem = unrepeatable;
     } else if (problem.code() == 503 || problem.code() == 429) {

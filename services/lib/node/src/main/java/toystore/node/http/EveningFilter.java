@@ -1,6 +1,5 @@
 package toystore.node.http;
 
-import io.helidon.webserver.http.ServerRequest;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
 import toystore.internal.stored.catalog.SaleTimes;
@@ -16,16 +15,17 @@ public record EveningFilter(
     @Nullable Boolean dated, @Nullable Long fromMs, @Nullable Long beforeMs) {
   public static final EveningFilter NONE = new EveningFilter(null, null, null);
 
-  public static EveningFilter of(ServerRequest request) {
-    String dated = RequestParameters.text(request, "dated");
+  /** Reads the values of the parameters dated, starts_from and starts_before. */
+  public static EveningFilter of(
+      @Nullable String dated, @Nullable String from, @Nullable String before) {
     if (dated != null && !dated.equals("true") && !dated.equals("false")) {
       throw ApiException.badRequest("dated must be true or false");
     }
     EveningFilter filter =
         new EveningFilter(
             dated == null ? null : Boolean.valueOf(dated),
-            time(request, "starts_from"),
-            time(request, "starts_before"));
+            time("starts_from", from),
+            time("starts_before", before));
     if (filter.hasTimes() && "false".equals(dated)) {
       throw ApiException.badRequest(
           "starts_from and starts_before select evenings, so leave out dated=false");
@@ -33,8 +33,7 @@ public record EveningFilter(
     return filter;
   }
 
-  private static @Nullable Long time(ServerRequest request, String name) {
-    String text = RequestParameters.text(request, name);
+  private static @Nullable Long time(String name, @Nullable String text) {
     if (text == null || text.equals(SaleTimes.NONE)) {
       return null;
     }

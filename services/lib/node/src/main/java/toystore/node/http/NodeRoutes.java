@@ -1,6 +1,7 @@
 package toystore.node.http;
 
 import static java.util.Objects.requireNonNull;
+import static toystore.internal.call.Call.Option.OBSERVE_PORT;
 
 import io.helidon.http.Header;
 import io.helidon.http.HeaderName;
@@ -16,13 +17,14 @@ import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.Call;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ApiProblem;
@@ -36,8 +38,8 @@ import toystore.node.failure.OverloadedException;
 import toystore.node.overload.Entrance;
 import toystore.node.overload.Visit;
 import toystore.node.requestlog.RequestLog;
-import toystore.node.rpc.MessageDispatcher;
-import toystore.node.rpc.MessageHandler;
+import toystore.node.rpc.CallHandler;
+import toystore.node.rpc.CallServer;
 import toystore.node.rpc.StampGuard;
 
 /**
@@ -60,7 +62,8 @@ public final class NodeRoutes {
 
   private final Map<String, Map<String, Endpoint>> byPath = new LinkedHashMap<>();
   private final Map<String, String> misplaced = new LinkedHashMap<>();
-  private final MessageDispatcher messages = new MessageDispatcher();
+  private final CallServer calls = new CallServer();
+  private final Map<String, HttpCalls> httpCalls = new HashMap<>();
   private Observer observer = (route, handler) -> handler;
   private ErrorAnswer errorAnswer = (_, _, _) -> false;
   private @Nullable Filter first;
@@ -174,18 +177,34 @@ public final class NodeRoutes {
   }
 
   /**
-   * Adds a handler for the messages that nodes with these roles may send to a path. Messages and
-   * HTTP requests use separate connections.
+   * Answers a call of other nodes or of toyctl, in the way and for the callers that it declares.
    */
-  public <T> NodeRoutes message(
-      String path, Class<T> type, Set<PeerRole> senders, MessageHandler<T> handler) {
-    messages.add(path, type, senders, handler);
+  public <Q, A> NodeRoutes serve(Call<Q, A> call, CallHandler<Q, A> handler) {
+    var served = new CallServer.Served<>(call, handler);
+    calls.add(served);
+    if (call.transport() != Call.Transport.MESSAGE) {
+      NodeRoutes listener = call.has(OBSERVE_PORT) ? onObservePort() : this;
+      String method = call.transport().name();
+      String path = call.path().split("\\?", 2)[0];
+      HttpCalls atPath =
+          listener.httpCalls.computeIfAbsent(method + path, _ -> new HttpCalls(calls));
+      atPath.add(served);
+      listener.add(
+          method,
+          path,
+          call.callers().contains(PeerRole.OPERATOR) ? Access.OPERATE : Access.NODE,
+          atPath);
+    }
     return this;
   }
 
-  /** See {@link MessageDispatcher#guardBy}. */
-  public NodeRoutes guardBy(StampGuard calls) {
-    messages.guardBy(calls);
+  public <Q, A> NodeRoutes serve(Call<Q, A> call, CallHandler.Plain<Q, A> handler) {
+    return serve(call, (request, _) -> handler.answer(request));
+  }
+
+  /** See {@link CallServer#serveAsMember}. */
+  public NodeRoutes serveAsMember(StampGuard stamps, CallServer.Leadership member) {
+    calls.serveAsMember(stamps, member);
     return this;
   }
 
@@ -313,11 +332,12 @@ public final class NodeRoutes {
         .values()
         .forEach(
             endpoints -> endpoints.values().forEach(endpoint -> endpoint.current().set(stopped)));
-    messages.forgetHandlers();
+    httpCalls.clear();
+    calls.forgetHandlers();
   }
 
-  MessageDispatcher messages() {
-    return messages;
+  CallServer calls() {
+    return calls;
   }
 
   private void answerError(ServerRequest request, ServerResponse response, Throwable error) {

@@ -16,10 +16,13 @@ import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.HttpRouting;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import toystore.internal.call.Encoded;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.message.NodeStatus;
@@ -34,6 +37,9 @@ import toystore.node.overload.Entrance;
 import toystore.node.overload.LimitedConnections;
 import toystore.node.overload.PacedAccepts;
 import toystore.node.rpc.MessageConnectionSelector;
+import toystore.runtime.authority.CertificateSummary;
+import toystore.runtime.cluster.NodeCalls;
+import toystore.runtime.cluster.NodeSettings;
 import toystore.runtime.cluster.ReleaseCheck;
 import toystore.settings.Role;
 import toystore.settings.SecuritySettings;
@@ -112,23 +118,18 @@ public final class NodeServer implements AutoCloseable {
       Duration maxIdle) {
     InetAddress address = ListenerAddresses.resolve(node.host());
     ListenerAddresses.requireFree(address, config.observePort(node));
-    routes.get(
-        ApiPaths.STATUS,
-        (request, response) ->
-            ApiResponses.sendJson(
-                request,
-                response,
-                request.query().contains(ReleaseCheck.PARAMETER)
-                    ? new ReleaseCheck.Told(node.name(), config.cluster(), ReleaseCheck.RELEASE)
-                    : RequestParameters.wantsFullView(request)
-                        ? status.get()
-                        : status.get().plain()));
+    var release = new ReleaseCheck.Told(node.name(), config.cluster(), ReleaseCheck.RELEASE);
+    routes
+        .serve(NodeCalls.STATUS, _ -> status.get().plain())
+        .serve(NodeCalls.FULL_STATUS, _ -> status.get())
+        .serve(NodeCalls.RELEASE, _ -> Encoded.json(release))
+        .serve(NodeCalls.SETTINGS, (_, call) -> settings(config, call.ownCertificate()));
     String observePort = "port " + config.observePort(node) + ", the node's observe port";
     routes.pointTo(ApiPaths.METRICS, observePort);
     routes.pointTo(ApiPaths.HEALTH, observePort);
     SecuritySettings security = config.security();
     AccessControl access = new AccessControl(security, routes.tokens());
-    routes.messages().refuse(config.topology().changes().lost());
+    routes.calls().refuse(config.topology().changes().lost());
     boolean openToClients = node.role() == Role.FRONTEND;
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());
     CheckedHttpSelector http =
@@ -139,7 +140,7 @@ public final class NodeServer implements AutoCloseable {
             maxConnections,
             openToClients ? PATIENCE_WHEN_FULL : Duration.ZERO,
             routes.entrance(),
-            new MessageConnectionSelector(http, routes.messages()));
+            new MessageConnectionSelector(http, routes.calls()));
     HttpRouting.Builder api = HttpRouting.builder();
     routes.addFirstFilters(api);
     if (openToClients && security.requestsPerClient() > 0) {
@@ -165,7 +166,7 @@ public final class NodeServer implements AutoCloseable {
             .routing(
                 OBSERVE,
                 routing ->
-                    ObserveRoutes.of(routes.onObservePort(), metrics, status, config)
+                    ObserveRoutes.of(routes.onObservePort(), metrics, status)
                         .addTo(routing, access, null));
     ProxySocket proxy = ProxySocket.of(security, node);
     if (proxy == null) {
@@ -292,5 +293,10 @@ public final class NodeServer implements AutoCloseable {
   @Override
   public void close() {
     server.stop();
+  }
+
+  private static NodeSettings settings(StoreConfig config, @Nullable X509Certificate presented) {
+    return new NodeSettings(
+        config.sharedValues(), presented == null ? null : CertificateSummary.of(presented));
   }
 }

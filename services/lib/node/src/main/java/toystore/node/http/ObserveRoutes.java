@@ -10,18 +10,13 @@ import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.message.NodeStatus;
 import toystore.node.access.Access;
-import toystore.runtime.authority.CertificateSummary;
-import toystore.runtime.cluster.NodeSettings;
-import toystore.settings.StoreConfig;
 
 /** The routes of the observe listener: the metrics of the node for Prometheus, and its health. */
 final class ObserveRoutes {
@@ -36,17 +31,9 @@ final class ObserveRoutes {
 
   /** Adds these routes to those that only this kind of node has. */
   static NodeRoutes of(
-      NodeRoutes own,
-      PrometheusMeterRegistry metrics,
-      Supplier<NodeStatus> status,
-      StoreConfig config) {
+      NodeRoutes own, PrometheusMeterRegistry metrics, Supplier<NodeStatus> status) {
     ObserveRoutes routes = new ObserveRoutes(metrics.getPrometheusRegistry(), status);
-    return own.get(
-            NodeSettings.PATH,
-            (request, response) ->
-                ApiResponses.sendJson(
-                    request, response, new NodeSettings(config.sharedValues(), presented(request))))
-        .get(Access.MONITOR, ApiPaths.METRICS, routes::metrics)
+    return own.get(Access.MONITOR, ApiPaths.METRICS, routes::metrics)
         .get(Access.MONITOR, ApiPaths.HEALTH, routes::health);
   }
 
@@ -79,13 +66,5 @@ final class ObserveRoutes {
         now.ready() ? 200 : 503,
         HeaderValues.CONTENT_TYPE_JSON,
         Json.toJson(Map.of("status", now.ready() ? "UP" : "DOWN", "state", now.state())));
-  }
-
-  private static @Nullable CertificateSummary presented(ServerRequest request) {
-    return request
-        .localPeer()
-        .tlsCertificates()
-        .map(chain -> CertificateSummary.of((X509Certificate) chain[0]))
-        .orElse(null);
   }
 }

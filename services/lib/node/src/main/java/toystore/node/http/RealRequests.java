@@ -9,8 +9,9 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
 import toystore.settings.Role;
 
 /**
@@ -28,7 +29,11 @@ public final class RealRequests implements Filter {
 
   /** What backups, archives and comparisons read. The other reads of a replica come from nodes. */
   private static final Set<String> OF_OPERATORS =
-      Set.of(ApiPaths.LOG, CheckoutPaths.JOURNAL, ApiPaths.STOCK, ApiPaths.FENCED_STOCK);
+      Set.of(
+          OrderCalls.LOG.path(),
+          OrderCalls.JOURNAL.path(),
+          CatalogCalls.STOCK.path(),
+          CatalogCalls.FENCED_STOCK.path());
 
   private final Role role;
   private final LongSupplier clock;

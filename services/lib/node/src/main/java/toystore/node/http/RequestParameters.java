@@ -10,7 +10,6 @@ import toystore.internal.text.Spelling;
 
 /** Reads parameters in the paths and queries of HTTP requests. */
 public final class RequestParameters {
-  private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_ORDER_NUMBERS = 100;
 
   private RequestParameters() {}
@@ -21,16 +20,7 @@ public final class RequestParameters {
    */
   public static long number(ServerRequest request, String name, long absent) {
     String text = text(request, name);
-    return text == null ? absent : number(name, text);
-  }
-
-  /** Parses a non-negative number of at most 18 digits. Signs are not allowed. */
-  public static long number(String name, String text) {
-    if (!text.matches("[0-9]{1,18}")) {
-      throw new ApiException(
-          new ApiProblem(400, name + " must be a whole number of at least 0", text, null));
-    }
-    return Long.parseLong(text);
+    return text == null ? absent : InputLimits.number(name, text);
   }
 
   /**
@@ -76,7 +66,7 @@ public final class RequestParameters {
    * {@code max}.
    */
   public static int limit(ServerRequest request, int max) {
-    return limit(request, DEFAULT_LIMIT, max);
+    return limit(request, InputLimits.DEFAULT_LIMIT, max);
   }
 
   /**
@@ -85,9 +75,7 @@ public final class RequestParameters {
    */
   public static int limit(ServerRequest request, int absent, int max) {
     long limit = number(request, "limit", absent);
-    if (limit < 1 || limit > max) {
-      throw ApiException.badRequest("limit must be from 1 to " + max);
-    }
+    InputLimits.checkLimit(limit, max);
     return (int) limit;
   }
 
@@ -129,11 +117,14 @@ public final class RequestParameters {
       throw ApiException.badRequest(
           "orders must be 1 to " + MAX_ORDER_NUMBERS + " order numbers, separated by commas");
     }
-    return numbers.stream().map(text -> number("each order number", text)).distinct().toList();
+    return numbers.stream()
+        .map(text -> InputLimits.number("each order number", text))
+        .distinct()
+        .toList();
   }
 
   /** Parses the segment {@code {number}} of the path of an order. */
   public static long orderNumber(ServerRequest request) {
-    return number("order number", request.path().pathParameters().get("number"));
+    return InputLimits.number("order number", request.path().pathParameters().get("number"));
   }
 }

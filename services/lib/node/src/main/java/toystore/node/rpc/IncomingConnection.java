@@ -30,7 +30,7 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
 
   private final ConnectionContext context;
   private final ServerConnection http;
-  private final MessageDispatcher messages;
+  private final CallServer messages;
   private final ConsumedBuffers consumed = new ConsumedBuffers();
   private final PlatformThreads threads;
   private final SlowClientTimeout sending;
@@ -58,7 +58,7 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
   IncomingConnection(
       ConnectionContext context,
       ServerConnection http,
-      MessageDispatcher messages,
+      CallServer messages,
       PlatformThreads threads) {
     this.context = context;
     this.http = http;

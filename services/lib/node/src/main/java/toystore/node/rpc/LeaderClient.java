@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.threads.Daemons;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
@@ -132,14 +134,28 @@ public final class LeaderClient {
   }
 
   /**
-   * Sends a call to the leader, or to one node after another while no leader is known, until a node
-   * responds with a status other than 421 and 503.
+   * Makes a call to the leader, and returns its answer.
    *
-   * @param body the body of a message in CBOR, or null for an HTTP GET request
+   * @throws RefusedCallException if the leader replies with an error
    * @throws ApiException with status 503 if the deadline passes. The call may or may not have been
    *     executed
    */
-  public NodeReply call(String path, byte @Nullable [] body, Deadline deadline) {
+  public <A> A ask(CallRequest<?, A> request, Deadline deadline) throws IOException {
+    return request.answerIn(exchange(request, deadline));
+  }
+
+  /** Like {@link #ask}, but an error of the leader becomes the error for a client. */
+  public <A> A askForClient(CallRequest<?, A> request, Deadline deadline) throws IOException {
+    return request.answerForClient(exchange(request, deadline));
+  }
+
+  /**
+   * Sends a call to the leader, or to one node after another while no leader is known, until a node
+   * replies with a status other than 421 and 503.
+   */
+  public NodeReply exchange(CallRequest<?, ?> request, Deadline deadline) {
+    String path = request.address();
+    byte[] body = request.body();
     long begunNanos = System.nanoTime();
     Throwable last = null;
     long pause = FIRST_PAUSE_MS;

@@ -1,5 +1,7 @@
 package toystore.node.rpc;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -8,17 +10,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
 import toystore.internal.message.NodeReply;
 import toystore.internal.message.NodeStatus;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
+import toystore.runtime.cluster.NodeCalls;
 
 /** Finds the leader of a group by requesting the status of the group's nodes. */
 record LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
   private static final System.Logger LOG = System.getLogger(LeaderProbe.class.getName());
   private static final Duration TIMEOUT = Duration.ofMillis(250);
+  private static final CallRequest<?, NodeStatus> STATUS = NodeCalls.STATUS.with(NOTHING);
 
   /**
    * Requests the status of all nodes at the same time.
@@ -33,8 +36,9 @@ record LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
     long askedNanos = System.nanoTime();
     for (GroupTarget target : asked) {
       caller
-          .call(target.url() + ApiPaths.STATUS, null, timeout)
-          .whenComplete((reply, _) -> answers.add(new Answer(target, reply)));
+          .askLater(target.url(), STATUS, timeout)
+          .whenComplete(
+              (status, _) -> answers.add(new Answer(target, status != null && leads(status))));
     }
     // Takes the answers as they arrive, so that a silent node does not delay the result.
     for (int i = 0; i < asked.size(); i++) {
@@ -42,15 +46,9 @@ record LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
       if (answer == null) {
         break;
       }
-      NodeReply reply = answer.reply();
-      try {
-        if (reply != null && reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class))) {
-          caller.patience().observeDelay(System.nanoTime() - askedNanos);
-          return answer.from();
-        }
-      } catch (IOException e) {
-        // A node that does not return its status does not count as the leader.
-        LOG.log(Level.DEBUG, "no status from " + answer.from().name(), e);
+      if (answer.leads()) {
+        caller.patience().observeDelay(System.nanoTime() - askedNanos);
+        return answer.from();
       }
     }
     return null;
@@ -65,21 +63,18 @@ record LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
     long askedNanos = System.nanoTime();
     try {
       NodeReply reply =
-          caller.send(
-              target.url() + ApiPaths.STATUS,
-              null,
-              caller.patience().stretch(timeout),
-              SilentNodePolicy.NONE);
+          caller.exchange(
+              target.url(), STATUS, caller.patience().stretch(timeout), SilentNodePolicy.NONE);
       caller.patience().observeDelay(System.nanoTime() - askedNanos);
-      return reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class));
+      return leads(STATUS.answerIn(reply));
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "no status from " + target.name(), e);
       return false;
     }
   }
 
-  /** The reply of a node, or null if the call has failed. */
-  private record Answer(GroupTarget from, @Nullable NodeReply reply) {}
+  /** A node that does not tell its status does not count as the leader. */
+  private record Answer(GroupTarget from, boolean leads) {}
 
   private static boolean leads(NodeStatus status) {
     return status.ready() && status.node().equals(status.leader());

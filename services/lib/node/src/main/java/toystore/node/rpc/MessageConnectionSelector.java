@@ -18,7 +18,7 @@ import toystore.internal.message.MessageFrames;
  */
 public final class MessageConnectionSelector implements ServerConnectionSelector {
   private final ServerConnectionSelector http;
-  private final MessageDispatcher messages;
+  private final CallServer messages;
   private final PlatformThreads threads = new PlatformThreads();
 
   /**
@@ -27,7 +27,7 @@ public final class MessageConnectionSelector implements ServerConnectionSelector
    * @param http handles the connections that do not carry messages
    * @param messages answers the messages
    */
-  public MessageConnectionSelector(ServerConnectionSelector http, MessageDispatcher messages) {
+  public MessageConnectionSelector(ServerConnectionSelector http, CallServer messages) {
     this.http = http;
     this.messages = messages;
   }

@@ -98,12 +98,12 @@ public final class StampGuard implements ForwardingLog {
         arrivals = Arrivals.read(in);
       }
     } catch (BufferUnderflowException _) {
-      return MessageDispatcher.refusal(new ApiProblem(400, "the stamp is truncated"), null);
+      return CallServer.refusal(new ApiProblem(400, "the stamp is truncated"), null);
     }
     Caller caller = caller(call.stamp);
     if (caller == null || !caller.admits(call) || call.hasExpired()) {
       outdated.increment();
-      return MessageDispatcher.refusal(
+      return CallServer.refusal(
           new ApiProblem(CallStamp.OUTDATED, "the message is outdated"), null);
     }
     var inner =
@@ -127,7 +127,7 @@ public final class StampGuard implements ForwardingLog {
       return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs()).encode(), null);
     }
     String leader = log.status().leader();
-    return MessageDispatcher.refusal(
+    return CallServer.refusal(
         new ApiProblem(421, node + " does not lead"), node.equals(leader) ? null : leader);
   }
 

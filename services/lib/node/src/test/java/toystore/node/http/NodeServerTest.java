@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
+import toystore.internal.http.InputLimits;
 import toystore.internal.message.NodeDetails;
 import toystore.internal.message.NodeStatus;
 import toystore.node.FreePorts;
@@ -123,8 +124,7 @@ public class NodeServerTest {
         request.path().pathParameters().contains("number")
             ? Map.of(
                 "number",
-                RequestParameters.number(
-                    "order number", request.path().pathParameters().get("number")))
+                InputLimits.number("order number", request.path().pathParameters().get("number")))
             : Map.of(
                 "after",
                 RequestParameters.after(request),

@@ -121,8 +121,7 @@ class ProxySocketTest {
                   sold.await();
                   describe(request, response);
                 })
-            .message(
-                "/call", String.class, Set.of(PeerRole.values()), _ -> served.incrementAndGet());
+            .serve(TestServers.textMessage("/call"), _ -> "call " + served.incrementAndGet());
     opened.add(TestServers.start(config, NODE, routes));
   }
 

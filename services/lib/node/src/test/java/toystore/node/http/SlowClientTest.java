@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.db.log.tls.PeerRole;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.MessageFrames;
 import toystore.node.FreePorts;
@@ -76,10 +74,8 @@ class SlowClientTest {
                 .post("/long", (request, response) -> receive(request, response, MAX_LONG_BODY))
                 .get("/unread", (request, response) -> send(request, response, 1))
                 .get("/large", (request, response) -> send(request, response, LONG_RESPONSE))
-                .message(
-                    "/large",
-                    String.class,
-                    Set.of(PeerRole.values()),
+                .serve(
+                    TestServers.textMessage("/large"),
                     message -> "x".repeat(MessageFrames.MAX_BYTES / 2)),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
             () -> NodeServerTest.status("ready"),

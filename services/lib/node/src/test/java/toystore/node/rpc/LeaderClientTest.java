@@ -20,6 +20,7 @@ import toystore.internal.message.NodeDetails;
 import toystore.internal.message.NodeReply;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.time.Deadline;
+import toystore.node.http.TestServers;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
 import toystore.settings.Role;
@@ -125,7 +126,8 @@ class LeaderClientTest {
   }
 
   private static NodeReply call(LeaderClient client) {
-    return client.call("/purchases", BODY, Deadline.in(Duration.ofSeconds(60)));
+    return client.exchange(
+        TestServers.textMessage("/purchases").with("Tux"), Deadline.in(Duration.ofSeconds(60)));
   }
 
   @Test
@@ -307,7 +309,10 @@ class LeaderClientTest {
       LeaderClient client = client(new Replicas(all, all, all));
       long begun = System.nanoTime();
 
-      assertThatThrownBy(() -> client.call("/purchases", BODY, Deadline.in(Duration.ofMillis(300))))
+      assertThatThrownBy(() ->
+              client.exchange(
+                  TestServers.textMessage("/purchases").with("Tux"),
+                  Deadline.in(Duration.ofMillis(300))))
           .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(503))
           .hasMessage("no leader among order-3, order-2, order-1 answered within the deadline");
       assertThat(Duration.ofNanos(System.nanoTime() - begun))

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.db.log.tls.PeerRole;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.MessageCodec;
@@ -50,15 +48,9 @@ class MessageConnectionSelectorTest {
             .get(
                 "/orders",
                 (request, response) -> response.send("" + Thread.currentThread().isVirtual()))
-            .message(
-                "/virtual",
-                String.class,
-                Set.of(PeerRole.values()),
-                m -> m + Thread.currentThread().isVirtual())
-            .message(
-                "/fail",
-                String.class,
-                Set.of(PeerRole.values()),
+            .serve(TestServers.textMessage("/virtual"), m -> m + Thread.currentThread().isVirtual())
+            .serve(
+                TestServers.textMessage("/fail"),
                 message -> {
                   throw switch (message) {
                     case "leader" -> new MisdirectedException("order-1", "order-2");

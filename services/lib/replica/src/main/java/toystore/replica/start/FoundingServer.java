@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.NodeStatus;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeServer;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.cluster.MemberGroup;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Founding;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -54,9 +54,9 @@ public final class FoundingServer implements GroupFounding.Peers {
   private void answer(ServerRequest request, ServerResponse response) {
     String path = request.prologue().uriPath().rawPath();
     MemberGroup own = shown;
-    if (path.equals(MemberGroup.PATH) && own != null) {
+    if (path.equals(NodeCalls.GROUP.path()) && own != null) {
       ApiResponses.sendJson(request, response, own);
-    } else if (path.equals(ApiPaths.STATUS)) {
+    } else if (path.equals(NodeCalls.STATUS.path())) {
       ApiResponses.sendJson(request, response, status.get());
     } else {
       response.status(Status.SERVICE_UNAVAILABLE_503).header(HeaderNames.RETRY_AFTER, "1").send();

@@ -1,16 +1,17 @@
 package toystore.replica.start;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.cluster.MemberGroup;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
@@ -47,10 +48,9 @@ public final class PeerGroups {
       if (!other.name().equals(self.name()) && asked.add(other.name())) {
         var _ =
             caller
-                .call(config.url(other) + MemberGroup.PATH, null, timeout)
-                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((reply, _) -> {
-                  answers.compute(other.name(), (_, _) -> parse(config, other, reply));
+                .askLater(config.url(other), NodeCalls.GROUP.with(NOTHING), timeout)
+                .whenComplete((group, _) -> {
+                  answers.compute(other.name(), (_, _) -> ifFrom(config, other, group));
                   asked.remove(other.name());
                 });
       }
@@ -58,10 +58,10 @@ public final class PeerGroups {
     return Map.copyOf(answers);
   }
 
-  private static @Nullable MemberGroup parse(
-      StoreConfig config, Topology.Node other, @Nullable NodeReply reply) {
+  private static @Nullable MemberGroup ifFrom(
+      StoreConfig config, Topology.Node other, @Nullable MemberGroup group) {
     try {
-      return reply == null ? null : MemberGroup.parseOwn(config, other, reply);
+      return group == null ? null : group.requireFrom(config, other);
     } catch (IOException _) {
       return null;
     }

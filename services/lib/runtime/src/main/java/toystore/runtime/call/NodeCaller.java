@@ -1,23 +1,73 @@
 package toystore.runtime.call;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.patience.Patience;
+import toystore.internal.call.Call;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.NodeReply;
 import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
 
 /**
- * Sends calls (messages and HTTP GET requests) to other nodes. A call is one attempt, and the user
- * of this interface decides whether to repeat the call. Calls must be idempotent, because a node
- * may have executed a call although no response arrived.
+ * Makes {@link Call}s to other nodes. Each is one attempt at one node, and the user of this
+ * interface decides whether to repeat it. If no reply arrives, the node may or may not have
+ * executed the call.
  */
 public interface NodeCaller {
+  /**
+   * Makes a call, and waits for its answer until the timeout or an interrupt.
+   *
+   * @param node the URL of the node's listener
+   * @throws RefusedCallException if the node replies with an error
+   * @throws IOException if no valid reply arrives in time
+   */
+  default <A> A ask(String node, CallRequest<?, A> request, Duration timeout)
+      throws IOException, InterruptedException {
+    CompletableFuture<NodeReply> reply = call(node + request.address(), request.body(), timeout);
+    try {
+      return request.answerIn(reply.get(timeout.toMillis() + 1, TimeUnit.MILLISECONDS));
+    } catch (TimeoutException _) {
+      throw new SocketTimeoutException(node + " does not answer");
+    } catch (ExecutionException e) {
+      throw new IOException(node + " does not answer: " + FailureText.reason(e), e);
+    } finally {
+      reply.cancel(true);
+    }
+  }
+
+  /** Like {@link #ask}, but does not wait. The future fails at the timeout at the latest. */
+  default <A> CompletableFuture<A> askLater(
+      String node, CallRequest<?, A> request, Duration timeout) {
+    return call(node + request.address(), request.body(), timeout)
+        .orTimeout(timeout.toMillis() + 1, TimeUnit.MILLISECONDS)
+        .thenApply(reply -> {
+          try {
+            return request.answerIn(reply);
+          } catch (IOException e) {
+            throw new CompletionException(e);
+          }
+        });
+  }
+
+  /**
+   * Makes a call on the calling thread, which costs less than {@link #ask} and waits behind no
+   * other thread. Returns the reply, whatever its status is.
+   */
+  default NodeReply exchange(
+      String node, CallRequest<?, ?> request, Duration timeout, SilentNodePolicy silence)
+      throws IOException, InterruptedException {
+    return send(node + request.address(), request.body(), timeout, silence);
+  }
+
   /**
    * Sends a message, or an HTTP GET request if the body is null. If no response arrives, the future
    * fails with an {@link java.io.IOException}, and the other node may or may not have executed the

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import toystore.internal.codec.Json;
-import toystore.internal.message.NodeReply;
 import toystore.settings.Founding;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -24,27 +22,18 @@ import toystore.settings.Topology.Node;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberGroup(
     String node, String cluster, List<String> members, Founding founding, UUID group) {
-  public static final String PATH = "/group";
-
   public static MemberGroup of(StoreConfig config, Node node, Founding founding, UUID group) {
     List<String> members = config.nodes(node.role()).stream().map(Node::name).sorted().toList();
     return new MemberGroup(node.name(), config.cluster(), members, founding, group);
   }
 
-  /** Reads the answer of whichever replica has the address of this node. */
-  public static MemberGroup parse(Node node, NodeReply reply) throws IOException {
-    return Json.fromJson(reply.bodyFrom(node.name()), MemberGroup.class);
-  }
-
-  /** Like {@link #parse}, but refuses the answer of another node. */
-  public static MemberGroup parseOwn(StoreConfig config, Node node, NodeReply reply)
-      throws IOException {
-    MemberGroup answer = parse(node, reply);
-    if (!answer.node.equals(node.name()) || !answer.cluster.equals(config.cluster())) {
+  /** Returns this answer, unless another node than the one that was asked has given it. */
+  public MemberGroup requireFrom(StoreConfig config, Node asked) throws IOException {
+    if (!node.equals(asked.name()) || !cluster.equals(config.cluster())) {
       throw new IOException(
-          "the node at " + config.url(node) + " is not " + node.name() + " of this store");
+          "the node at " + config.url(asked) + " is not " + asked.name() + " of this store");
     }
-    return answer;
+    return this;
   }
 
   /** The id that releases before 1.5.0 give a group. */

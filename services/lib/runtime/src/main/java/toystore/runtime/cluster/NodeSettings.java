@@ -12,9 +12,6 @@ import toystore.runtime.authority.CertificateSummary;
  * @param certificate the certificate that the node presents, or null if it has none
  */
 public record NodeSettings(Map<String, String> values, @Nullable CertificateSummary certificate) {
-  /** The path on the observe port. */
-  public static final String PATH = "/settings";
-
   public NodeSettings {
     values = Map.copyOf(values);
   }

@@ -1,5 +1,7 @@
 package toystore.runtime.cluster;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,9 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.Encoded;
 import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.NodeReply;
 import toystore.runtime.call.NodeCaller;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -26,9 +27,6 @@ import toystore.settings.Topology.Node;
 public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
   public static final String RELEASE = "2.1.0";
   public static final String RELEASE_BEFORE = "2.0.0";
-
-  /** With this parameter, {@code GET /status} returns a {@link Told}. */
-  public static final String PARAMETER = "release";
 
   /** The two ways to upgrade a store that the check refuses. */
   public static final String STEPS =
@@ -46,10 +44,10 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
    */
   public @Nullable String obstacle(List<Node> nodes, Duration limit) throws InterruptedException {
     Duration timeout = caller.patience().stretch(limit);
-    List<CompletableFuture<NodeReply>> statuses =
+    List<CompletableFuture<Encoded<Told>>> statuses =
         nodes.stream()
-            .map(node -> config.url(node) + ApiPaths.STATUS + "?" + PARAMETER + "=true")
-            .map(url -> caller.call(url, null, timeout))
+            .map(
+                node -> caller.askLater(config.url(node), NodeCalls.RELEASE.with(NOTHING), timeout))
             .toList();
     List<String> old = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
@@ -64,16 +62,16 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
                 String.join(", ", old), old.size() == 1 ? "runs" : "run", RELEASE_BEFORE, RELEASE);
   }
 
-  private boolean isTooOld(Node node, CompletableFuture<NodeReply> call)
+  private boolean isTooOld(Node node, CompletableFuture<Encoded<Told>> call)
       throws InterruptedException {
     try {
-      JsonNode status = Json.tree(call.get().body());
+      JsonNode status = Json.tree(call.get().bytes());
       if (!status.path("node").asText().equals(node.name())
           || !status.path("cluster").asText().equals(config.cluster())) {
         return false;
       }
-      if (status.has(PARAMETER)) {
-        return Arrays.compare(numbers(status.path(PARAMETER).asText()), numbers(RELEASE_BEFORE))
+      if (status.has("release")) {
+        return Arrays.compare(numbers(status.path("release").asText()), numbers(RELEASE_BEFORE))
             < 0;
       }
       // Nodes up to release 1.3.0 tell no release, nor does a replica that has no group yet.

@@ -1,5 +1,7 @@
 package toystore.runtime.cluster;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -8,8 +10,9 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
-import toystore.internal.codec.Json;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.OrderCalls;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.NodeReply;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.message.RehearsalState;
@@ -18,6 +21,7 @@ import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
 import toystore.runtime.call.HttpConnection;
 import toystore.runtime.call.NodeAddress;
+import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
 import toystore.runtime.notes.BackupState;
 import toystore.settings.StoreConfig;
@@ -36,6 +40,8 @@ public final class StatusClient {
     NodeReply send(Node node, Duration limit) throws IOException, InterruptedException;
   }
 
+  private static final CallRequest<?, NodeStatus> STATUS = NodeCalls.FULL_STATUS.with(NOTHING);
+
   private final StoreConfig config;
   private final StatusCall call;
 
@@ -44,7 +50,7 @@ public final class StatusClient {
    * has just started, because it takes long to create an HTTP client.
    */
   public StatusClient(StoreConfig config) {
-    this(config, (node, limit) -> overNewConnection(config.url(node), ApiPaths.FULL_STATUS, limit));
+    this(config, (node, limit) -> overNewConnection(config.url(node), STATUS, limit));
   }
 
   /** Creates a client that sends its requests with {@code call}. */
@@ -53,13 +59,20 @@ public final class StatusClient {
     this.call = call;
   }
 
-  private static NodeReply overNewConnection(String url, String path, Duration limit)
+  /** Creates a client whose requests reuse connections, which spares the nodes handshakes. */
+  public static StatusClient over(StoreConfig config, NodeCaller caller) {
+    return new StatusClient(
+        config,
+        (node, limit) -> caller.exchange(config.url(node), STATUS, limit, SilentNodePolicy.NONE));
+  }
+
+  private static NodeReply overNewConnection(String url, CallRequest<?, ?> request, Duration limit)
       throws IOException {
     Deadline deadline = Deadline.in(limit);
     try (HttpConnection connection =
         new HttpConnection(NodeAddress.of(url), (int) limit.toMillis())) {
       return connection.exchange(
-          HttpConnection.get(URI.create(url).getRawAuthority(), path),
+          HttpConnection.get(URI.create(url).getRawAuthority(), request.address()),
           deadline,
           SilentNodePolicy.NONE);
     }
@@ -88,11 +101,7 @@ public final class StatusClient {
    */
   public ProbeResult probe(Node node, Duration limit) throws InterruptedException {
     try {
-      NodeReply answer = call.send(node, limit);
-      if (!answer.ok()) {
-        return new ProbeResult.Silent("status " + answer.status());
-      }
-      NodeStatus status = Json.fromJson(answer.body(), NodeStatus.class);
+      NodeStatus status = STATUS.answerIn(call.send(node, limit));
       return status.node().equals(node.name()) && status.cluster().equals(config.cluster())
           ? new ProbeResult.Answered(status)
           : new ProbeResult.Silent(
@@ -101,6 +110,8 @@ public final class StatusClient {
                   + " of the cluster '"
                   + status.cluster()
                   + "'");
+    } catch (RefusedCallException e) {
+      return new ProbeResult.Silent("status " + e.status());
     } catch (ConnectException | NoRouteToHostException | UnknownHostException _) {
       return new ProbeResult.Refused();
     } catch (SocketTimeoutException _) {
@@ -116,29 +127,29 @@ public final class StatusClient {
 
   /** The status of whichever node listens at the address of this one, also of another store. */
   public Optional<NodeStatus> anyStatus(Node node, Duration limit) {
-    return get(config.url(node), ApiPaths.STATUS, NodeStatus.class, limit);
+    return get(node, NodeCalls.STATUS.with(NOTHING), limit);
   }
 
   /** Requests the settings of a node. Empty if it does not answer, or lacks the path. */
   public Optional<NodeSettings> settings(Node node, Duration limit) {
-    return get(config.observeUrl(node), NodeSettings.PATH, NodeSettings.class, limit);
+    return get(node, NodeCalls.SETTINGS.with(NOTHING), limit);
   }
 
   /** Requests the rehearsal of a front end. Empty in the same cases as {@link #settings}. */
   public Optional<RehearsalState> rehearsal(Node node, Duration limit) {
-    return get(config.observeUrl(node), RehearsalState.PATH, RehearsalState.class, limit);
+    return get(node, NodeCalls.REHEARSAL.with(NOTHING), limit);
   }
 
   /** Asks an order replica about backups. Empty in the same cases as {@link #settings}. */
   public Optional<BackupState> backups(Node node, Duration limit) {
-    return get(config.observeUrl(node), BackupState.PATH, BackupState.class, limit);
+    return get(node, NodeCalls.BACKUPS.with(NOTHING), limit);
   }
 
   /** Asks a replica for its group. Empty if it does not answer. */
   public Optional<MemberGroup> group(Node node, Duration limit) {
     try {
-      NodeReply answer = overNewConnection(config.url(node), MemberGroup.PATH, limit);
-      return Optional.of(MemberGroup.parseOwn(config, node, answer));
+      return Optional.of(
+          answer(node, NodeCalls.GROUP.with(NOTHING), limit).requireFrom(config, node));
     } catch (IOException _) {
       return Optional.empty();
     }
@@ -146,15 +157,19 @@ public final class StatusClient {
 
   /** Asks an order replica for its hashes. Empty in the same cases as {@link #settings}. */
   public Optional<ReplicaHashes> hashes(Node node, Duration limit) {
-    return get(config.url(node), ReplicaHashes.PATH, ReplicaHashes.class, limit);
+    return get(node, OrderCalls.HASHES.with(OrderCalls.HashPosition.NOW), limit);
   }
 
-  private static <T> Optional<T> get(String url, String path, Class<T> type, Duration limit) {
+  private <T> Optional<T> get(Node node, CallRequest<?, T> request, Duration limit) {
     try {
-      NodeReply answer = overNewConnection(url, path, limit);
-      return answer.ok() ? Optional.of(Json.fromJson(answer.body(), type)) : Optional.empty();
+      return Optional.of(answer(node, request, limit));
     } catch (IOException _) {
       return Optional.empty();
     }
+  }
+
+  private <T> T answer(Node node, CallRequest<?, T> request, Duration limit) throws IOException {
+    return request.answerIn(
+        overNewConnection(NodeCalls.url(config, node, request.call()), request, limit));
   }
 }

@@ -22,9 +22,6 @@ import toystore.protocol.api.Added;
  */
 public record BackupState(
     Job create, Job check, List<CopyNote> followers, @Added @Nullable LossNote loss) {
-  /** The route on the observe port of an order replica. */
-  public static final String PATH = "/backups";
-
   /** A daily job with two hours to spare. The alert {@code BackupTooOld} has the same limit. */
   public static final Duration MAX_AGE = Duration.ofHours(26);
 

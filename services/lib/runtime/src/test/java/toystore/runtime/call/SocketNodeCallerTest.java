@@ -146,8 +146,7 @@ class SocketNodeCallerTest {
                     Collections.nCopies(4_096, new Hold.Settled(id, Long.MAX_VALUE)),
                     Collections.nCopies(4_096, id))));
 
-    assertThat(MessageFrames.request(ApiPaths.HOLDS, largest))
-        .hasSizeLessThan(MessageFrames.MAX_BYTES);
+    assertThat(MessageFrames.request("/holds", largest)).hasSizeLessThan(MessageFrames.MAX_BYTES);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package toystore.order.log.leader;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,13 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import toystore.internal.codec.Json;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.stored.FeatureLevel;
 import toystore.order.journal.JournalBook;
 import toystore.replica.PeerReader;
 import toystore.replica.StartupWait;
+import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
@@ -89,13 +90,10 @@ public final class LevelUpgrade {
   /** Notes the level of a replica, and returns the reason for the case that it is too low. */
   private String ask(String node) {
     try {
-      NodeReply reply = peers.reply(node, CheckoutPaths.KNOWN);
-      if (!reply.ok()) {
-        return " is starting";
-      }
-
-      known.put(node, Json.tree(reply.body()).asInt());
+      known.put(node, peers.ask(node, NodeCalls.KNOWN_LEVEL.with(NOTHING)));
       return " runs an older version";
+    } catch (RefusedCallException _) {
+      return " is starting";
     } catch (IOException _) {
       return " does not answer";
     }

@@ -1,6 +1,9 @@
 package toystore.order.log.recovery;
 
 import java.io.IOException;
+import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.Call;
+import toystore.internal.call.Encoding;
 import toystore.order.log.OrderLog;
 import toystore.order.log.catchup.OrderPage;
 import toystore.order.log.catchup.OrderPageCodec;
@@ -17,17 +20,25 @@ import toystore.replica.PeerReader;
  */
 public record OrderCatchUp(PeerReader peers)
     implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
-  public static final String PATH = "/missed";
+  /** How many orders, archived orders and records of the journal the caller has. */
+  public record Known(long from, long archived, long journal) {}
 
-  /** The response to a request for everything that follows what a replica has. */
-  public static byte[] page(OrderLog log, OrderPage.Key known) {
-    return OrderPageCodec.encode(log.missedAfter(known, MissedStateFetcher.PAGE_ROWS));
+  public static final Call<Known, OrderPage> CALL =
+      Call.get(
+              "/missed",
+              Known.class,
+              new Encoding<>(
+                  "application/octet-stream", OrderPageCodec::encode, OrderPageCodec::decode))
+          .onlyFor(PeerRole.ORDER);
+
+  /** The next page of what follows the rows that a replica has. */
+  public static OrderPage page(OrderLog log, Known known) {
+    var key = new OrderPage.Key(known.archived(), known.from(), known.journal());
+    return log.missedAfter(key, MissedStateFetcher.PAGE_ROWS);
   }
 
   @Override
-  public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
-    String query =
-        "?from=" + known.orders() + "&archived=" + known.archived() + "&journal=" + known.records();
-    return OrderPageCodec.decode(peers.get(member, PATH + query));
+  public OrderPage fetch(String member, OrderPage.Key key) throws IOException {
+    return peers.ask(member, CALL.with(new Known(key.orders(), key.archived(), key.records())));
   }
 }

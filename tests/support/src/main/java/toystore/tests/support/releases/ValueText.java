@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.api.Added;
 
 /**
  * Prints records with the names of their fields, whatever their {@code toString} hides. A field

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import toystore.node.http.CheapRead;
+import toystore.internal.call.CallRequest;
+import toystore.internal.http.ApiPaths;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;
 
@@ -26,7 +27,7 @@ class LargeReadsTest {
     change(store, "\"action\":\"add\",\"price\":1,\"quantity\":2");
     try {
       String feed =
-          store.get(store.orderReplica(1) + "/events?after=now").json().at("/next").asText();
+          store.get(store.orderReplica(1) + "/all/events?after=now").json().at("/next").asText();
       assertCost(store, 200, "/events?after=" + feed);
       for (int lines : List.of(1, LINES)) {
         String basket =
@@ -49,13 +50,16 @@ class LargeReadsTest {
   }
 
   private static void assertCost(TestStore store, int status, String path) {
-    assertThat(ifCheap(store, path)).as(path).isEqualTo(status);
+    String atReplica = path.replace("/events", "/all/events");
+    assertThat(ifCheap(store, atReplica)).as(path).isEqualTo(status);
     assertThat(store.get(store.frontEnd() + path).json().path("data"))
-        .isEqualTo(store.get(store.orderReplica(1) + path).json().get("data"));
+        .isEqualTo(store.get(store.orderReplica(1) + atReplica).json().get("data"));
   }
 
   private static int ifCheap(TestStore store, String path) {
-    return store.get(store.orderReplica(1) + CheapRead.of(path)).status();
+    return store
+        .get(store.orderReplica(1) + ApiPaths.withParameter(path, CallRequest.IF_CHEAP, "true"))
+        .status();
   }
 
   private static void change(TestStore store, String fields) {

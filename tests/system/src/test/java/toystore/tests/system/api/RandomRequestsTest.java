@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.message.MessageCodec;
 import toystore.internal.message.MessageFrames;
 import toystore.internal.message.ProductPageRequest;
@@ -48,16 +47,18 @@ class RandomRequestsTest {
   /** Some of the paths at which nodes answer messages. */
   private static final List<String> MESSAGE_PATHS =
       List.of(
-          ApiPaths.HOLDS,
-          ApiPaths.INVALIDATION,
-          ApiPaths.LEASE,
-          ApiPaths.LOST_FILES,
-          ApiPaths.ORDERS_SINCE,
-          ApiPaths.PRODUCT_PAGES,
-          ApiPaths.PRODUCT_READS,
-          ApiPaths.PURCHASES,
-          ApiPaths.REJOIN,
-          ApiPaths.RESOLUTIONS);
+          "/holds",
+          "/invalidation",
+          "/lease",
+          "/lost-files",
+          "/orders-since",
+          "/product-pages",
+          "/product-reads",
+          "/purchases",
+          "/rejoin",
+          "/resolutions",
+          "/reads/checkouts/{id}",
+          "/reads/full/products/{name}");
 
   /** A request that follows each tested request, on the same connection. */
   private static final String NEXT = "GET /status HTTP/1.1\r\nHost: localhost\r\n\r\n";

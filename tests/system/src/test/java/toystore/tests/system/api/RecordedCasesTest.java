@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.client.internal.ApiHttpClient;
-import toystore.internal.http.ApiPaths;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.lab.recorded.CaseClient;
 import toystore.lab.recorded.RecordedCase;
@@ -78,9 +78,7 @@ public class RecordedCasesTest {
       return new CaseClient(http, settings)
           .call(
               settings.node(TestStore.LEADER),
-              ApiPaths.PURCHASES,
-              new PurchaseRequest.Batch(5_000, List.of(purchase)),
-              PurchaseRequest.Answers.class)
+              OrderCalls.PURCHASES.with(new PurchaseRequest.Batch(5_000, List.of(purchase))))
           .answers()
           .getFirst();
     }

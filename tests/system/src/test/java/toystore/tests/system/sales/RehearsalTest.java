@@ -113,8 +113,7 @@ class RehearsalTest {
           .doesNotContain("add Ticket", "halts")
           .containsOnlyOnce(node + " started");
     }
-    assertThat(toyctl.run("feed", "-o", "json").succeeded().out())
-        .doesNotContain("checkout");
+    assertThat(toyctl.run("feed", "-o", "json").succeeded().out()).doesNotContain("checkout");
     assertThat(toyctl.run("product", "list").succeeded().out()).doesNotContain("Ticket");
     assertThat(toyctl.run("token", "list").succeeded().out()).doesNotContain("rehearsal");
     assertThat(toyctl.run("buy", "Tux", "1", "-q").succeeded().out().strip()).isEqualTo("0");

@@ -72,8 +72,7 @@ class RevenueReportTest {
       assertThat(client.order(order).orElseThrow().cancelled()).isEqualTo(2);
       assertRow(sales, 6, 2, "7.51", "0.20");
       assertThat(client.orders(order - 1, 9)).map(Order::cancelled).containsExactly(2, 0, 0);
-      assertThat(
-              store.toyctl().succeeds("order", "export", "--after=" + (order - 1)).out())
+      assertThat(store.toyctl().succeeds("order", "export", "--after=" + (order - 1)).out())
           .containsPattern(
               "reference,cancelled,paid_by,exchange_of,revenue,refunded,net\n"
                   + order

@@ -1,5 +1,7 @@
 package toystore.deploy.cli.security;
 
+import static toystore.internal.call.Call.NOTHING;
+
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -12,9 +14,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
-import toystore.client.internal.ApiHttpClient;
-import toystore.internal.codec.Json;
-import toystore.internal.message.CheckoutPaths;
+import toystore.internal.call.CallRequest;
+import toystore.internal.call.OrderCalls;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.TokenMessages;
 import toystore.internal.stored.token.StoredToken;
 import toystore.internal.stored.token.TokenChange;
@@ -29,15 +31,15 @@ public final class TokenLogClient {
   private static final Duration ATTEMPT = Duration.ofSeconds(6);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** Stands for the status of a replica that did not answer in time. */
-  private static final int SILENT = 0;
-
   private final NodeClient client;
   private final List<Node> replicas;
   private final Duration timeout;
 
   /** How each replica has refused the last attempt. */
-  private final Map<Node, Integer> refusals = new ConcurrentHashMap<>();
+  private final Map<Node, RefusedCallException> refusals = new ConcurrentHashMap<>();
+
+  /** Whether a replica has not answered the last attempt in time. */
+  private volatile boolean silence;
 
   public TokenLogClient(NodeClient client, List<Node> replicas, Duration timeout) {
     this.client = client;
@@ -54,14 +56,12 @@ public final class TokenLogClient {
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     while (true) {
-      ApiHttpClient.Response answer = askAll(null, deadline);
-      if (answer != null) {
-        return Optional.of(tokensIn(answer));
+      TokenMessages.Listing listing = askAll(OrderCalls.TOKENS.with(NOTHING), deadline);
+      if (listing != null) {
+        return Optional.of(listing.tokens());
       }
       boolean mayHaveThem =
-          refusals.containsValue(421)
-              || refusals.containsValue(503)
-              || (started && refusals.containsValue(SILENT) && !awaitsTakeover());
+          wasRefusedWith(421) || wasRefusedWith(503) || (started && silence && !awaitsTakeover());
       if (!mayHaveThem) {
         return Optional.empty();
       }
@@ -71,7 +71,11 @@ public final class TokenLogClient {
 
   /** Whether a replica has told {@link #list} that the log has not taken the tokens over. */
   public boolean awaitsTakeover() {
-    return refusals.containsValue(CheckoutPaths.NOT_UPGRADED);
+    return wasRefusedWith(RefusedCallException.NOT_UPGRADED);
+  }
+
+  private boolean wasRefusedWith(int status) {
+    return refusals.values().stream().anyMatch(refusal -> refusal.status() == status);
   }
 
   /**
@@ -86,12 +90,15 @@ public final class TokenLogClient {
     Deadline deadline = Deadline.in(timeout.plus(TokenMessages.LEASE));
     String state = "no order leader has confirmed the change, which may or may not take effect";
     while (true) {
-      ApiHttpClient.Response answer = askAll(Json.toJson(change), deadline);
-      if (answer != null && !answer.ok()) {
-        throw new ToyctlException(ExitCode.USAGE, name, answer.errorMessage(), "toyctl token list");
+      TokenMessages.Changed changed = askAll(OrderCalls.CHANGE_TOKENS.with(change), deadline);
+      for (RefusedCallException refusal : refusals.values()) {
+        if (changed == null && isFinal(refusal)) {
+          throw new ToyctlException(
+              ExitCode.USAGE, name, refusal.problem().message(), "toyctl token list");
+        }
       }
-      if (answer != null) {
-        List<String> behind = Json.fromJson(answer.body(), TokenMessages.Changed.class).behind();
+      if (changed != null) {
+        List<String> behind = changed.behind();
         if (behind.isEmpty() || !everywhere) {
           return behind;
         }
@@ -106,10 +113,6 @@ public final class TokenLogClient {
     }
   }
 
-  private static List<StoredToken> tokensIn(ApiHttpClient.Response listing) throws IOException {
-    return Json.fromJson(listing.body(), TokenMessages.Listing.class).tokens();
-  }
-
   private static void pauseOrFail(Deadline deadline, String what, String why)
       throws InterruptedException {
     deadline.pause(PAUSE);
@@ -119,35 +122,43 @@ public final class TokenLogClient {
   }
 
   /** Returns the leader's answer, or null. Asks all at once, so a silent host delays nothing. */
-  private ApiHttpClient.@Nullable Response askAll(byte @Nullable [] body, Deadline deadline)
+  private <A> @Nullable A askAll(CallRequest<?, A> request, Deadline deadline)
       throws InterruptedException {
     refusals.clear();
+    silence = false;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      return threads.invokeAny(
-          replicas.stream()
-              .<Callable<ApiHttpClient.Response>>map(
-                  node -> () -> ask(node, body, deadline.atMost(ATTEMPT)))
-              .toList());
+      return threads
+          .invokeAny(
+              replicas.stream()
+                  .<Callable<Optional<A>>>map(
+                      node -> () -> ask(node, request, deadline.atMost(ATTEMPT)))
+                  .toList())
+          .orElse(null);
     } catch (ExecutionException _) {
       return null;
     }
   }
 
-  private ApiHttpClient.Response ask(Node node, byte @Nullable [] body, Duration limit)
+  /**
+   * Returns nothing if the refusal of this replica is final, which ends the wait for the others.
+   */
+  private <A> Optional<A> ask(Node node, CallRequest<?, A> request, Duration limit)
       throws IOException, InterruptedException {
     try {
-      ApiHttpClient.Response answer =
-          body == null
-              ? client.get(node, TokenMessages.TOKENS, limit)
-              : client.post(node, TokenMessages.TOKENS, body, limit);
-      if (answer.ok() || answer.status() == 409 || (body != null && answer.status() == 400)) {
-        return answer;
+      return Optional.of(client.ask(node, request, limit));
+    } catch (RefusedCallException e) {
+      refusals.put(node, e);
+      if (isFinal(e)) {
+        return Optional.empty();
       }
-      refusals.put(node, answer.status());
-      throw new IOException(answer.errorMessage());
+      throw e;
     } catch (HttpTimeoutException e) {
-      refusals.put(node, SILENT);
+      silence = true;
       throw e;
     }
+  }
+
+  private static boolean isFinal(RefusedCallException refusal) {
+    return refusal.status() == 400 || refusal.status() == 409;
   }
 }

@@ -3,20 +3,16 @@ package toystore.sales.frontend.calloff;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.http.ProofHeader;
-import toystore.frontend.leader.NodeErrors;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
-import toystore.internal.id.OrderProof;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.stored.calloff.CallOffChoices;
 import toystore.internal.stored.calloff.CallOffChoices.Choice;
 import toystore.internal.stored.calloff.PayoutMessage;
@@ -24,16 +20,15 @@ import toystore.internal.time.Deadline;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
-import toystore.node.rpc.LeaderClient;
-import toystore.protocol.api.CallOff;
 import toystore.protocol.api.Price;
 import toystore.sales.frontend.http.JournalQueries;
 import toystore.sales.message.CallOffMessage;
+import toystore.sales.message.SalesCalls;
 import toystore.settings.HttpSettings;
 
-/** Passes call-offs and payouts on to the order leader. They are rare, so they need no batches. */
-public record CallOffRoutes(LeaderClient orders, JournalQueries journal, HttpSettings http) {
-  public void callOff(ServerRequest request, ServerResponse response) throws IOException {
+/** The requests for call-offs and payouts. */
+public record CallOffRoutes(CallOffSender leader, JournalQueries journal, HttpSettings http) {
+  public void callOff(ServerRequest request, ServerResponse response) throws InterruptedException {
     BodyFields body =
         BodyFields.read(
             request,
@@ -52,8 +47,7 @@ public record CallOffRoutes(LeaderClient orders, JournalQueries journal, HttpSet
             body.isSet("dry_run"),
             IdentifiedClient.currentName(),
             deadline.left().toMillis());
-    ApiResponses.sendLargeData(
-        request, response, ask(ApiPaths.CALL_OFF, message, CallOff.class, deadline));
+    ApiResponses.sendLargeData(request, response, leader.callOff(message, deadline));
   }
 
   private static CallOffChoices choices(BodyFields body) {
@@ -92,7 +86,7 @@ public record CallOffRoutes(LeaderClient orders, JournalQueries journal, HttpSet
     return item.has("amount") ? Choice.each(item.cents("amount")) : Choice.CANCEL;
   }
 
-  public void payOut(ServerRequest request, ServerResponse response) throws IOException {
+  public void payOut(ServerRequest request, ServerResponse response) throws InterruptedException {
     BodyFields body = BodyFields.read(request, http.maxBodyBytes(), "paid_by");
     long order = RequestParameters.orderNumber(request);
     String paidBy = body.paidBy();
@@ -106,25 +100,14 @@ public record CallOffRoutes(LeaderClient orders, JournalQueries journal, HttpSet
             order,
             paidBy,
             IdentifiedClient.currentName());
-    OrderProof proof = ProofHeader.of(request);
     PayoutMessage.Answer answer =
-        ask(
-            (proof == null ? "" : OrderProof.PREFIX) + ApiPaths.PAYOUTS,
-            proof == null ? message : new PayoutMessage.Proven(message, proof),
-            PayoutMessage.Answer.class,
-            Deadline.in(http.requestDeadline()));
+        leader.payOut(message, ProofHeader.of(request), Deadline.in(http.requestDeadline()));
     var _ = IdempotencyKey.reportReplay(request, response, answer.replayed());
     ApiResponses.sendData(request, response, answer.payout());
   }
 
   public void payouts(ServerRequest request, ServerResponse response) throws Exception {
     long order = RequestParameters.orderNumber(request);
-    journal.relay(request, response, ApiPaths.ORDERS + "/" + order + ApiPaths.PAYOUTS);
-  }
-
-  private <T> T ask(String path, Object message, Class<T> answer, Deadline deadline)
-      throws IOException {
-    NodeReply reply = orders.call(path, MessageCodec.toCbor(message), deadline);
-    return MessageCodec.fromCbor(NodeErrors.bodyOfMessage(reply), answer);
+    journal.relay(request, response, SalesCalls.PAYOUTS.with(new OrderCalls.OrderNumber(order)));
   }
 }

@@ -1,24 +1,23 @@
 package toystore.sales.frontend.checkout;
 
-import static java.util.stream.Collectors.joining;
-
-import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.stream.Stream;
-import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FeedEvent;
 import toystore.sales.frontend.http.JournalQueries;
+import toystore.sales.message.SalesCalls;
 
 /** Reads checkouts and cancellations from any order replica. */
 public record CheckoutQueries(JournalQueries journal) {
   public void checkout(ServerRequest request, ServerResponse response) throws Exception {
-    journal.relay(request, response, ApiPaths.CHECKOUTS + "/" + CheckoutRoutes.checkout(request));
+    journal.relay(
+        request,
+        response,
+        SalesCalls.CHECKOUT.with(new SalesCalls.CheckoutId(CheckoutRoutes.checkout(request))));
   }
 
   public void checkouts(ServerRequest request, ServerResponse response) throws Exception {
@@ -30,8 +29,10 @@ public record CheckoutQueries(JournalQueries journal) {
       throw ApiException.badRequest(
           "state must be waiting, reserved, confirmed, released or expired");
     }
-    if (!request.query().contains("customer")
-        && !request.query().contains("reference")
+    String customer = RequestParameters.text(request, "customer");
+    String reference = RequestParameters.text(request, "reference");
+    if (customer == null
+        && reference == null
         && !"reserved".equals(state)
         && !"waiting".equals(state)) {
       throw ApiException.badRequest(
@@ -39,26 +40,38 @@ public record CheckoutQueries(JournalQueries journal) {
               + ApiPaths.EVENTS
               + " has all checkouts");
     }
-    journal.relayWhole("", request, response, ApiPaths.CHECKOUTS, parameters);
+    JournalQueries.checkView(request);
+    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
+    journal.relayPage(
+        request,
+        response,
+        after ->
+            SalesCalls.CHECKOUTS.with(
+                new SalesCalls.CheckoutSearch(customer, reference, state, after, limit)),
+        ApiPaths.CHECKOUTS,
+        parameters);
   }
 
   /** Unlike the cancellations, these sums have no reasons, so buyers may read them. */
   public void cancelledUnits(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "orders");
-    String orders =
-        RequestParameters.orderNumbers(request).stream().map(String::valueOf).collect(joining(","));
-    byte[] found = journal.replicas().read(ApiPaths.CANCELLED_UNITS + "?orders=" + orders);
-    response.header(HeaderNames.CACHE_CONTROL, "no-store");
-    ApiResponses.sendData(request, response, Json.tree(found).path("data"));
+    var orders = new SalesCalls.OrderNumbers(RequestParameters.orderNumbers(request));
+    journal.relay(request, response, SalesCalls.CANCELLED_UNITS.with(orders), "orders");
   }
 
   public void cancellations(ServerRequest request, ServerResponse response) throws Exception {
     var _ = RequestParameters.after(request);
-    journal.relayWhole(
-        CheckoutPaths.ALL,
+    JournalQueries.checkView(request);
+    long order = RequestParameters.orderNumber(request);
+    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE, FeedEvent.MAX_PAGE);
+    journal.relayPage(
         request,
         response,
-        ApiPaths.ORDERS + "/" + RequestParameters.orderNumber(request) + ApiPaths.CANCELLATIONS,
+        after ->
+            SalesCalls.CANCELLATIONS.with(
+                new SalesCalls.CancellationsOfOrder(
+                    order, after == null ? -1 : Long.parseLong(after), limit)),
+        ApiPaths.ORDERS + "/" + order + ApiPaths.CANCELLATIONS,
         "after",
         "limit",
         "view");

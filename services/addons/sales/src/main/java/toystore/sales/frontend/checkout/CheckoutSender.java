@@ -3,20 +3,15 @@ package toystore.sales.frontend.checkout;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
-import toystore.frontend.leader.NodeErrors;
-import toystore.internal.http.ApiException;
+import toystore.frontend.leader.ProvenWrite;
+import toystore.frontend.leader.WriteSender;
 import toystore.internal.id.OrderProof;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.CheckoutRequest;
@@ -27,11 +22,9 @@ import toystore.node.overload.Cost;
 import toystore.node.overload.KnownSizes;
 import toystore.node.overload.MemoryBudget;
 import toystore.node.overload.Visit;
-import toystore.node.rpc.Arrivals;
-import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
-import toystore.sales.frontend.http.ProvenWrite;
+import toystore.sales.message.SalesCalls;
 import toystore.settings.StoreConfig;
 
 /** Lets the order leader decide what the journal records: checkouts and cancellations. */
@@ -40,10 +33,6 @@ public final class CheckoutSender implements AutoCloseable {
 
   /** A request for which the leader had no room is taken to be this many times larger. */
   private static final int GROWTH = 8;
-
-  /** This is no refusal: the call may be a repetition of one that had room, and an effect. */
-  private static final Attempt<CheckoutAnswer> NO_ROOM =
-      new Attempt.Undecided<>("too many requests to large checkouts wait");
 
   private final LeaderClient orders;
   private final Duration timeout;
@@ -119,8 +108,7 @@ public final class CheckoutSender implements AutoCloseable {
    * Sends each batch with one call. Only the leader knows the size of a checkout. A request for
    * which it has no room goes to the back of the queue as a larger one, and at last travels alone.
    */
-  private final class Batches
-      implements Batcher.Send<DeadlineItem<ProvenWrite<CheckoutRequest>>, Attempt<CheckoutAnswer>> {
+  private final class Batches extends WriteSender<CheckoutRequest, CheckoutAnswer> {
     private final boolean servesOldest;
 
     Batches(boolean servesOldest) {
@@ -134,7 +122,10 @@ public final class CheckoutSender implements AutoCloseable {
 
     @Override
     public Cost cost(DeadlineItem<ProvenWrite<CheckoutRequest>> waiting) {
-      CheckoutRequest request = waiting.item().request();
+      return cost(waiting.item().request());
+    }
+
+    private Cost cost(CheckoutRequest request) {
       UUID subject =
           request instanceof CheckoutRequest.ToCheckout to
               ? to.checkout()
@@ -143,59 +134,31 @@ public final class CheckoutSender implements AutoCloseable {
     }
 
     @Override
-    public List<Attempt<CheckoutAnswer>> send(
-        List<DeadlineItem<ProvenWrite<CheckoutRequest>>> batch) throws IOException {
-      List<Attempt<CheckoutAnswer>> attempts =
-          Arrivals.of(batch, write -> write.request().repetitionId())
-              .sendWith(() -> call(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
+    protected @Nullable UUID repetitionId(CheckoutRequest request) {
+      return request.repetitionId();
+    }
+
+    @Override
+    protected List<CheckoutAnswer> call(
+        List<CheckoutRequest> requests, @Nullable List<OrderProof> proofs, Deadline deadline)
+        throws IOException {
+      var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests, proofs);
+      List<CheckoutAnswer> answers =
+          orders.ask(SalesCalls.CHECKOUT_REQUESTS.with(batch), deadline).answers();
       Set<Cost> tooLow = new HashSet<>();
       List<CheckoutRow> seen = new ArrayList<>();
-      for (int i = 0; i < attempts.size(); i++) {
-        if (attempts.get(i).equals(NO_ROOM)) {
-          tooLow.add(cost(batch.get(i)));
-        } else if (attempts.get(i)
-            instanceof Attempt.Decided<CheckoutAnswer>(CheckoutAnswer.Done done)) {
+      for (int i = 0; i < answers.size(); i++) {
+        if (answers.get(i) instanceof CheckoutAnswer.NoRoom) {
+          tooLow.add(cost(requests.get(i)));
+        } else if (answers.get(i) instanceof CheckoutAnswer.Done done) {
           seen.add(done.checkout());
         }
       }
       tooLow.forEach(
           cost -> sizes.assume(cost.subject(), Math.min(GROWTH * cost.bytes(), ByteBudget.BYTES)));
       seen.forEach(checkout -> sizes.measured(checkout.id(), checkout.bytes()));
-      return attempts;
+      return answers;
     }
-  }
-
-  private List<Attempt<CheckoutAnswer>> call(
-      List<ProvenWrite<CheckoutRequest>> writes, Deadline deadline) throws IOException {
-    return ProvenWrite.send(
-        writes,
-        (requests, proofs) -> {
-          var batch = new CheckoutRequest.Batch(deadline.left().toMillis(), requests, proofs);
-          return orders.call(CheckoutPaths.REQUESTS, MessageCodec.toCbor(batch), deadline);
-        },
-        (reply, requests) -> attempts(reply, requests.size()));
-  }
-
-  private List<Attempt<CheckoutAnswer>> attempts(NodeReply reply, int count) throws IOException {
-    if (reply.ok()) {
-      return MessageCodec.fromCbor(reply.body(), CheckoutAnswer.Batch.class).answers().stream()
-          .map(CheckoutSender::attempt)
-          .toList();
-    }
-    ApiException error = NodeErrors.ofMessage(reply);
-    if (error.status() != 503) {
-      throw error;
-    }
-    // An upgrade takes longer than a client should wait.
-    return Collections.nCopies(count, new Attempt.Refused<>(error.problem()));
-  }
-
-  private static Attempt<CheckoutAnswer> attempt(CheckoutAnswer answer) {
-    return switch (answer) {
-      case CheckoutAnswer.Undecided(String why) -> new Attempt.Undecided<>(why);
-      case CheckoutAnswer.NoRoom _ -> NO_ROOM;
-      default -> new Attempt.Decided<>(answer);
-    };
   }
 
   @Override

@@ -11,16 +11,25 @@ import toystore.frontend.http.PagedStreams;
 import toystore.frontend.leader.OrderReader;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
+import toystore.node.http.RequestParameters;
 import toystore.protocol.api.FeedEvent;
 import toystore.sales.frontend.http.JournalQueries;
+import toystore.sales.message.SalesCalls;
 
 /** Serves the feed, which any order replica can read from its journal. */
 public record FeedRoutes(OrderReader replicas) {
   public void page(ServerRequest request, ServerResponse response) throws Exception {
+    JournalQueries.checkView(request);
+    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
     new JournalQueries(replicas)
-        .relayWhole(
-            CheckoutPaths.ALL, request, response, ApiPaths.EVENTS, "after", "limit", "view");
+        .relayPage(
+            request,
+            response,
+            after -> SalesCalls.EVENTS.with(new SalesCalls.FeedPage(after, limit)),
+            ApiPaths.EVENTS,
+            "after",
+            "limit",
+            "view");
   }
 
   /** The readers of the feed are a few back offices, so each can have its own pages. */
@@ -34,9 +43,9 @@ public record FeedRoutes(OrderReader replicas) {
   }
 
   private PagedStreams.Page read(@Nullable String after, int limit) throws Exception {
-    String path = CheckoutPaths.ALL + ApiPaths.EVENTS;
-    String place = after == null ? "" : "&after=" + ApiPaths.encode(after);
-    JsonNode page = Json.tree(replicas.read(path + "?limit=" + limit + place));
+    JsonNode page =
+        Json.tree(
+            replicas.read(SalesCalls.EVENTS.with(new SalesCalls.FeedPage(after, limit))).bytes());
     List<PagedStreams.Event> events = new ArrayList<>();
     for (JsonNode event : page.path("data")) {
       events.add(

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -16,15 +15,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.leader.OrderReader;
+import toystore.internal.call.Call;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.MessageCodec;
 import toystore.internal.message.RevenuePage;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.time.Deadline;
 import toystore.node.overload.Bulkhead;
 import toystore.node.overload.Cost;
 import toystore.protocol.api.SalesQuery;
+import toystore.sales.message.SalesCalls;
 
 /**
  * Adds up reports, and keeps the latest ones. A repeated request then reads only what has happened
@@ -50,7 +49,7 @@ public final class RevenueReports {
     }
   }
 
-  private final String pages;
+  private final Call<SalesCalls.ReportPage, RevenuePage> pages;
   private final OrderReader replicas;
   private final Supplier<@Nullable String> leader;
   private final Duration timeout;
@@ -64,11 +63,14 @@ public final class RevenueReports {
   private final SequencedMap<SalesQuery, SoftReference<Kept>> kept = new LinkedHashMap<>();
 
   /**
-   * @param pages the path at which the replicas have the pages
+   * @param pages the call with which the replicas return the pages
    * @param leader returns the name of the order leader, or null
    */
   public RevenueReports(
-      String pages, OrderReader replicas, Supplier<@Nullable String> leader, Duration timeout) {
+      Call<SalesCalls.ReportPage, RevenuePage> pages,
+      OrderReader replicas,
+      Supplier<@Nullable String> leader,
+      Duration timeout) {
     this.pages = pages;
     this.replicas = replicas;
     this.leader = leader;
@@ -137,14 +139,9 @@ public final class RevenueReports {
 
   private RevenuePage fetch(SalesQuery query, @Nullable String place, Deadline deadline)
       throws IOException, InterruptedException {
-    Map<String, String> parameters = query.parameters();
-
-    if (place != null) {
-      parameters.put(RevenuePage.AFTER, place);
-    }
-    String path = ApiPaths.withQuery(pages, parameters);
-    byte[] body = replicas.readFromFollower(path, leader.get(), deadline);
-    RevenuePage page = MessageCodec.fromCbor(body, RevenuePage.class);
+    RevenuePage page =
+        replicas.readFromFollower(
+            pages.with(SalesCalls.ReportPage.of(query, place)), leader.get(), deadline);
     String first = page.firstDay();
     if (first != null) {
       throw ApiException.withField(410, RevenuePage.ARCHIVED + first, "first_day", first);

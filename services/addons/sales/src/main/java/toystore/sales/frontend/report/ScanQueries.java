@@ -1,32 +1,27 @@
 package toystore.sales.frontend.report;
 
-import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import toystore.frontend.http.PathPrefix;
-import toystore.frontend.leader.OrderReader;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
 import toystore.internal.http.ReportParameters;
-import toystore.internal.message.CheckoutPaths;
-import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.SalesQuery;
 import toystore.sales.frontend.http.JournalQueries;
+import toystore.sales.message.SalesCalls;
 
 /**
  * Answers the queries that read through many orders. Each request is one short step at a replica.
  */
-public record ScanQueries(OrderReader replicas, String zone) {
-  private static final int MAX_LISTED = 1_000;
-
+public record ScanQueries(JournalQueries journal, String zone) {
   public void orders(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "product", "pool", "still_owed", "after", "limit");
-    Map<String, Object> query = new LinkedHashMap<>();
+    Map<String, String> query = new LinkedHashMap<>();
     for (String filter : List.of("product", "pool")) {
       String name = RequestParameters.text(request, filter);
       if (name != null) {
@@ -41,23 +36,29 @@ public record ScanQueries(OrderReader replicas, String zone) {
       }
       query.put("still_owed", owed);
     }
-    query.put("after", RequestParameters.after(request));
-    query.put("limit", RequestParameters.limit(request, MAX_LISTED, MAX_LISTED));
+    long after = RequestParameters.after(request);
+    int limit = RequestParameters.limit(request, SalesCalls.MAX_SEARCHED, SalesCalls.MAX_SEARCHED);
+    var step = new SalesCalls.SearchStep(query.get("product"), query.get("pool"), after, limit);
     JournalQueries.Page page =
-        read(owed == null ? ApiPaths.ORDER_REPORT : CheckoutPaths.OWED_ORDERS, query);
+        journal.read(
+            (owed == null ? SalesCalls.SEARCH_ORDERS : SalesCalls.SEARCH_OWED_ORDERS).with(step));
+    query.put("after", Long.toString(after));
+    query.put("limit", Integer.toString(limit));
     sendLinked(request, response, page, ApiPaths.ORDER_REPORT, query);
   }
 
   public void bookings(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "from", "to", "zone", "after");
     SalesQuery days = ReportParameters.parse(RevenueReportRoute.parameters(request, zone));
-    Map<String, Object> query = new LinkedHashMap<>(days.parameters());
+    Map<String, String> query = new LinkedHashMap<>(days.parameters());
     query.remove("by");
     String after = RequestParameters.text(request, "after");
     if (after != null) {
       query.put("after", InputLimits.checkText("after", after, InputLimits.MAX_LABEL));
     }
-    sendLinked(request, response, read(ApiPaths.BOOKINGS, query), ApiPaths.BOOKINGS, query);
+    JournalQueries.Page page =
+        journal.read(SalesCalls.BOOKINGS.with(SalesCalls.ReportPage.of(days, after)));
+    sendLinked(request, response, page, ApiPaths.BOOKINGS, query);
   }
 
   private static void sendLinked(
@@ -65,13 +66,13 @@ public record ScanQueries(OrderReader replicas, String zone) {
       ServerResponse response,
       JournalQueries.Page page,
       String path,
-      Map<String, Object> query) {
+      Map<String, String> query) {
     String next = page.next();
     if (next != null) {
       query.put("after", next);
       PathPrefix.linkToNext(request, response, ApiPaths.withQuery(path, query));
     }
-    send(request, response, page);
+    JournalQueries.send(request, response, page);
   }
 
   public void minutes(ServerRequest request, ServerResponse response) throws Exception {
@@ -81,20 +82,10 @@ public record ScanQueries(OrderReader replicas, String zone) {
       throw ApiException.badRequest(
           "give either since_ms, a time in milliseconds since 1970, or the after of the last answer");
     }
-    Map<String, Long> start =
-        byTime
-            ? Map.of("since_ms", RequestParameters.number(request, "since_ms", 0))
-            : Map.of("after", RequestParameters.after(request));
-    send(request, response, read(ApiPaths.MINUTE_REPORT, start));
-  }
-
-  private JournalQueries.Page read(String path, Map<String, ?> query) throws Exception {
-    return replicas.readInTurn(ApiPaths.withQuery(path, query), JournalQueries.Page::of);
-  }
-
-  private static void send(
-      ServerRequest request, ServerResponse response, JournalQueries.Page page) {
-    response.header(HeaderNames.CACHE_CONTROL, "no-store");
-    ApiResponses.sendLarge(request, response, page.json());
+    var from =
+        new SalesCalls.MinutesFrom(
+            byTime ? RequestParameters.number(request, "since_ms", 0) : null,
+            RequestParameters.after(request));
+    JournalQueries.send(request, response, journal.read(SalesCalls.MINUTES.with(from)));
   }
 }

@@ -50,7 +50,7 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
   public void replace(ServerRequest request, ServerResponse response) throws InterruptedException {
     var _ = BodyFields.read(request, maxBodyBytes);
     long order = RequestParameters.orderNumber(request);
-    long unit = RequestParameters.number("unit", request.path().pathParameters().get("unit"));
+    long unit = InputLimits.number("unit", request.path().pathParameters().get("unit"));
     if (unit < 1 || unit > InputLimits.MAX_QUANTITY) {
       throw ApiException.notFound(
           "the tickets of an order are numbered from 1 to its quantity", Long.toString(unit), null);

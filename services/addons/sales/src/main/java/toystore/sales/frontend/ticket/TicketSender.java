@@ -3,21 +3,19 @@ package toystore.sales.frontend.ticket;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
+import toystore.frontend.leader.ProvenWrite;
+import toystore.frontend.leader.WriteSender;
 import toystore.internal.id.OrderProof;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.time.Deadline;
 import toystore.node.overload.Cost;
 import toystore.node.overload.Visit;
-import toystore.node.rpc.Arrivals;
-import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
-import toystore.sales.frontend.http.ProvenWrite;
+import toystore.sales.message.SalesCalls;
 import toystore.sales.message.TicketAnswer;
 import toystore.sales.message.TicketRequest;
 import toystore.settings.StoreConfig;
@@ -43,8 +41,7 @@ public final class TicketSender implements AutoCloseable {
         new ProvenWrite<>(request, proof), request.keyId(), Visit.current().deadline(timeout));
   }
 
-  private final class Batches
-      implements Batcher.Send<DeadlineItem<ProvenWrite<TicketRequest>>, Attempt<TicketAnswer>> {
+  private final class Batches extends WriteSender<TicketRequest, TicketAnswer> {
     @Override
     public boolean servesOldest() {
       return true;
@@ -56,38 +53,17 @@ public final class TicketSender implements AutoCloseable {
     }
 
     @Override
-    public List<Attempt<TicketAnswer>> send(List<DeadlineItem<ProvenWrite<TicketRequest>>> batch)
+    protected UUID repetitionId(TicketRequest request) {
+      return request.keyId();
+    }
+
+    @Override
+    protected List<TicketAnswer> call(
+        List<TicketRequest> requests, @Nullable List<OrderProof> proofs, Deadline deadline)
         throws IOException {
-      Deadline deadline = DeadlineItem.latest(batch);
-      return Arrivals.of(batch, write -> write.request().keyId())
-          .sendWith(() ->
-              ProvenWrite.send(
-                  DeadlineItem.items(batch),
-                  (requests, proofs) -> call(requests, proofs, deadline),
-                  (reply, _) -> attempts(reply)));
+      var batch = new TicketRequest.Batch(deadline.left().toMillis(), requests, proofs);
+      return orders.ask(SalesCalls.TICKET_REQUESTS.with(batch), deadline).answers();
     }
-  }
-
-  private NodeReply call(
-      List<TicketRequest> requests, @Nullable List<OrderProof> proofs, Deadline deadline) {
-    var batch = new TicketRequest.Batch(deadline.left().toMillis(), requests, proofs);
-    return orders.call(TicketRequest.PATH, MessageCodec.toCbor(batch), deadline);
-  }
-
-  private static List<Attempt<TicketAnswer>> attempts(NodeReply reply) throws IOException {
-    if (!reply.ok()) {
-      // The same call may have reached an earlier leader, with effect.
-      throw new IOException("the order leader answered " + reply.status());
-    }
-    return MessageCodec.fromCbor(reply.body(), TicketAnswer.Batch.class).answers().stream()
-        .map(TicketSender::attempt)
-        .toList();
-  }
-
-  private static Attempt<TicketAnswer> attempt(TicketAnswer answer) {
-    return answer instanceof TicketAnswer.Undecided(String why)
-        ? new Attempt.Undecided<>(why)
-        : new Attempt.Decided<>(answer);
   }
 
   @Override

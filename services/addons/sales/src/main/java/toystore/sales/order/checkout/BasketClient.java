@@ -10,9 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.StockMove;
 import toystore.internal.stored.step.BasketHold;
@@ -136,11 +134,7 @@ public final class BasketClient implements LeadershipListener {
   }
 
   private BasketHold.Answers call(BasketHold.Batch batch, Deadline deadline) throws IOException {
-    NodeReply reply = catalog.call(CheckoutPaths.HOLDS, MessageCodec.toCbor(batch), deadline);
-    if (!reply.ok()) {
-      throw new IOException("the catalog responded with status " + reply.status());
-    }
-    BasketHold.Answers answers = MessageCodec.fromCbor(reply.body(), BasketHold.Answers.class);
+    BasketHold.Answers answers = catalog.ask(CatalogCalls.BASKET_HOLDS.with(batch), deadline);
     ids.observeCatalogTime(answers.logTimeMs());
     return answers;
   }

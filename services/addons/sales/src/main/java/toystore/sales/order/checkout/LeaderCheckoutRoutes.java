@@ -2,21 +2,18 @@ package toystore.sales.order.checkout;
 
 import static java.util.Objects.requireNonNull;
 
-import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.OrderCalls;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
-import toystore.internal.message.CheckoutPaths;
+import toystore.internal.message.Found;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.CheckoutIds;
@@ -27,19 +24,17 @@ import toystore.internal.stored.checkout.StockMove;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
-import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
+import toystore.node.rpc.CallContext;
 import toystore.node.rpc.RecentRefusals;
 import toystore.order.journal.Journal;
 import toystore.order.log.JournalReads;
-import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.BatchDecider;
 import toystore.protocol.api.Checkout;
-import toystore.protocol.api.FeedEvent;
 import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
+import toystore.sales.message.SalesCalls;
 import toystore.sales.order.payment.ProofCheck;
 
 /** The endpoints of an order replica for checkouts and cancellations. */
@@ -82,20 +77,10 @@ public final class LeaderCheckoutRoutes {
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .message(
-            CheckoutPaths.REQUESTS,
-            CheckoutRequest.Batch.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decide))
-        .message(
-            CheckoutPaths.MOVES,
-            StockMove.Since.class,
-            Set.of(PeerRole.CATALOG),
-            guard.leaderOnly(this::moves))
-        .get(ApiPaths.CHECKOUTS + "/{id}", reads.handler(this::checkout))
-        .get(ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
-        // Only a front end of release 1.5.0 asks here.
-        .get(CheckoutPaths.FULL + ApiPaths.CHECKOUTS, reads.handler(this::checkouts));
+        .serve(SalesCalls.CHECKOUT_REQUESTS, this::decide)
+        .serve(OrderCalls.STOCK_MOVES, this::moves)
+        .serve(SalesCalls.CHECKOUT, reads.handler(this::checkout))
+        .serve(SalesCalls.CHECKOUTS, reads.handler(this::checkouts));
   }
 
   /** The front end needs a checkout's place, but not its pools, which could fill the message. */
@@ -163,13 +148,12 @@ public final class LeaderCheckoutRoutes {
     return journal.moves(since.from(), journal.count());
   }
 
-  private Found checkout(ServerRequest request) {
-    return new Found(view(find(request, request.path().pathParameters().get("id"))), null);
+  private Found<Checkout> checkout(SalesCalls.CheckoutId checkout, CallContext call) {
+    return new Found<>(view(find(checkout.id(), call)), null);
   }
 
-  private CheckoutRow find(ServerRequest request, String text) {
-    UUID id = InputLimits.checkoutId(text);
-    CheapRead.check(request, () -> journal.bytesOf(CheckoutIds.number(id)));
+  private CheckoutRow find(UUID id, CallContext call) {
+    call.requireCheap(() -> journal.bytesOf(CheckoutIds.number(id)));
     CheckoutRow checkout = book.checkout(id);
     if (checkout == null) {
       throw new ApiException(404, "checkout not found");
@@ -177,16 +161,19 @@ public final class LeaderCheckoutRoutes {
     return checkout;
   }
 
-  private Found checkouts(ServerRequest request) throws Exception {
-    String customer = RequestParameters.text(request, "customer");
-    String reference = RequestParameters.text(request, "reference");
-    String state = RequestParameters.text(request, "state");
-    String next = RequestParameters.text(request, "after");
-    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
+  private Found<List<Checkout>> checkouts(SalesCalls.CheckoutSearch search, CallContext call)
+      throws Exception {
+    String customer = search.customer();
+    String reference = search.reference();
+    String state = search.state();
+    String next = search.after();
+    int limit = search.limit();
     long after =
         next == null
             ? -1
-            : next.matches("[0-9]{1,18}") ? Long.parseLong(next) : find(request, next).number();
+            : next.matches("[0-9]{1,18}")
+                ? Long.parseLong(next)
+                : find(InputLimits.checkoutId(next), call).number();
     boolean ofWaiting = Checkout.State.WAITING.toString().equals(state);
     if (customer == null && reference == null && !ofWaiting) {
       var _ = Deadline.in(timeout).await(log.journalWritten(0));
@@ -205,27 +192,26 @@ public final class LeaderCheckoutRoutes {
     // follows.
     boolean filters =
         reference != null ? customer != null || state != null : customer != null && state != null;
-    CheapRead.check(
-        request,
+    call.requireCheap(
         () -> journal.bytesOfPage(numbers.stream().limit(filters ? MAX_SCANNED : limit + 1)));
     List<Checkout> page = new ArrayList<>();
     ByteBudget budget = new ByteBudget();
     for (long number : numbers) {
       JournalRecord now = requireNonNull(book.latest(number));
       if (!budget.admits(now.bytes())) {
-        return new Found(page, next);
+        return new Found<>(page, next);
       }
       CheckoutRow checkout = CheckoutBook.shownIn(now);
       if (checkout != null
           && (customer == null || customer.equals(checkout.customer()))
           && (state == null || state.equals(checkout.state().toString()))) {
         if (page.size() == limit) {
-          return new Found(page, next);
+          return new Found<>(page, next);
         }
         page.add(view(checkout));
       }
       next = checkout == null ? Long.toString(number) : checkout.id().toString();
     }
-    return new Found(page, numbers.size() < MAX_SCANNED ? null : next);
+    return new Found<>(page, numbers.size() < MAX_SCANNED ? null : next);
   }
 }

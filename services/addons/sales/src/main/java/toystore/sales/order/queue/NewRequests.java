@@ -130,8 +130,7 @@ public final class NewRequests {
     if (!shortage.isEmpty()) {
       return stock.mayFit(demand) ? CONTENDED : new Refuse(new CheckoutAnswer.OutOfStock(shortage));
     }
-    Verdict refused =
-        byConditions(demand, wanted.expectedCents(), wanted.orLess(), customer);
+    Verdict refused = byConditions(demand, wanted.expectedCents(), wanted.orLess(), customer);
     if (refused != null) {
       return refused;
     }

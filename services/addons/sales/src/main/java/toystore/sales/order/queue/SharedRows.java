@@ -10,9 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.message.MessageCodec;
-import toystore.internal.message.NodeReply;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.catalog.Article;
 import toystore.internal.stored.catalog.SaleSetup;
@@ -66,14 +64,7 @@ public final class SharedRows {
 
   /** Reads the changes from the catalog of a store. */
   public static Source from(LeaderClient catalog) {
-    return (since, deadline) -> {
-      NodeReply reply =
-          catalog.call(CheckoutPaths.POOL_CHANGES, MessageCodec.toCbor(since), deadline);
-      if (!reply.ok()) {
-        throw new IOException("the catalog responded with status " + reply.status());
-      }
-      return MessageCodec.fromCbor(reply.body(), PoolChanges.Page.class);
-    };
+    return (since, deadline) -> catalog.ask(CatalogCalls.POOL_CHANGES.with(since), deadline);
   }
 
   /**

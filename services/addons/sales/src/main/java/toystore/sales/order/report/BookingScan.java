@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiException;
+import toystore.internal.message.Found;
 import toystore.internal.message.RevenuePage;
 import toystore.internal.stored.checkout.PaidBy;
 import toystore.internal.stored.journal.JournalRecord;
@@ -21,7 +22,6 @@ import toystore.internal.text.ProductName;
 import toystore.internal.time.Deadline;
 import toystore.order.journal.Journal;
 import toystore.order.log.FullOrders;
-import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.order.log.report.IndexCursor;
 import toystore.order.log.report.IndexKey;
@@ -98,7 +98,7 @@ public final class BookingScan {
   }
 
   /** Reads at least one row, and begins no further one after the deadline. */
-  public JournalReads.Found page(Deadline enough) {
+  public Found<List<Booking>> page(Deadline enough) {
     IndexCursor sales = log.index().orders().onDays(days);
     IndexCursor moneyBack = log.index().journal().onDays(days, IndexKey.MONEY_BACK.of(""));
     OrderCursor rows = new OrderCursor(log.lookup());
@@ -115,10 +115,10 @@ public final class BookingScan {
         add(RevenueScan.required(rows.get(orders), orders));
         orders++;
       } else {
-        return new JournalReads.Found(found, null);
+        return new Found<>(found, null);
       }
     } while (found.size() < MAX_ROWS - 1 && !enough.passed());
-    return new JournalReads.Found(found, orders + "-" + records + "-" + endPlace());
+    return new Found<>(found, orders + "-" + records + "-" + endPlace());
   }
 
   private void add(LoggedOrder order) {

@@ -1,23 +1,20 @@
 package toystore.sales.order.report;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.http.ReportParameters;
-import toystore.internal.message.CheckoutPaths;
+import java.util.List;
+import toystore.internal.message.Found;
 import toystore.internal.message.RevenuePage;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.time.Deadline;
-import toystore.node.http.ApiResponses;
-import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
 import toystore.node.overload.Bulkhead;
+import toystore.node.rpc.CallContext;
 import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
+import toystore.protocol.api.Booking;
 import toystore.protocol.api.SalesQuery;
 import toystore.replica.Replica;
+import toystore.sales.message.SalesCalls;
 
 /** The endpoints of an order replica for the pages of a report and of its bookings. */
 public final class RevenuePageRoutes {
@@ -37,27 +34,22 @@ public final class RevenuePageRoutes {
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(ApiPaths.BOOKINGS, new JournalReads(replica, timeout).handler(this::bookings))
-        .get(CheckoutPaths.SALES, (request, response) -> page(request, response, false))
-        .get(CheckoutPaths.TAKINGS, (request, response) -> page(request, response, true));
+        .serve(SalesCalls.BOOKINGS, new JournalReads(replica, timeout).handler(this::bookings))
+        .serve(SalesCalls.SALES, (page, call) -> page(page, call, false))
+        .serve(SalesCalls.TAKINGS, (page, call) -> page(page, call, true));
   }
 
-  private JournalReads.Found bookings(ServerRequest request) {
-    SalesQuery days = ReportParameters.parse(name -> RequestParameters.text(request, name));
-    CheapRead.check(request, () -> ByteBudget.BYTES);
-    String after = RequestParameters.text(request, RevenuePage.AFTER);
-    return new BookingScan(replica.state(), days, after).page(Deadline.in(WORK));
+  private Found<List<Booking>> bookings(SalesCalls.ReportPage page, CallContext call) {
+    SalesQuery days = page.query();
+    call.requireCheap(() -> ByteBudget.BYTES);
+    return new BookingScan(replica.state(), days, page.after()).page(Deadline.in(WORK));
   }
 
-  private void page(ServerRequest request, ServerResponse response, boolean takings)
+  private RevenuePage page(SalesCalls.ReportPage page, CallContext call, boolean takings)
       throws Exception {
-    SalesQuery query = ReportParameters.parse(name -> RequestParameters.text(request, name));
-    String after = RequestParameters.text(request, RevenuePage.AFTER);
-    replica.readGuard().admitClient();
-    replica.readGuard().awaitAllCommitted(timeout);
-    RevenuePage page =
-        pages.run(
-            () -> new RevenueScan(replica.state(), query, takings).page(after, Deadline.in(WORK)));
-    ApiResponses.sendMessage(request, response, page);
+    SalesQuery query = page.query();
+    replica.readGuard().awaitCurrent(call, timeout);
+    return pages.run(() ->
+        new RevenueScan(replica.state(), query, takings).page(page.after(), Deadline.in(WORK)));
   }
 }

@@ -10,13 +10,13 @@ import java.util.NavigableSet;
 import java.util.function.LongToIntFunction;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.message.Found;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.PaidOut;
 import toystore.internal.text.ProductName;
 import toystore.internal.time.Deadline;
 import toystore.order.journal.Journal;
 import toystore.order.log.FullOrders;
-import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.order.log.report.IndexCursor;
 import toystore.order.log.report.IndexKey;
@@ -29,7 +29,7 @@ public record OrderSearch(
   private static final Duration OWED_SEARCH = Duration.ofMillis(400);
 
   /** One step, as {@link OrderScan} makes it. */
-  public JournalReads.Found page(long after, int limit, LongToIntFunction cancelledUnits) {
+  public Found<List<Order>> page(long after, int limit, LongToIntFunction cancelledUnits) {
     FullOrders views = new FullOrders(log.journal());
     List<Order> found = new ArrayList<>();
     OrderScan scan = new OrderScan(log.lookup(), after, log.counts().orders());
@@ -44,7 +44,7 @@ public record OrderSearch(
           }
           return found.size() < limit;
         });
-    return new JournalReads.Found(found, scan.hasMore() ? Long.toString(scan.last()) : null);
+    return new Found<>(found, scan.hasMore() ? Long.toString(scan.last()) : null);
   }
 
   /** Gives the first order from a number on that may match. */

@@ -1,6 +1,5 @@
 package toystore.sales.order.scan;
 
-import io.helidon.webserver.http.ServerRequest;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,22 +7,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongToIntFunction;
-import toystore.internal.http.ApiPaths;
-import toystore.internal.message.CheckoutPaths;
-import toystore.internal.stored.order.LoggedOrder;
-import toystore.node.http.CheapRead;
+import toystore.internal.message.Found;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
+import toystore.node.rpc.CallContext;
 import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
+import toystore.protocol.api.Order;
 import toystore.replica.Replica;
+import toystore.sales.message.SalesCalls;
+import toystore.sales.message.SalesCalls.Minute;
+import toystore.sales.message.SalesCalls.Minutes;
 
 /**
  * The endpoints of an order replica for the orders of a product or pool, and for sales by minute.
  */
 public final class ScanRoutes {
 
-  private static final int MAX_LISTED = 1_000;
   private static final int BYTES_PER_ORDER = 100;
   private static final long MINUTE_MS = 60_000;
 
@@ -40,58 +39,47 @@ public final class ScanRoutes {
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(ApiPaths.ORDER_REPORT, reads.handler(request -> orders(request, false)))
-        .get(CheckoutPaths.OWED_ORDERS, reads.handler(request -> orders(request, true)))
-        .get(ApiPaths.MINUTE_REPORT, reads.handler(this::minutes));
+        .serve(SalesCalls.SEARCH_ORDERS, reads.handler((step, call) -> orders(step, call, false)))
+        .serve(
+            SalesCalls.SEARCH_OWED_ORDERS, reads.handler((step, call) -> orders(step, call, true)))
+        .serve(SalesCalls.MINUTES, reads.handler(this::minutes));
   }
 
-  private void checkCost(ServerRequest request, long after) {
+  private void requireCheap(CallContext call, long after) {
     long end = log.head().orders();
-    CheapRead.check(request, () -> BYTES_PER_ORDER * Math.clamp(end - after - 1, 0, MAX_LISTED));
+    call.requireCheap(
+        () -> BYTES_PER_ORDER * Math.clamp(end - after - 1, 0, SalesCalls.MAX_SEARCHED));
   }
 
-  private JournalReads.Found orders(ServerRequest request, boolean onlyOwed) {
-    String product = RequestParameters.text(request, "product");
-    String pool = RequestParameters.text(request, "pool");
-    int limit = RequestParameters.limit(request, MAX_LISTED, MAX_LISTED);
-    long after = RequestParameters.after(request);
-    checkCost(request, after);
-    return new OrderSearch(log, product, pool, onlyOwed).page(after, limit, cancelledUnits);
+  private Found<List<Order>> orders(
+      SalesCalls.SearchStep step, CallContext call, boolean onlyOwed) {
+    requireCheap(call, step.after());
+    return new OrderSearch(log, step.product(), step.pool(), onlyOwed)
+        .page(step.after(), step.limit(), cancelledUnits);
   }
 
-  private record Minute(String minute, long sold, BigDecimal revenue) {
-    Minute plus(LoggedOrder order) {
-      BigDecimal paid = BigDecimal.valueOf(order.unitPriceCents() * order.quantity(), 2);
-      return new Minute(minute, sold + order.quantity(), revenue.add(paid));
-    }
-  }
-
-  private record Minutes(List<Minute> minutes, long after, boolean more) {}
-
-  private JournalReads.Found minutes(ServerRequest request) {
+  private Found<Minutes> minutes(SalesCalls.MinutesFrom from, CallContext call) {
+    Long sinceMs = from.sinceMs();
     long after =
-        request.query().contains("since_ms")
-            ? OrderScan.lastBefore(
-                log.lookup(),
-                log.archived(),
-                log.head().orders(),
-                RequestParameters.number(request, "since_ms", 0))
-            : RequestParameters.after(request);
+        sinceMs == null
+            ? from.after()
+            : OrderScan.lastBefore(log.lookup(), log.archived(), log.head().orders(), sinceMs);
     Map<Long, Minute> minutes = new TreeMap<>();
-    checkCost(request, after);
+    requireCheap(call, after);
     OrderScan scan = new OrderScan(log.lookup(), after, log.head().orders());
     scan.run(
-        from -> from,
+        first -> first,
         order -> {
           long start = order.placedAtMs() / MINUTE_MS * MINUTE_MS;
           Minute before = minutes.get(start);
           if (before == null) {
             before = new Minute(Instant.ofEpochMilli(start).toString(), 0, BigDecimal.ZERO);
           }
-          minutes.put(start, before.plus(order));
-          return minutes.size() < MAX_LISTED;
+          BigDecimal paid = BigDecimal.valueOf(order.unitPriceCents() * order.quantity(), 2);
+          minutes.put(start, before.plus(order.quantity(), paid));
+          return minutes.size() < SalesCalls.MAX_SEARCHED;
         });
-    return new JournalReads.Found(
+    return new Found<>(
         new Minutes(List.copyOf(minutes.values()), scan.last(), scan.hasMore()), null);
   }
 }

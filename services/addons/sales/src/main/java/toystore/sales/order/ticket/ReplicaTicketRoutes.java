@@ -1,38 +1,32 @@
 package toystore.sales.order.ticket;
 
-import static java.util.Objects.requireNonNullElse;
-
-import io.helidon.webserver.http.Handler;
-import io.helidon.webserver.http.ServerRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.tls.PeerRole;
+import toystore.internal.call.Encoded;
 import toystore.internal.http.ApiException;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
 import toystore.internal.id.OrderProof;
+import toystore.internal.message.Found;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.CheckoutRow;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.time.Deadline;
-import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.RequestParameters;
+import toystore.node.rpc.CallContext;
+import toystore.node.rpc.CallHandler;
 import toystore.node.rpc.RecentRefusals;
 import toystore.order.log.JournalReads;
-import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.BatchDecider;
+import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Ticket;
-import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
+import toystore.sales.message.SalesCalls;
 import toystore.sales.message.TicketAnswer;
 import toystore.sales.message.TicketCode;
 import toystore.sales.message.TicketRequest;
@@ -40,7 +34,6 @@ import toystore.sales.order.payment.ProofCheck;
 
 /** The endpoints of an order replica for tickets. */
 public final class ReplicaTicketRoutes {
-  private final ReadGuard guard;
   private final OrderLog log;
   private final BatchDecider<TicketRequest, TicketAnswer> service;
   private final Function<UUID, @Nullable CheckoutRow> checkouts;
@@ -62,7 +55,6 @@ public final class ReplicaTicketRoutes {
       Function<UUID, @Nullable CheckoutRow> checkouts,
       ProofCheck proofs,
       Duration timeout) {
-    this.guard = replica.readGuard();
     this.log = replica.state();
     this.service = service;
     this.checkouts = checkouts;
@@ -74,17 +66,11 @@ public final class ReplicaTicketRoutes {
 
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .message(
-            TicketRequest.PATH,
-            TicketRequest.Batch.class,
-            Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::decide))
-        .get(ApiPaths.CHECKOUTS + "/{id}" + ApiPaths.TICKETS, read(lists, this::ofCheckout))
-        .get(ApiPaths.ORDERS + "/{number}" + ApiPaths.TICKETS, read(lists, this::ofOrder))
-        .get(ApiPaths.TICKETS + "/{code}", read(door, this::ticket))
-        .get(ApiPaths.ADMISSIONS, read(door, this::count))
-        // A front end of release 1.5.0 asks this before each call-off, exchange and refund.
-        .get("/refund-options", read(lists, _ -> new Found(Map.of("amounts", true), null)));
+        .serve(SalesCalls.TICKET_REQUESTS, this::decide)
+        .serve(SalesCalls.CHECKOUT_TICKETS, read(lists, this::ofCheckout))
+        .serve(SalesCalls.ORDER_TICKETS, read(lists, this::ofOrder))
+        .serve(SalesCalls.TICKET, read(door, (code, _) -> ticket(code.code())))
+        .serve(SalesCalls.ADMISSIONS, read(door, (place, _) -> count(place.at())));
   }
 
   /** The first leader logs the secret within a moment, and the front end then asks again. */
@@ -94,10 +80,11 @@ public final class ReplicaTicketRoutes {
     }
   }
 
-  private Handler read(JournalReads reads, JournalReads.Query query) {
-    return reads.handler(request -> {
+  private <Q, T> CallHandler<Q, Encoded<Found<T>>> read(
+      JournalReads reads, CallHandler<Q, Found<T>> query) {
+    return reads.handler((request, call) -> {
       requireSecret();
-      return query.run(request);
+      return query.answer(request, call);
     });
   }
 
@@ -140,48 +127,42 @@ public final class ReplicaTicketRoutes {
         .sum();
   }
 
-  private Found ofCheckout(ServerRequest request) {
-    UUID id = InputLimits.checkoutId(request.path().pathParameters().get("id"));
-    CheapRead.check(request, () -> log.journal().bytesOf(CheckoutIds.number(id)));
-    CheckoutRow checkout = checkouts.apply(id);
+  private Found<List<Ticket>> ofCheckout(SalesCalls.TicketsOfCheckout page, CallContext call) {
+    call.requireCheap(() -> log.journal().bytesOf(CheckoutIds.number(page.id())));
+    CheckoutRow checkout = checkouts.apply(page.id());
     if (checkout == null) {
       throw new ApiException(404, "checkout not found");
     }
-    int orders = checkout.state() == Checkout.State.CONFIRMED ? checkout.lines().size() : 0;
+    if (checkout.state() != Checkout.State.CONFIRMED) {
+      return new Found<>(List.of(), null);
+    }
     long units = checkout.lines().stream().mapToLong(CheckoutRow.Line::quantity).sum();
-    return page(request, checkout.firstOrder(), orders, units, true);
+    call.requireCheap(() -> bytesOfTickets(units, page.limit()));
+    return new TicketReader(log)
+        .page(checkout.firstOrder(), checkout.lines().size(), page.after(), page.limit(), true);
   }
 
-  private Found ofOrder(ServerRequest request) {
-    long number = RequestParameters.orderNumber(request);
-    String proof = RequestParameters.text(request, OrderProof.PARAMETER);
+  private Found<List<Ticket>> ofOrder(SalesCalls.TicketsOfOrder page, CallContext call) {
+    long number = page.number();
+    String proof = page.proof();
     // Only a front end of release 2.0.0 omits the parameter. It also drops the client's proof, so a
     // shop that sends one would get no codes during the upgrade.
     boolean withCodes =
         proof == null || proofs.showsCodes(number, proof.equals(OrderProof.NONE) ? null : proof);
     LoggedOrder order = log.lookup().kept(number);
-    return page(request, number, 1, order == null ? 0 : order.quantity(), withCodes);
+    call.requireCheap(() -> bytesOfTickets(order == null ? 0 : order.quantity(), page.limit()));
+    return new TicketReader(log).page(number, 1, page.after(), page.limit(), withCodes);
   }
 
-  private Found page(
-      ServerRequest request, long firstOrder, int orders, long units, boolean withCodes) {
-    int limit = RequestParameters.limit(request, Ticket.MAX_PAGE);
-    if (orders == 0) {
-      return new Found(List.of(), null);
-    }
-    CheapRead.check(request, () -> ByteBudget.FIXED * (int) Math.min(limit, units));
-    return new TicketReader(log)
-        .page(firstOrder, orders, RequestParameters.text(request, "after"), limit, withCodes);
+  private static int bytesOfTickets(long units, int limit) {
+    return ByteBudget.FIXED * (int) Math.min(limit, units);
   }
 
-  private Found ticket(ServerRequest request) {
-    TicketCode code = TicketCode.parse(request.path().pathParameters().get("code"));
-    return new Found(new TicketReader(log).ticket(code), null);
+  private Found<Ticket> ticket(String code) {
+    return new Found<>(new TicketReader(log).ticket(TicketCode.parse(code)), null);
   }
 
-  private Found count(ServerRequest request) {
-    String at =
-        InputLimits.checkName(requireNonNullElse(RequestParameters.text(request, "at"), ""));
-    return new Found(new TicketIndex(log.journal()).admitted(at), null);
+  private Found<AdmissionCount> count(String at) {
+    return new Found<>(new TicketIndex(log.journal()).admitted(InputLimits.checkName(at)), null);
   }
 }

@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
+import toystore.internal.message.Found;
 import toystore.internal.stored.checkout.BoughtOrder;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.stored.checkout.Paid;
 import toystore.internal.stored.order.LoggedOrder;
-import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal;
@@ -58,7 +58,8 @@ final class TicketReader {
    *
    * @param after the place at which the previous page ended, or null
    */
-  Found page(long firstOrder, int orders, @Nullable String after, int limit, boolean withCodes) {
+  Found<List<Ticket>> page(
+      long firstOrder, int orders, @Nullable String after, int limit, boolean withCodes) {
     long number = firstOrder;
     int unit = 0;
     if (after != null) {
@@ -89,7 +90,7 @@ final class TicketReader {
         TicketState state = tickets.ticket(unit);
         // The records that a ticket makes this replica read also bound its admissions.
         if (page.size() == limit || !budget.admits(ByteBudget.FIXED * state.changes())) {
-          return new Found(page, page.getLast().orderNumber() + "-" + page.getLast().unit());
+          return new Found<>(page, page.getLast().orderNumber() + "-" + page.getLast().unit());
         }
         Ticket ticket =
             state
@@ -100,6 +101,6 @@ final class TicketReader {
         page.add(withCodes ? ticket : ticket.withoutCode());
       }
     }
-    return new Found(page, null);
+    return new Found<>(page, null);
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.frontend.FrontendFixtures;
 import toystore.frontend.leader.OrderReader;
-import toystore.internal.message.CheckoutPaths;
+import toystore.internal.call.RefusedCallException;
 import toystore.internal.message.NodeReply;
 import toystore.node.http.NodeRoutes;
 import toystore.pages.stream.EventStreams;
@@ -43,7 +43,7 @@ class FeedRoutesTest {
   private static CompletableFuture<NodeReply> replica(String url) {
     String after = url.replaceAll(".*after=|&.*", "");
     if (after.startsWith("mixed")) {
-      return error(CheckoutPaths.NOT_UPGRADED, "catalog runs an older version", null);
+      return error(RefusedCallException.NOT_UPGRADED, "catalog runs an older version", null);
     }
     if (!url.contains("/all/events")) {
       return error(500, "a replica of release 1.5.0 would leave events out", null);

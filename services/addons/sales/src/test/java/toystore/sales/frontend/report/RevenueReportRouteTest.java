@@ -38,7 +38,6 @@ import toystore.frontend.FrontendFixtures;
 import toystore.frontend.leader.OrderReader;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
-import toystore.internal.message.CheckoutPaths;
 import toystore.internal.message.NodeReply;
 import toystore.internal.message.RevenuePage;
 import toystore.node.http.NodeRoutes;
@@ -46,6 +45,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
 import toystore.runtime.call.NodeCaller;
+import toystore.sales.message.SalesCalls;
 import toystore.tests.support.random.Seeds;
 
 /** The report over a real connection. The test plays the replicas, which have one line a page. */
@@ -78,7 +78,7 @@ class RevenueReportRouteTest {
           return replicas.call(url, body, time);
         };
     return new RevenueReports(
-        CheckoutPaths.SALES,
+        SalesCalls.SALES,
         new OrderReader(caller, FrontendFixtures::patient, _ -> false),
         () -> "order-3",
         limit);

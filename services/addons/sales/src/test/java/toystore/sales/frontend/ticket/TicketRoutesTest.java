@@ -113,7 +113,7 @@ class TicketRoutesTest {
   @DisplayName("A leader that has no secret yet decides nothing, so the request is repeated")
   void repeatsUntilDecided() throws Exception {
     replies.add(error(503, "the store is starting", null));
-    replies.add(error(501, "not all have answered yet", null));
+    replies.add(error(500, "internal error", null));
     replies.add(answer(new TicketAnswer.Undecided("the leader has changed")));
 
     assertThat(server.post("/admissions", SCAN).statusCode()).isEqualTo(200);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.storage.Database;
 import toystore.internal.id.Uuids;
+import toystore.internal.message.Found;
 import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.CheckoutRow;
@@ -48,7 +49,6 @@ import toystore.internal.stored.step.CheckoutStep;
 import toystore.internal.time.Deadline;
 import toystore.order.log.FullOrders;
 import toystore.order.log.InstantLog;
-import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.TestBackup;
@@ -298,12 +298,12 @@ class IndexedAnswersTest {
   }
 
   private static <T> Stream<T> pages(
-      Function<@Nullable String, JournalReads.Found> read, Class<T> type) {
+      Function<@Nullable String, Found<? extends List<?>>> read, Class<T> type) {
     List<Object> all = new ArrayList<>();
     String after = null;
     do {
-      JournalReads.Found page = read.apply(after);
-      all.addAll((List<?>) page.data());
+      var page = read.apply(after);
+      all.addAll(page.data());
       after = page.next();
     } while (after != null);
     return all.stream().map(type::cast);

@@ -143,8 +143,7 @@ final class MoneyLedger {
 
   private static RefundDetails details(
       @Nullable List<Integer> units, @Nullable Long cents, @Nullable String label) {
-    return new RefundDetails(
-        units, false, cents, label == null, null, label, label == null);
+    return new RefundDetails(units, false, cents, label == null, null, label, label == null);
   }
 
   private void sell() throws Exception {

@@ -139,10 +139,7 @@ class SameWayBackTest {
     boolean divides = payer.equals("default");
     String label = divides || payer.equals("shop") ? null : payer;
 
-    season.cancel(
-        1,
-        1,
-        new RefundDetails(null, false, cents, label == null, null, label, divides));
+    season.cancel(1, 1, new RefundDetails(null, false, cents, label == null, null, label, divides));
 
     assertThat(parts(1)).isEqualTo(expected);
     assertThat(new TicketValues(season.journal(), season.bought(1).order()).sum()).isEqualTo(3_000);
@@ -160,8 +157,7 @@ class SameWayBackTest {
       throws Exception {
     upgradeTickets(null, "free");
 
-    season.cancel(
-        1, 1, new RefundDetails(null, false, cents, payBack, null, null, payBack));
+    season.cancel(1, 1, new RefundDetails(null, false, cents, payBack, null, null, payBack));
     season.callOff("Fri cancel");
 
     assertThat(parts(1)).isEqualTo(expected);

@@ -33,6 +33,7 @@ import toystore.internal.codec.Json;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiException;
 import toystore.internal.id.Uuids;
+import toystore.internal.message.Found;
 import toystore.internal.message.OrderHead;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
@@ -51,7 +52,6 @@ import toystore.internal.stored.ticket.TicketStep;
 import toystore.internal.time.Deadline;
 import toystore.order.log.FullOrders;
 import toystore.order.log.InstantLog;
-import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.TestBackup;
@@ -119,9 +119,8 @@ class TicketServiceTest {
     log.commit(new OrderLogCommand.Place(1, 1L, List.of(entry)));
   }
 
-  @SuppressWarnings("unchecked")
-  private static List<Ticket> tickets(JournalReads.Found page) {
-    return (List<Ticket>) page.data();
+  private static List<Ticket> tickets(Found<List<Ticket>> page) {
+    return page.data();
   }
 
   private TicketCode code(long order, int unit) {
@@ -449,7 +448,7 @@ class TicketServiceTest {
       List<String> all = new ArrayList<>();
       String after = null;
       do {
-        JournalReads.Found page = reader.page(0, 2, after, limit, true);
+        var page = reader.page(0, 2, after, limit, true);
         assertThat(tickets(page)).hasSizeBetween(1, limit);
         tickets(page).forEach(ticket -> all.add(ticket.name() + " " + ticket.unit()));
         after = page.next();

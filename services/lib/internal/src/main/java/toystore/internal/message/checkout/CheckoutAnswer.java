@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborTag;
 import toystore.internal.http.ApiProblem;
+import toystore.internal.message.UndecidedAnswer;
 import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.checkout.BoughtOrder;
@@ -92,7 +93,7 @@ public sealed interface CheckoutAnswer extends CborRecord {
 
   /** The request may or may not have had an effect, and must be repeated. */
   @CborTag(2)
-  record Undecided(String why) implements CheckoutAnswer {}
+  record Undecided(String why) implements CheckoutAnswer, UndecidedAnswer {}
 
   /** The checkout has expired, and a {@link CheckoutRequest.Retake} may still confirm it. */
   @CborTag(3)
@@ -128,9 +129,17 @@ public sealed interface CheckoutAnswer extends CborRecord {
   @CborTag(10)
   record Failed(ApiProblem problem) implements CheckoutAnswer {}
 
-  /** The batch had no room for what this request concerns. At least one request always has. */
+  /**
+   * The batch had no room for what this request concerns. At least one request always has. This is
+   * no refusal, because the request may repeat one that had room, and an effect.
+   */
   @CborTag(11)
-  record NoRoom() implements CheckoutAnswer {}
+  record NoRoom() implements CheckoutAnswer, UndecidedAnswer {
+    @Override
+    public String why() {
+      return "too many requests to large checkouts wait";
+    }
+  }
 
   /**
    * A sale time or a queue refuses the request.

@@ -7,6 +7,7 @@ import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborTag;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.id.OrderProof;
+import toystore.internal.message.UndecidedAnswer;
 import toystore.protocol.api.Added;
 import toystore.protocol.api.Refusal;
 
@@ -101,7 +102,7 @@ public record PurchaseRequest(
    * with the same order id is safe.
    */
   @CborTag(4)
-  public record Undecided(String why) implements Answer {}
+  public record Undecided(String why) implements Answer, UndecidedAnswer {}
 
   /** The product has a limit and the purchase has no customer, so nothing was bought. */
   @CborTag(5)

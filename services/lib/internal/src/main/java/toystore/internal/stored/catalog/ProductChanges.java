@@ -167,12 +167,7 @@ public record ProductChanges(
    * @param pool whether the change concerns a pool
    */
   public record Recorded(
-      long number,
-      long timeMs,
-      String user,
-      Change change,
-      long version,
-      @Added boolean pool) {}
+      long number, long timeMs, String user, Change change, long version, @Added boolean pool) {}
 
   /** The form in which the API lists a recorded change, without what the action does not set. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

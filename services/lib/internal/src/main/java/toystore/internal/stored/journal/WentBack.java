@@ -21,8 +21,9 @@ import toystore.internal.http.ApiProblem;
  */
 @CborTag(22)
 public record WentBack(long firstOrder, boolean accepted) implements JournalEntry {
-  /** The order leader's route, which tells its {@link State} and takes a {@link Report}. */
-  public static final String PATH = "/going-back";
+
+  /** The code by which a program recognises {@link #REFUSAL}, in its field "requested". */
+  public static final String CODE = "/going-back";
 
   /** Why a stopped store moves no money, and both ways out. */
   public static final String WHY =
@@ -33,9 +34,9 @@ public record WentBack(long firstOrder, boolean accepted) implements JournalEntr
 
   /**
    * Status 503 makes no promise about earlier attempts, and a paid checkout stays open. This error
-   * names {@link #PATH} as requested, by which toyctl tells it from that of a busy store.
+   * names {@link #CODE} as requested, by which toyctl tells it from that of a busy store.
    */
-  public static final ApiProblem REFUSAL = new ApiProblem(503, WHY, PATH, null);
+  public static final ApiProblem REFUSAL = new ApiProblem(503, WHY, CODE, null);
 
   /**
    * The leader's error for a message that has no answer of its own for a stop. A front end would

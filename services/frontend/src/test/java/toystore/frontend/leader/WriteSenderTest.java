@@ -1,30 +1,36 @@
-package toystore.sales.frontend.http;
+package toystore.frontend.leader;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static toystore.frontend.FrontendFixtures.error;
-import static toystore.frontend.FrontendFixtures.reply;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.frontend.leader.Attempt;
-import toystore.frontend.leader.NodeErrors;
+import toystore.db.log.tls.PeerRole;
+import toystore.frontend.FrontendFixtures;
+import toystore.internal.call.Call;
 import toystore.internal.id.OrderProof;
 import toystore.internal.message.NodeReply;
+import toystore.internal.time.Deadline;
+import toystore.node.rpc.DeadlineItem;
 
 /** A batch in which some writes have proofs. The answer to a request is the request. */
-class ProvenWriteTest {
+class WriteSenderTest {
   private static final OrderProof WRONG = new OrderProof(2, "wrong");
   private static final ProvenWrite<String> PLAIN = new ProvenWrite<>("plain", null);
   private static final ProvenWrite<String> RIGHT =
       new ProvenWrite<>("right", new OrderProof(1, "right"));
 
   private static final NodeReply UNREADABLE = error(400, "not a valid Batch message", null).join();
+
+  private static final String OLDER_NODE =
+      "this request needs all replicas upgraded: one runs an older version";
 
   private final List<List<String>> executed = new ArrayList<>();
 
@@ -33,19 +39,29 @@ class ProvenWriteTest {
       return error(409, "another order", "2").join();
     }
     executed.add(requests);
-    return reply(200, String.join(",", requests).getBytes(UTF_8)).join();
+    return FrontendFixtures.message(requests).join();
   }
 
   private static List<Attempt<String>> decided(List<String> requests) {
     return requests.stream().<Attempt<String>>map(Attempt.Decided::new).toList();
   }
 
-  private List<Attempt<String>> send(
-      List<ProvenWrite<String>> batch, ProvenWrite.Call<String> leader) throws IOException {
-    return ProvenWrite.send(
-        batch,
-        leader,
-        (reply, _) -> decided(List.of(new String(reply.body(), UTF_8).split(",", -1))));
+  private static List<Attempt<String>> send(
+      List<ProvenWrite<String>> batch,
+      BiFunction<List<String>, @Nullable List<OrderProof>, NodeReply> leader)
+      throws IOException {
+    var call = Call.message("/writes", String.class, String[].class, PeerRole.FRONTEND).with("");
+    var sender =
+        new WriteSender<String, String>() {
+          @Override
+          protected List<String> call(
+              List<String> requests, @Nullable List<OrderProof> proofs, Deadline deadline)
+              throws IOException {
+            return List.of(call.answerIn(leader.apply(requests, proofs)));
+          }
+        };
+    Deadline deadline = Deadline.in(Duration.ofMinutes(1));
+    return sender.send(batch.stream().map(write -> new DeadlineItem<>(write, deadline)).toList());
   }
 
   @Test
@@ -76,9 +92,7 @@ class ProvenWriteTest {
             (requests, proofs) -> proofs == null ? check(requests, null) : UNREADABLE);
 
     assertThat(attempts)
-        .containsExactly(
-            new Attempt.Refused<>(NodeErrors.olderNode().problem()),
-            new Attempt.Decided<>("plain"));
+        .containsExactly(new Attempt.Refused<>(OLDER_NODE), new Attempt.Decided<>("plain"));
     assertThat(executed).containsExactly(List.of("plain"));
   }
 
@@ -90,7 +104,7 @@ class ProvenWriteTest {
             List.of(PLAIN, new ProvenWrite<>("new", null), PLAIN, PLAIN),
             (requests, _) -> requests.contains("new") ? UNREADABLE : check(requests, null));
 
-    assertThat(attempts.get(1)).isEqualTo(new Attempt.Refused<>(NodeErrors.olderNode().problem()));
+    assertThat(attempts.get(1)).isEqualTo(new Attempt.Refused<>(OLDER_NODE));
     assertThat(attempts).filteredOn(new Attempt.Decided<>("plain")::equals).hasSize(3);
     assertThat(executed).containsExactly(List.of("plain"), List.of("plain", "plain"));
   }

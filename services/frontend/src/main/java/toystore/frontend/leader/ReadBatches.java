@@ -1,0 +1,122 @@
+package toystore.frontend.leader;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import toystore.internal.call.Call;
+import toystore.internal.call.CallRequest;
+import toystore.internal.message.NodeReply;
+import toystore.internal.time.Deadline;
+import toystore.node.failure.OverloadedException;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.DeadlineItem;
+import toystore.settings.BatchSettings;
+
+/**
+ * Sends the reads of clients in batches, so that many share one message and one barrier. Each
+ * {@link Call} has a queue and threads of its own. So a crowd that polls its checkouts delays
+ * neither the tickets of a paying buyer nor any write.
+ *
+ * <p>A read joins a batch that waits, and never one that is in flight, whose barrier may have begun
+ * before the read did. Equal reads of one batch share a reply.
+ */
+final class ReadBatches implements AutoCloseable {
+  private static final int MAX_READS = 256;
+  private static final int LANES = 2;
+
+  /** Sends one message to a node that can answer it. */
+  @FunctionalInterface
+  interface Sender {
+    NodeReply send(CallRequest<?, ?> batch, Deadline deadline) throws InterruptedException;
+  }
+
+  private final Sender sender;
+  private final int maxQueued;
+  private final Map<String, Batcher<?, NodeReply>> byPath = new ConcurrentHashMap<>();
+
+  ReadBatches(Sender sender, BatchSettings settings) {
+    this.sender = sender;
+    this.maxQueued = settings.maxQueued();
+  }
+
+  /**
+   * Makes the first attempt at a read, as a {@linkplain CallRequest#ifCheap cheap} one.
+   *
+   * @return the reply to the read, or null if the caller must send it alone: because the node does
+   *     not know batches, or cannot answer this read now
+   * @throws OverloadedException if too many reads of this kind wait
+   */
+  <Q> @Nullable NodeReply attempt(CallRequest<Q, ?> read, Deadline deadline)
+      throws InterruptedException {
+    try {
+      NodeReply reply =
+          deadline.await(queueOf(read.call()).submit(new DeadlineItem<>(read.value(), deadline)));
+      return reply.status() < 500 ? reply : null;
+    } catch (TimeoutException | ExecutionException e) {
+      if (e.getCause() instanceof OverloadedException overloaded) {
+        throw overloaded;
+      }
+      return null;
+    }
+  }
+
+  @SuppressWarnings("unchecked") // a path has one call, and so one type of request
+  private <Q> Batcher<DeadlineItem<Q>, NodeReply> queueOf(Call<Q, ?> call) {
+    return (Batcher<DeadlineItem<Q>, NodeReply>)
+        byPath.computeIfAbsent(
+            call.path(),
+            _ ->
+                new Batcher<DeadlineItem<Q>, NodeReply>(
+                    "read-batch",
+                    MAX_READS,
+                    maxQueued,
+                    LANES,
+                    DeadlineItem::isWanted,
+                    new Batches<>(call.batch())));
+  }
+
+  private final class Batches<Q> implements Batcher.Send<DeadlineItem<Q>, NodeReply> {
+    private final Call<List<Q>, List<NodeReply>> call;
+
+    Batches(Call<List<Q>, List<NodeReply>> call) {
+      this.call = call;
+    }
+
+    @Override
+    public List<NodeReply> send(List<DeadlineItem<Q>> batch)
+        throws IOException, InterruptedException {
+      List<Q> reads = DeadlineItem.items(batch);
+      List<Q> distinct = reads.stream().distinct().toList();
+      Map<Q, NodeReply> replies = new HashMap<>();
+      // A node replies only to the first reads if their answers fill a message.
+      while (replies.size() < distinct.size()) {
+        var rest = call.with(distinct.subList(replies.size(), distinct.size()));
+        List<NodeReply> next = rest.answerIn(sender.send(rest, DeadlineItem.latest(batch)));
+        if (next.isEmpty()) {
+          throw new IOException("the node has replied to no read");
+        }
+        next.forEach(reply -> replies.put(distinct.get(replies.size()), reply));
+      }
+      return reads.stream().map(replies::get).toList();
+    }
+
+    /**
+     * A node answers a batch in less time than the front end needs for the HTTP responses. So
+     * batches would stay small, and their barriers would take the CPU time that the responses need.
+     */
+    @Override
+    public boolean prefersLargeBatches() {
+      return true;
+    }
+  }
+
+  @Override
+  public void close() {
+    byPath.values().forEach(Batcher::close);
+  }
+}

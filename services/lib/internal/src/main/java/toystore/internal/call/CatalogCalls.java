@@ -1,0 +1,184 @@
+package toystore.internal.call;
+
+import static toystore.db.log.tls.PeerRole.FRONTEND;
+import static toystore.db.log.tls.PeerRole.ORDER;
+import static toystore.internal.call.Call.Option.BATCHED;
+import static toystore.internal.call.Call.Option.LEADER_ONLY;
+import static toystore.internal.call.Encoding.encodedJson;
+import static toystore.internal.call.Encoding.json;
+import static toystore.internal.http.InputLimits.DEFAULT_LIMIT;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.internal.call.Call.Nothing;
+import toystore.internal.http.ApiPaths;
+import toystore.internal.http.Data;
+import toystore.internal.http.InputLimits;
+import toystore.internal.http.ShortProduct;
+import toystore.internal.message.CacheLeaseMessages;
+import toystore.internal.message.CatalogEdits;
+import toystore.internal.message.HoldStatus;
+import toystore.internal.message.PoolChanges;
+import toystore.internal.message.ProductPageRequest;
+import toystore.internal.message.ProductReadRequest;
+import toystore.internal.stored.catalog.Hold;
+import toystore.internal.stored.catalog.ProductChanges;
+import toystore.internal.stored.catalog.Stock;
+import toystore.internal.stored.step.BasketHold;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.Product;
+
+/** The calls that a catalog answers. */
+public final class CatalogCalls {
+  /** Names a product or a pool. */
+  public record Name(String name) {}
+
+  /**
+   * Asks for a page of products or pools. The fields after {@code limit} are the filters of the
+   * public API.
+   *
+   * @param after the name of the last row before the page, or null for the first page
+   */
+  public record Listing(
+      @Nullable String after,
+      @IfAbsent(ApiPaths.PRODUCT_PAGE) int limit,
+      @Nullable String search,
+      @Nullable String pool,
+      @Nullable String group,
+      @Nullable String dated,
+      @Nullable String startsFrom,
+      @Nullable String startsBefore) {
+    public Listing {
+      after = after == null ? null : InputLimits.checkName(after);
+      InputLimits.checkLimit(limit, ApiPaths.PRODUCT_PAGE);
+    }
+  }
+
+  /** Asks for the recorded changes of products that follow the one with this number. */
+  public record ChangesAfter(@IfAbsent(-1) long after, @IfAbsent(DEFAULT_LIMIT) int limit) {
+    public ChangesAfter {
+      InputLimits.checkLimit(limit, ApiPaths.PRODUCT_PAGE);
+    }
+  }
+
+  /** Asks for what was edited after a {@link CatalogEdits.Mark} with these values. */
+  public record EditsAfter(@Nullable UUID process, @IfAbsent(-1) long after) {}
+
+  public record HoldId(UUID id) {}
+
+  public record FenceIndex(long index) {}
+
+  /** The leader sets units aside for purchases, and learns the outcomes of earlier holds. */
+  public static final Call<Hold.Batch, Hold.Answers> HOLDS =
+      Call.message("/holds", Hold.Batch.class, Hold.Answers.class, ORDER, LEADER_ONLY);
+
+  /** The leader follows the journal, and sets units aside for baskets. */
+  public static final Call<BasketHold.Batch, BasketHold.Answers> BASKET_HOLDS =
+      Call.message(
+          "/basket-holds", BasketHold.Batch.class, BasketHold.Answers.class, ORDER, LEADER_ONLY);
+
+  public static final Call<PoolChanges.Since, PoolChanges.Page> POOL_CHANGES =
+      Call.message(
+          "/pool-changes", PoolChanges.Since.class, PoolChanges.Page.class, ORDER, LEADER_ONLY);
+
+  /** The leader changes products and pools. */
+  public static final Call<ProductChanges, ProductChanges.Changed> EDIT =
+      Call.message(
+          "/pool-edits", ProductChanges.class, ProductChanges.Changed.class, FRONTEND, LEADER_ONLY);
+
+  /** The leader answers the queries that have missed the cache of a front end. */
+  public static final Call<ProductReadRequest, ProductReadRequest.Answers> PRODUCT_READS =
+      Call.message(
+          "/product-reads",
+          ProductReadRequest.class,
+          ProductReadRequest.Answers.class,
+          FRONTEND,
+          LEADER_ONLY);
+
+  /** The leader returns a page of products with their versions. */
+  public static final Call<ProductPageRequest, ProductReadRequest.Answers> PRODUCT_VERSIONS =
+      Call.message(
+          "/product-pages",
+          ProductPageRequest.class,
+          ProductReadRequest.Answers.class,
+          FRONTEND,
+          LEADER_ONLY);
+
+  public static final Call<CacheLeaseMessages.Renewal, CacheLeaseMessages.Grant> RENEW_LEASE =
+      Call.message(
+          "/lease",
+          CacheLeaseMessages.Renewal.class,
+          CacheLeaseMessages.Grant.class,
+          FRONTEND,
+          LEADER_ONLY);
+
+  /** A front end that stops returns the lease of its cache. */
+  public static final Call<CacheLeaseMessages.Return, CacheLeaseMessages.Return> RETURN_LEASE =
+      Call.message(
+          "/lease-return",
+          CacheLeaseMessages.Return.class,
+          CacheLeaseMessages.Return.class,
+          FRONTEND,
+          LEADER_ONLY);
+
+  public static final Call<Name, Encoded<Data<ShortProduct>>> PRODUCT =
+      Call.get("/products/{name}", Name.class, encodedJson(), LEADER_ONLY);
+
+  public static final Call<Name, Encoded<Data<Product>>> FULL_PRODUCT =
+      Call.get("/full/products/{name}", Name.class, encodedJson(), LEADER_ONLY, BATCHED);
+
+  public static final Call<Name, Encoded<Data<Pool>>> POOL =
+      Call.get("/pools/{name}", Name.class, encodedJson(), LEADER_ONLY, BATCHED);
+
+  public static final Call<Listing, Encoded<Data<List<ShortProduct>>>> PRODUCTS =
+      Call.get("/products", Listing.class, encodedJson(), LEADER_ONLY);
+
+  public static final Call<Listing, Encoded<Data<List<Product>>>> FULL_PRODUCTS =
+      Call.get("/full/products", Listing.class, encodedJson(), LEADER_ONLY);
+
+  public static final Call<Listing, Encoded<Data<List<Pool>>>> POOLS =
+      Call.get("/pools", Listing.class, encodedJson(), LEADER_ONLY);
+
+  public static final Call<ChangesAfter, Encoded<Data<List<ProductChanges.Listed>>>>
+      PRODUCT_CHANGES =
+          Call.get("/product-changes", ChangesAfter.class, encodedJson(), LEADER_ONLY);
+
+  /** The leader tells the milliseconds until a near opening of an idle store, or else 0. */
+  public static final Call<Nothing, Long> NEXT_OPENING =
+      Call.get("/next-opening", json(Long.class), LEADER_ONLY);
+
+  /** Like {@link #NEXT_OPENING}, also while the store sells. */
+  public static final Call<Nothing, Long> NEXT_OPENING_AT_ANY_LOAD =
+      NEXT_OPENING.at("/next-opening?load=any");
+
+  /** The leader tells the order number below which its stock accounts for all orders. */
+  public static final Call<Nothing, Long> ACCOUNTED_ORDERS =
+      Call.get("/accounted-orders", json(Long.class), LEADER_ONLY).onlyFor(ORDER);
+
+  public static final Call<HoldId, HoldStatus> HOLD_STATUS =
+      Call.get("/holds/{id}", HoldId.class, json(HoldStatus.class), LEADER_ONLY);
+
+  /** The leader returns all quantities of all products, so that the stock can be verified. */
+  public static final Call<Nothing, Stock.Report> STOCK =
+      Call.get("/stock", json(Stock.Report.class), LEADER_ONLY);
+
+  public static final Call<EditsAfter, CatalogEdits> EDITS =
+      Call.get("/edits", EditsAfter.class, json(CatalogEdits.class), LEADER_ONLY);
+
+  /** The answer can be a little old, so the leader needs no barrier. */
+  public static final Call<Nothing, CatalogEdits.Mark> GLANCE_AT_EDITS =
+      Call.get("/edits?glance", json(CatalogEdits.Mark.class), LEADER_ONLY);
+
+  /** The leader commits a fence, which is an entry of the log at which replicas are compared. */
+  public static final Call<Nothing, Stock.Fence> FENCE =
+      Call.post("/fence", Nothing.class, json(Stock.Fence.class), LEADER_ONLY);
+
+  /**
+   * A replica returns the stock that it has recorded at a fence, and does not wait for the fence.
+   */
+  public static final Call<FenceIndex, Stock.Fenced> FENCED_STOCK =
+      Call.get("/fenced-stock", FenceIndex.class, json(Stock.Fenced.class));
+
+  private CatalogCalls() {}
+}
