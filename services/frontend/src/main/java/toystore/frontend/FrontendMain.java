@@ -42,7 +42,7 @@ public final class FrontendMain {
         node.onStop(
             "purchases", new PurchaseSender(leaders.orders(), node.config(), node.metrics()));
     FrontendStatus status = FrontendStatus.start(node, entrance, leaders, products.cache());
-    NodeReaders readers = NodeReaders.of(node, leaders.caller(), status.busy()::isBusy);
+    NodeReaders readers = NodeReaders.of(node, leaders, status.busy()::isBusy);
     var sales = AddOns.find(SalesAddOn.class).start(node, leaders, readers, products.reader());
     var pages = AddOns.find(PagesAddOn.class).start(node, leaders, readers, sales);
 

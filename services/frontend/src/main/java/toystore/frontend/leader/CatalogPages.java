@@ -18,7 +18,6 @@ import toystore.internal.http.ApiException;
 import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
 import toystore.node.failure.OverloadedException;
-import toystore.node.overload.Bulkhead;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
@@ -40,26 +39,30 @@ public final class CatalogPages implements AutoCloseable {
   private final LeaderClient catalog;
   private final Duration timeout;
   private final ReadBatches batches;
-  private final Bulkhead singleReads = new Bulkhead(LANES, "reads");
-  private final Batcher<CallRequest<Listing, ?>, ListingPage> shortPages;
-  private final Batcher<CallRequest<Listing, ?>, ListingPage> longPages;
+  private final Batcher<CallRequest<?, ?>, NodeReply> singleReads;
+  private final Batcher<CallRequest<?, ?>, ListingPage> shortPages;
+  private final Batcher<CallRequest<?, ?>, ListingPage> longPages;
 
   public CatalogPages(LeaderClient catalog, StoreConfig config) {
     this.catalog = catalog;
     this.timeout = config.http().requestDeadline();
     int maxQueued = config.batch().maxQueued();
     this.batches = new ReadBatches(catalog::exchange, config.batch());
+    this.singleReads =
+        new Batcher<>(
+            "single-reads", MAX_PAGES, maxQueued, LANES, reads -> fetchEach(reads, reply -> reply));
     this.shortPages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
     // With one lane, the catalog keeps a core for other requests.
     this.longPages = new Batcher<>("long-pages", MAX_PAGES, maxQueued, 1, this::fetchPages);
   }
 
   /** Returns the body with one product or pool, or throws the error of the catalog. */
-  public byte[] one(CallRequest<?, ? extends Encoded<?>> read) throws Exception {
+  public byte[] one(CallRequest<?, ? extends Encoded<?>> read)
+      throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     NodeReply reply = batches.attempt(read, deadline);
     if (reply == null) {
-      reply = singleReads.inTurn(deadline, () -> catalog.exchange(read, deadline));
+      reply = await(singleReads.submit(read), deadline);
     }
     return read.answerForClient(reply).bytes();
   }
@@ -104,17 +107,25 @@ public final class CatalogPages implements AutoCloseable {
     };
   }
 
-  private List<ListingPage> fetchPages(List<CallRequest<Listing, ?>> requests) throws IOException {
-    Map<CallRequest<Listing, ?>, ListingPage> pages = new HashMap<>();
-    for (CallRequest<Listing, ?> request : new LinkedHashSet<>(requests)) {
-      pages.put(request, ListingPage.of(catalog.exchange(request, Deadline.in(timeout))));
+  private List<ListingPage> fetchPages(List<CallRequest<?, ?>> requests) throws IOException {
+    return fetchEach(requests, ListingPage::of);
+  }
+
+  /** Makes one call after the other. Equal requests share one. */
+  private <T> List<T> fetchEach(
+      List<CallRequest<?, ?>> requests, OrderReader.Conversion<NodeReply, T> reading)
+      throws IOException {
+    Map<CallRequest<?, ?>, T> answers = new HashMap<>();
+    for (CallRequest<?, ?> request : new LinkedHashSet<>(requests)) {
+      answers.put(request, reading.from(catalog.exchange(request, Deadline.in(timeout))));
     }
-    return requests.stream().map(pages::get).toList();
+    return requests.stream().map(answers::get).toList();
   }
 
   @Override
   public void close() {
     batches.close();
+    singleReads.close();
     shortPages.close();
     longPages.close();
   }

@@ -1,10 +1,11 @@
 package toystore.frontend.leader;
 
+import static toystore.internal.http.ApiPaths.withParameter;
+
 import io.helidon.webserver.http.ServerRequest;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.call.CatalogCalls;
-import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
@@ -50,6 +51,10 @@ public record ListFilter(
 
   /** Adds the filter to the path of a page. */
   public String addTo(String path) {
-    return CatalogCalls.PRODUCTS.at(path).with(listing(null, ApiPaths.PRODUCT_PAGE)).address();
+    String named = withParameter(withParameter(path, "search", search), "pool", pool);
+    String grouped = withParameter(named, "group", group);
+    String dated = withParameter(grouped, "dated", Objects.toString(dates.dated(), null));
+    String from = withParameter(dated, "starts_from", SaleTimes.format(dates.fromMs()));
+    return withParameter(from, "starts_before", SaleTimes.format(dates.beforeMs()));
   }
 }

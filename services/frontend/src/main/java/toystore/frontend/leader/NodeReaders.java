@@ -20,7 +20,8 @@ public record NodeReaders(ClusterReader statuses, OrderReader orders, RestoreRea
    *
    * @param busy whether this front end is busy
    */
-  public static NodeReaders of(Node node, SocketNodeCaller caller, BooleanSupplier busy) {
+  public static NodeReaders of(Node node, Leaders leaders, BooleanSupplier busy) {
+    SocketNodeCaller caller = leaders.caller();
 
     ClusterReader statuses =
         new ClusterReader(
@@ -33,7 +34,9 @@ public record NodeReaders(ClusterReader statuses, OrderReader orders, RestoreRea
     // Reads that a replica answers late must not keep purchases from getting connections.
     NodeCaller own = node.onStop("caller of reads", caller.withOwnConnections());
     OrderReader orders =
-        node.onStop("order reads", new OrderReader(own, node::config, statuses::isSilent));
+        node.onStop(
+            "order reads",
+            new OrderReader(own, node::config, statuses::isSilent, leaders.orders()::leader));
     return new NodeReaders(statuses, orders, new RestoreReader(orders));
   }
 }

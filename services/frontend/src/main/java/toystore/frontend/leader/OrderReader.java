@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.Call;
 import toystore.internal.call.CallRequest;
 import toystore.internal.call.RefusedCallException;
 import toystore.internal.codec.Json;
@@ -21,6 +22,7 @@ import toystore.node.overload.Bulkhead;
 import toystore.node.overload.Cost;
 import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
+import toystore.settings.ReplicationSettings;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
@@ -33,9 +35,7 @@ public final class OrderReader implements AutoCloseable {
   /** If a replica does not answer within this time, the reader asks the next replica. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
-  /**
-   * After an attempt has timed out, its replica is asked last for this time, or until it answers.
-   */
+  /** A replica that was silent or slow is asked last for this time, or until it answers quickly. */
   private static final Duration AVOIDED_FOR = Duration.ofSeconds(5);
 
   private static final long PAUSE_MS = 20;
@@ -46,6 +46,7 @@ public final class OrderReader implements AutoCloseable {
   private final NodeCaller caller;
   private final Supplier<StoreConfig> settings;
   private final Predicate<Node> silent;
+  private final Supplier<@Nullable String> leader;
   private final Duration timeout;
   private final AtomicInteger nextFirst = new AtomicInteger();
   private final Bulkhead costly = new Bulkhead("large reads");
@@ -64,16 +65,39 @@ public final class OrderReader implements AutoCloseable {
   /**
    * @param settings returns the present settings, whose order replicas can change
    * @param silent returns whether a replica has not answered lately. It is then asked last
+   * @param leader returns the name of the order leader, or null if it is not known
    */
-  public OrderReader(NodeCaller caller, Supplier<StoreConfig> settings, Predicate<Node> silent) {
+  public OrderReader(
+      NodeCaller caller,
+      Supplier<StoreConfig> settings,
+      Predicate<Node> silent,
+      Supplier<@Nullable String> leader) {
+    this.leader = leader;
     this.silent = silent;
     this.caller = caller;
     this.settings = settings;
     this.timeout = settings.get().http().requestDeadline();
-    this.batches =
-        new ReadBatches(
-            (batch, deadline) -> send(batch, nextUrls(null), deadline, false),
-            settings.get().batch());
+    this.batches = new ReadBatches(this::sendBatch, settings.get().batch());
+  }
+
+  /**
+   * The replicas take turns, except on Ratis. There the barrier of a follower is an entry, which
+   * all replicas write to their disks, while the leader needs only a round of heartbeats.
+   */
+  private NodeReply sendBatch(CallRequest<?, ?> batch, Deadline deadline)
+      throws InterruptedException {
+    boolean leaderFirst = settings.get().replication().engine() == ReplicationSettings.Engine.RATIS;
+    String preferred = leaderFirst ? firstUrl(node -> node.name().equals(leader.get())) : null;
+    return send(batch, nextUrls(preferred), deadline, false);
+  }
+
+  private @Nullable String firstUrl(Predicate<Node> wanted) {
+    StoreConfig config = settings.get();
+    return config.nodes(Role.ORDER).stream()
+        .filter(wanted)
+        .findFirst()
+        .map(config::url)
+        .orElse(null);
   }
 
   /**
@@ -117,20 +141,11 @@ public final class OrderReader implements AutoCloseable {
   /**
    * Like {@link #read}, for one of many requests of a long piece of work. Always asks the same
    * follower first, whose code is then compiled, and whose pauses delay no purchase.
-   *
-   * @param leader the name of the order leader, or null if it is not known
    */
-  public <A> A readFromFollower(CallRequest<?, A> read, @Nullable String leader, Deadline deadline)
+  public <A> A readFromFollower(CallRequest<?, A> read, Deadline deadline)
       throws IOException, InterruptedException {
-    StoreConfig config = settings.get();
-    List<String> urls =
-        nextUrls(
-            config.nodes(Role.ORDER).stream()
-                .filter(node -> !node.name().equals(leader) && !silent.test(node))
-                .findFirst()
-                .map(config::url)
-                .orElse(null));
-    return read.answerForClient(send(read, urls, deadline, false));
+    String follower = firstUrl(node -> !node.name().equals(leader.get()) && !silent.test(node));
+    return read.answerForClient(send(read, nextUrls(follower), deadline, false));
   }
 
   private NodeReply send(
@@ -171,7 +186,12 @@ public final class OrderReader implements AutoCloseable {
     try {
       NodeReply reply =
           caller.exchange(replica, read, deadline.atMost(timeout), SilentNodePolicy.NONE);
-      avoided.remove(replica);
+      if (!slow.passed()) {
+        avoided.remove(replica);
+      } else if (read.call().transport() == Call.Transport.MESSAGE) {
+        // A batch is cheap, so this replica has waited for its barrier, and will do so again.
+        avoided.put(replica, Deadline.in(AVOIDED_FOR));
+      }
       return reply;
     } catch (IOException e) {
       if (slow.passed()) {

@@ -38,6 +38,7 @@ final class ReadBatches implements AutoCloseable {
   private final Sender sender;
   private final int maxQueued;
   private final Map<String, Batcher<?, NodeReply>> byPath = new ConcurrentHashMap<>();
+  private volatile boolean closed;
 
   ReadBatches(Sender sender, BatchSettings settings) {
     this.sender = sender;
@@ -54,8 +55,12 @@ final class ReadBatches implements AutoCloseable {
   <Q> @Nullable NodeReply attempt(CallRequest<Q, ?> read, Deadline deadline)
       throws InterruptedException {
     try {
-      NodeReply reply =
-          deadline.await(queueOf(read.call()).submit(new DeadlineItem<>(read.value(), deadline)));
+      Batcher<DeadlineItem<Q>, NodeReply> queue = queueOf(read.call());
+      if (closed) {
+        // The queue may be newer than the call of close().
+        queue.close();
+      }
+      NodeReply reply = deadline.await(queue.submit(new DeadlineItem<>(read.value(), deadline)));
       return reply.status() < 500 ? reply : null;
     } catch (TimeoutException | ExecutionException e) {
       if (e.getCause() instanceof OverloadedException overloaded) {
@@ -113,10 +118,16 @@ final class ReadBatches implements AutoCloseable {
     public boolean prefersLargeBatches() {
       return true;
     }
+
+    @Override
+    public boolean hasHighFixedCostIfSlow() {
+      return true;
+    }
   }
 
   @Override
   public void close() {
+    closed = true;
     byPath.values().forEach(Batcher::close);
   }
 }

@@ -76,6 +76,11 @@ public final class CatalogReader implements AutoCloseable {
     public boolean prefersLargeBatches() {
       return true;
     }
+
+    @Override
+    public boolean hasHighFixedCostIfSlow() {
+      return true;
+    }
   }
 
   private List<ProductReadRequest.Answer> fetch(List<String> names) throws IOException {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,11 +25,13 @@ import toystore.internal.call.Call;
 import toystore.internal.call.CallRequest;
 import toystore.internal.call.CatalogCalls;
 import toystore.internal.call.Encoded;
+import toystore.internal.message.MessageFrames;
 import toystore.internal.message.NodeReply;
+import toystore.node.rpc.CallContext;
 import toystore.runtime.call.NodeCaller;
 import toystore.settings.StoreConfig;
 
-/** The replicas in these tests know no batches, like those of release 2.0.0. */
+/** In most of these tests, the replicas know no batches, like those of release 2.0.0. */
 class OrderReaderTest {
   private static final String IF_CHEAP = "?if_cheap=true";
 
@@ -53,7 +56,7 @@ class OrderReaderTest {
           return FrontendFixtures.reply(200, url.getBytes(UTF_8));
         };
     OrderReader reader =
-        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false);
+        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false, () -> null);
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         for (int i = 0; i < crowd; i++) {
@@ -87,7 +90,7 @@ class OrderReaderTest {
           return CompletableFuture.completedFuture(new NodeReply(status, new byte[0], null));
         };
     OrderReader reader =
-        new OrderReader(withoutBatches(caller), () -> config, node -> node.id() == 2);
+        new OrderReader(withoutBatches(caller), () -> config, node -> node.id() == 2, () -> null);
 
     assertThat(List.of(reader.read(read("old")), reader.read(read("old")))).doesNotContainNull();
     assertThat(asked).hasSize(2).doesNotHaveDuplicates().doesNotContain(silent + "/old");
@@ -107,7 +110,7 @@ class OrderReaderTest {
               : FrontendFixtures.reply(200, url.getBytes(UTF_8));
         };
     OrderReader reader =
-        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false);
+        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false, () -> null);
 
     String answered = reader.readForClient(read("large"), body -> new String(body.bytes(), UTF_8));
 
@@ -138,7 +141,7 @@ class OrderReaderTest {
           return FrontendFixtures.reply(200, new byte[1]);
         };
     OrderReader reader =
-        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false);
+        new OrderReader(withoutBatches(caller), FrontendFixtures::patient, _ -> false, () -> null);
     List<Future<byte[]>> reads = new ArrayList<>();
 
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -157,13 +160,43 @@ class OrderReaderTest {
     NodeCaller caller = (_, _, _) -> FrontendFixtures.error(501, "catalog is older", null);
     StoreConfig brief =
         FrontendFixtures.config(Duration.ofMillis(100), config.batch(), config.cache());
-    OrderReader reader = new OrderReader(withoutBatches(caller), () -> brief, _ -> false);
+    OrderReader reader =
+        new OrderReader(withoutBatches(caller), () -> brief, _ -> false, () -> null);
 
     // After a stall, the deadline can pass before the first attempt.
     await()
         .untilAsserted(() ->
             assertThatThrownBy(() -> reader.read(read("checkouts")))
                 .hasMessage("this request needs all replicas upgraded: catalog is older"));
+  }
+
+  @Test
+  @DisplayName("A replica that waits for its barrier delays one batch, and is then asked last")
+  void laggingReplicaIsAskedLast() throws Exception {
+    String lagging = config.url(config.node("order-2"));
+    AtomicInteger delayed = new AtomicInteger();
+    byte[] answer = MessageFrames.responses(List.of(new NodeReply(200, new byte[1], null)));
+    NodeCaller caller =
+        (url, _, _) -> {
+          if (!url.startsWith(lagging)) {
+            return FrontendFixtures.reply(200, answer);
+          }
+          delayed.incrementAndGet();
+          return new CompletableFuture<NodeReply>()
+              .completeOnTimeout(
+                  new NodeReply(200, answer, null),
+                  CallContext.SHORT_WAIT.toMillis(),
+                  TimeUnit.MILLISECONDS);
+        };
+    try (OrderReader reader =
+        new OrderReader(caller, FrontendFixtures::patient, _ -> false, () -> null)) {
+      for (int i = 0; i < 9; i++) {
+        byte[] body = reader.readForClient(read("order"), Encoded::bytes);
+        assertThat(body).hasSize(1);
+      }
+    }
+
+    assertThat(delayed).hasValue(1);
   }
 
   private static CallRequest<?, Encoded<String>> read(String name) {

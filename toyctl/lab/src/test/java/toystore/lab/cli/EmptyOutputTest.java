@@ -43,7 +43,6 @@ class EmptyOutputTest {
         // The commands without a list in JSON print one object on each line.
         "order list          | NUMBER   | [] | number,name,quantity,cancelled",
         "order export        | number   | '' | number,name,quantity,unit_price,placed_at,checkout,customer,reference,cancelled",
-        "order export        | number   | '' | number,name,quantity,unit_price,placed_at,checkout,customer,reference,cancelled",
         "report              | DAY      | [] | day,name,sold,cancelled,revenue,refunded,net",
         "report --by product | NAME     | [] | name,sold,cancelled,revenue,refunded,net",
         "product list        | NAME     | [] | name,price,quantity",
@@ -54,9 +53,7 @@ class EmptyOutputTest {
         "checkout list       | CHECKOUT | [] | " + CHECKOUT,
         "ticket list 0       | ORDER    | [] | code,order_number,unit,name,state,admissions",
         "order get 0 --cancellations | NUMBER | [] | order_number,number,quantity,",
-        "feed --all          | ''       | '' | id,type,data,time",
         "backup list         | NAME     | [] | name,directory,created,store,orders,products,store_id",
-        "feed                | ''       | '' | id,type,data,time",
         "events              | ''       | '' | time,node,level,text",
         "logs catalog        | ''       | '' | time,node,text",
       })

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Work that a node repeats. After an exception, the task logs a warning, at most once a minute, and
- * runs again at its next time. So it does if a thread could not be started. Any other {@link Error}
- * halts the node. A task either {@linkplain #start starts} a thread, or its owner has a timer that
- * passes each step to {@link #run}. Thread-safe.
+ * runs again at its next time. The same holds if the system refuses to start a thread. Any other
+ * {@link Error} halts the node. A task either {@linkplain #start starts} a thread, or its owner has
+ * a timer that passes each step to {@link #run}. Thread-safe.
  */
 public final class PeriodicTask implements AutoCloseable {
   private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
@@ -45,7 +45,10 @@ public final class PeriodicTask implements AutoCloseable {
     return new PeriodicTask(name, false);
   }
 
-  /** Creates a task that an interrupt ends, which comes from {@link #close} or from its owner. */
+  /**
+   * Creates a task whose thread {@link #close} interrupts. An owner that runs the steps on a thread
+   * of its own may interrupt them too.
+   */
   public static PeriodicTask interruptible(String name) {
     return new PeriodicTask(name, true);
   }
@@ -114,7 +117,7 @@ public final class PeriodicTask implements AutoCloseable {
     boolean ending = isClosed() || (interruptible && Thread.currentThread().isInterrupted());
     Level level = !ending && mayWarn() ? Level.WARNING : Level.DEBUG;
     System.getLogger(PeriodicTask.class.getName())
-        .log(level, "the task " + name + " failed, and will run again", failure);
+        .log(level, "the task " + name + " failed", failure);
   }
 
   private synchronized boolean mayWarn() {

@@ -58,7 +58,7 @@ class PeriodicTaskTest {
           });
       await().until(() -> runs.get() > 12);
     }
-    assertThat(warnings).containsExactly("the task planned failed, and will run again");
+    assertThat(warnings).containsExactly("the task planned failed");
   }
 
   @Test

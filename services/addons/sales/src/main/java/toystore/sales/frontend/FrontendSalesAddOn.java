@@ -17,7 +17,6 @@ public final class FrontendSalesAddOn implements SalesAddOn {
   public Sales start(Node node, Leaders leaders, NodeReaders readers, UnknownProducts products) {
     return new SalesRoutes(
         node,
-        leaders.orders(),
         readers.orders(),
         node.onStop("checkouts", new CheckoutSender(leaders.orders(), node.config())),
         node.onStop("tickets", new TicketSender(leaders.orders(), node.config())),

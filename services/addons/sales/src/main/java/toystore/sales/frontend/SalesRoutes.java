@@ -18,7 +18,6 @@ import toystore.internal.message.RevenuePage;
 import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 import toystore.node.overload.LongBodies;
-import toystore.node.rpc.LeaderClient;
 import toystore.sales.frontend.calloff.CallOffRoutes;
 import toystore.sales.frontend.calloff.CallOffSender;
 import toystore.sales.frontend.checkout.CheckoutMetrics;
@@ -44,7 +43,6 @@ import toystore.settings.StoreConfig;
 /** The public routes of the add-on, each with the permission that it requires. */
 record SalesRoutes(
     Node node,
-    LeaderClient leader,
     OrderReader replicas,
     CheckoutSender checkoutSender,
     TicketSender ticketSender,
@@ -111,8 +109,7 @@ record SalesRoutes(
   }
 
   private RevenueReports reports(Call<SalesCalls.ReportPage, RevenuePage> pages) {
-    return new RevenueReports(
-        pages, replicas, leader::leader, node.config().http().requestDeadline());
+    return new RevenueReports(pages, replicas, node.config().http().requestDeadline());
   }
 
   @Override

@@ -96,7 +96,10 @@ public record Call<Q, A>(
     return new Call<>(Transport.POST, path, request, answer, Set.of(OPERATOR), Set.of(options));
   }
 
-  /** The same call for other callers. Over HTTP, a node does not tell the roles of nodes apart. */
+  /**
+   * The same call for other roles. Any node may make a GET, so there this only decides whether
+   * operators may make it.
+   */
   public Call<Q, A> onlyFor(PeerRole... roles) {
     return new Call<>(transport, path, request, answer, Set.of(roles), options);
   }

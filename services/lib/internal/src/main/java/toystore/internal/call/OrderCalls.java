@@ -150,9 +150,8 @@ public final class OrderCalls {
   public static final Call<Nothing, LoggedOrder.Fence> FENCE =
       Call.post("/fence", Nothing.class, json(LoggedOrder.Fence.class), LEADER_ONLY);
 
-  // A replica answers the next seven calls with the rows that it has now, even if it lags behind,
-  // so
-  // that replicas can be compared and copied.
+  // From here to ARCHIVED, a replica answers with the rows that it has now, even if it lags behind.
+  // Replicas are compared and copied with these calls.
 
   public static final Call<Rows, LoggedOrder.Page> LOG =
       Call.get("/log", Rows.class, json(LoggedOrder.Page.class));

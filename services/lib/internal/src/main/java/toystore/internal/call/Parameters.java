@@ -82,7 +82,7 @@ public record Parameters<Q>(Class<Q> type) implements Call.RequestForm<Q> {
       case Class<?> c when c == String.class -> text;
       case Class<?> c when c == boolean.class -> true;
       case Class<?> c when c == UUID.class -> id(name, text);
-      // A list that begins with the first order begins after -1.
+      // A list from the first row on has the parameter after=-1.
       case Class<?> c when c == long.class || c == Long.class ->
           name.equals("after") && text.equals("-1") ? -1L : InputLimits.number(name, text);
       case Class<?> c when c == int.class ->

@@ -23,7 +23,10 @@ public final class RefusedCallException extends IOException {
   private static final String KIND = "kind";
   private static final String UNREADABLE = "unreadable";
 
-  /** Nodes of release 2.0.0 send and recognise only this sentence, without the kind. */
+  /**
+   * Nodes of release 2.0.0 send and recognise only this sentence, so nodes use both it and the kind
+   * until the release after 2.1.0.
+   */
   private static final String UNREADABLE_SENTENCE = "not a valid .* message";
 
   private final transient ApiProblem problem;

@@ -61,11 +61,6 @@ public final class Bulkhead {
     return cost.bytes() <= CHEAP_BYTES ? work.call() : inTurn(cost, deadline, " wait", work);
   }
 
-  /** Like {@link #run(Callable)}, but waits for the turn until a deadline. */
-  public <T> T inTurn(Deadline deadline, Callable<T> work) throws Exception {
-    return inTurn(UNKNOWN, deadline, " wait", work);
-  }
-
   private <T> T inTurn(Cost cost, Deadline deadline, String refusal, Callable<T> work)
       throws Exception {
     CompletableFuture<Boolean> turn = new CompletableFuture<>();

@@ -17,9 +17,8 @@ import toystore.node.overload.Bulkhead;
  */
 public final class CallContext {
   /**
-   * A batch waits no longer for its barrier, so that a read that needs no leader is not held up by
-   * one that does. This time outlasts most elections, and ends before a front end would ask another
-   * replica.
+   * The limit that a barrier gets in a batch. Without a leader, a read that needs no barrier is
+   * then answered before the front end gives the replica up. This time outlasts most elections.
    */
   public static final Duration SHORT_WAIT = Duration.ofMillis(600);
 

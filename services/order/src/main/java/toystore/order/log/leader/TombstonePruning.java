@@ -1,6 +1,8 @@
 package toystore.order.log.leader;
 
 import java.time.Duration;
+import toystore.db.log.IndeterminateException;
+import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.threads.PeriodicTask;
 import toystore.order.log.OrderLog;
@@ -29,7 +31,11 @@ public final class TombstonePruning implements AutoCloseable {
 
   private void prune() throws Exception {
     if (replicated.leads() && log.tombstones() > 0) {
-      proposer.prune(proposer.timeMs() - retention.toMillis());
+      try {
+        proposer.prune(proposer.timeMs() - retention.toMillis());
+      } catch (NotLeaderException | IndeterminateException _) {
+        // The next leader does this work.
+      }
     }
   }
 

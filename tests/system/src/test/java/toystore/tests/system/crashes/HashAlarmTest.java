@@ -80,7 +80,7 @@ class HashAlarmTest {
 
       await().until(() -> status(toyctl).get("leader").asText().equals("order-2"));
       buy(shop, 2);
-      for (String path : List.of("/orders/1", "/orders", "/events", "/restores", "/missed")) {
+      for (String path : List.of("/orders/1", "/orders", "/all/events", "/restores", "/missed")) {
         assertThat(get(config.url(config.node(WRONG)) + path).statusCode()).as(path).isEqualTo(503);
       }
       for (int turn = 0; turn < TestStore.ORDER_NODES.size(); turn++) {

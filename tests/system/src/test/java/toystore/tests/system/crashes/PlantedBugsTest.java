@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import toystore.lab.faults.PowerLossFault;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.settings.Role;
+import toystore.tests.support.simulation.PlantedFault;
 import toystore.tests.support.suites.LongSuite;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -205,7 +207,7 @@ class PlantedBugsTest {
    *
    * @param enough whether these findings end the search after a round of shopping
    */
-  private static List<String> readAtLaggingFollowers(
+  private List<String> readAtLaggingFollowers(
       ThrowawayStorePlan plan, String engine, Predicate<List<String>> enough) throws Exception {
     System.out.println("seed " + plan.seed());
     Map<String, String> settings =
@@ -216,8 +218,15 @@ class PlantedBugsTest {
     WorkloadProfile profile = new WorkloadProfile(0.2, 1, 0, 3, Duration.ofMillis(20));
     Random seeds = new Random(plan.seed());
     List<String> findings = new ArrayList<>();
+    // On Ratis, the followers would otherwise get reads only while the leader is silent or unknown.
+    Path inTurns =
+        PlantedFault.in("frontend/leader/OrderReader.java", "leaderFirst ?", "false ?")
+            .plant(Files.createTempDirectory(temp, "frontend"));
     try (ThrowawayStore store =
-            ThrowawayStore.start(plan.withNetworkFaults().withSettings(settings));
+            ThrowawayStore.start(
+                plan.withOverridingClasses(Role.FRONTEND, inTurns)
+                    .withNetworkFaults()
+                    .withSettings(settings));
         ChaosExperiment experiment =
             ChaosExperiment.start(store, PRODUCTS, profile, CLIENTS, plan.seed(), _ -> {})) {
       for (int round = 0; round < 10 && (round == 0 || !enough.test(findings)); round++) {

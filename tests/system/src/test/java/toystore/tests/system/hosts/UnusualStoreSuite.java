@@ -355,6 +355,6 @@ class UnusualStoreSuite {
     assertThat(TlsProbe.exchange(TlsProbe.with(files, "stock"), log, all))
         .contains("a node with the role catalog may not send this");
     assertThat(TlsProbe.exchange(TlsProbe.with(files, FRONT_END), log, all))
-        .contains("not a valid Batch message");
+        .contains("not a valid /purchases message");
   }
 }

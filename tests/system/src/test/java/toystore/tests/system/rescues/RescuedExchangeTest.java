@@ -75,7 +75,7 @@ class RescuedExchangeTest {
             "card,20.00,8.00,12.00",
             "cash,50.00,32.00,18.00",
             ",9.99,0.00,9.99");
-    assertThat(run("feed --all -o json")).contains("\"exchange_of\":1", "\"paid_by\":\"card\"");
+    assertThat(run("feed -o json")).contains("\"exchange_of\":1", "\"paid_by\":\"card\"");
     List<String> all = Stream.concat(READS.stream(), Stream.of(takings)).toList();
     store.assertExact();
     List<String> before = read(all);

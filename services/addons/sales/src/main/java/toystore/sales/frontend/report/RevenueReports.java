@@ -12,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.leader.OrderReader;
 import toystore.internal.call.Call;
@@ -51,7 +50,6 @@ public final class RevenueReports {
 
   private final Call<SalesCalls.ReportPage, RevenuePage> pages;
   private final OrderReader replicas;
-  private final Supplier<@Nullable String> leader;
   private final Duration timeout;
 
   /** New reports take turns. So do the others, which therefore wait for no whole pass. */
@@ -64,16 +62,13 @@ public final class RevenueReports {
 
   /**
    * @param pages the call with which the replicas return the pages
-   * @param leader returns the name of the order leader, or null
    */
   public RevenueReports(
-      Call<SalesCalls.ReportPage, RevenuePage> pages,
-      OrderReader replicas,
-      Supplier<@Nullable String> leader,
-      Duration timeout) {
+      Call<SalesCalls.ReportPage, RevenuePage> pages, OrderReader replicas, Duration timeout) {
+
     this.pages = pages;
     this.replicas = replicas;
-    this.leader = leader;
+
     this.timeout = timeout;
   }
 
@@ -140,8 +135,7 @@ public final class RevenueReports {
   private RevenuePage fetch(SalesQuery query, @Nullable String place, Deadline deadline)
       throws IOException, InterruptedException {
     RevenuePage page =
-        replicas.readFromFollower(
-            pages.with(SalesCalls.ReportPage.of(query, place)), leader.get(), deadline);
+        replicas.readFromFollower(pages.with(SalesCalls.ReportPage.of(query, place)), deadline);
     String first = page.firstDay();
     if (first != null) {
       throw ApiException.withField(410, RevenuePage.ARCHIVED + first, "first_day", first);

@@ -34,7 +34,8 @@ class FeedRoutesTest {
 
   private final FeedRoutes feed =
       new FeedRoutes(
-          new OrderReader((url, _, _) -> replica(url), FrontendFixtures::patient, _ -> false));
+          new OrderReader(
+              (url, _, _) -> replica(url), FrontendFixtures::patient, _ -> false, () -> null));
   private final EventStreams streams = new EventStreams(new StreamTestData(SHIPPED), 4);
   private final FrontendFixtures.Server server =
       new FrontendFixtures.Server(

@@ -79,8 +79,7 @@ class RevenueReportRouteTest {
         };
     return new RevenueReports(
         SalesCalls.SALES,
-        new OrderReader(caller, FrontendFixtures::patient, _ -> false),
-        () -> "order-3",
+        new OrderReader(caller, FrontendFixtures::patient, _ -> false, () -> "order-3"),
         limit);
   }
 

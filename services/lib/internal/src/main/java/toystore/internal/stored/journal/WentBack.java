@@ -23,7 +23,7 @@ import toystore.internal.http.ApiProblem;
 public record WentBack(long firstOrder, boolean accepted) implements JournalEntry {
 
   /** The code by which a program recognises {@link #REFUSAL}, in its field "requested". */
-  public static final String CODE = "/going-back";
+  public static final String CODE = "gone_back";
 
   /** Why a stopped store moves no money, and both ways out. */
   public static final String WHY =

@@ -63,7 +63,8 @@ public record BasketHold(
 
   /**
    * Whether the leader has checked the queues. Without this, a basket with a pool that has a queue
-   * gets {@link NotInTurn}. Any stored value means yes.
+   * gets {@link NotInTurn}. Releases have stored only true or nothing, and the recordings of their
+   * bytes also have false, which has always counted as true.
    */
   public boolean hasTurn() {
     return inTurn != null;
