@@ -62,6 +62,28 @@ class PeriodicTaskTest {
   }
 
   @Test
+  @DisplayName("A thread that the system refuses halts no node, but any other error does")
+  void refusedThread() throws InterruptedException {
+    List<Throwable> halts = new CopyOnWriteArrayList<>();
+    Error broken = new NoClassDefFoundError("a planned failure");
+    Thread node =
+        Thread.ofPlatform()
+            .start(() -> {
+              PeriodicTask.haltWith((_, cause) -> halts.add(cause));
+              PeriodicTask task = PeriodicTask.named("planned");
+              for (Error error :
+                  List.of(new OutOfMemoryError("unable to create native thread"), broken)) {
+                task.run(() -> {
+                  throw error;
+                });
+              }
+            });
+    node.join();
+
+    assertThat(halts).containsExactly(broken);
+  }
+
+  @Test
   @DisplayName("Closing interrupts only an interruptible task, and its failure is no warning")
   void closing() throws InterruptedException {
     for (boolean interruptible : List.of(false, true)) {
