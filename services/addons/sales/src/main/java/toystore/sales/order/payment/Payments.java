@@ -29,17 +29,25 @@ public final class Payments {
     CheckoutRow checkout = checkoutOf(bought, journal);
     return checkout == null || (PaidBy.of(checkout) == null && checkout.exchange() == null)
         ? bought
-        : withPayment(bought, journal);
+        : withPayment(bought, checkout, journal);
   }
 
   /** Follows exchanges back to a sale, or to a record that knows the payment, and then forward. */
   public static BoughtOrder withPayment(BoughtOrder bought, Journal.View journal) {
+    return bought.paid() != null
+        ? bought
+        : withPayment(bought, checkoutOf(bought, journal), journal);
+  }
+
+  /** Like the other method, given the checkout that has placed the order, if a checkout has. */
+  public static BoughtOrder withPayment(
+      BoughtOrder bought, @Nullable CheckoutRow placing, Journal.View journal) {
     record Exchanged(BoughtOrder order, CheckoutRow checkout) {}
 
     List<Exchanged> later = new ArrayList<>();
     BoughtOrder order = bought;
     while (order.paid() == null) {
-      CheckoutRow checkout = checkoutOf(order, journal);
+      CheckoutRow checkout = later.isEmpty() ? placing : checkoutOf(order, journal);
       if (checkout != null && checkout.exchange() != null) {
         later.add(new Exchanged(order, checkout));
         order = handedIn(checkout, journal).from();

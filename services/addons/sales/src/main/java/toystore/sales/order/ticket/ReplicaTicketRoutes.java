@@ -138,8 +138,7 @@ public final class ReplicaTicketRoutes {
     }
     long units = checkout.lines().stream().mapToLong(CheckoutRow.Line::quantity).sum();
     call.requireCheap(() -> bytesOfTickets(units, page.limit()));
-    return new TicketReader(log)
-        .page(checkout.firstOrder(), checkout.lines().size(), page.after(), page.limit(), true);
+    return new TicketReader(log).ofCheckout(checkout, page.after(), page.limit());
   }
 
   private Found<List<Ticket>> ofOrder(SalesCalls.TicketsOfOrder page, CallContext call) {
@@ -151,7 +150,7 @@ public final class ReplicaTicketRoutes {
         proof == null || proofs.showsCodes(number, proof.equals(OrderProof.NONE) ? null : proof);
     LoggedOrder order = log.lookup().kept(number);
     call.requireCheap(() -> bytesOfTickets(order == null ? 0 : order.quantity(), page.limit()));
-    return new TicketReader(log).page(number, 1, page.after(), page.limit(), withCodes);
+    return new TicketReader(log).ofOrder(number, page.after(), page.limit(), withCodes);
   }
 
   private static int bytesOfTickets(long units, int limit) {

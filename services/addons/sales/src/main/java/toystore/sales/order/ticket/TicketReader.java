@@ -9,6 +9,7 @@ import toystore.internal.http.ApiException;
 import toystore.internal.message.Found;
 import toystore.internal.stored.checkout.BoughtOrder;
 import toystore.internal.stored.checkout.ByteBudget;
+import toystore.internal.stored.checkout.CheckoutRow;
 import toystore.internal.stored.checkout.Paid;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.order.log.OrderLog;
@@ -54,12 +55,31 @@ final class TicketReader {
   }
 
   /**
-   * A page of the tickets of consecutive orders.
+   * A page of the tickets of one order.
    *
    * @param after the place at which the previous page ended, or null
    */
+  Found<List<Ticket>> ofOrder(long number, @Nullable String after, int limit, boolean withCodes) {
+    return page(number, 1, null, after, limit, withCodes);
+  }
+
+  /** Like {@link #ofOrder}, for all orders of a confirmed checkout. */
+  Found<List<Ticket>> ofCheckout(CheckoutRow checkout, @Nullable String after, int limit) {
+    return page(checkout.firstOrder(), checkout.lines().size(), checkout, after, limit, true);
+  }
+
+  /**
+   * A page of the tickets of consecutive orders.
+   *
+   * @param checkout has placed these orders. If it is null, each order needs a search for its own
+   */
   Found<List<Ticket>> page(
-      long firstOrder, int orders, @Nullable String after, int limit, boolean withCodes) {
+      long firstOrder,
+      int orders,
+      @Nullable CheckoutRow checkout,
+      @Nullable String after,
+      int limit,
+      boolean withCodes) {
     long number = firstOrder;
     int unit = 0;
     if (after != null) {
@@ -82,7 +102,11 @@ final class TicketReader {
       }
       OrderTickets tickets = ticketsOf(order);
       TicketValues values = new TicketValues(log.journal(), order.sale(), end);
-      BoughtOrder bought = Payments.withPayment(new BoughtOrder(order.sale(), null), log.journal());
+      BoughtOrder sale = new BoughtOrder(order.sale(), null);
+      BoughtOrder bought =
+          checkout == null
+              ? Payments.withPayment(sale, log.journal())
+              : Payments.withPayment(sale, checkout, log.journal());
       var payments =
           new TicketPayments(
               bought, Payments.left(bought, log.journal(), end), tickets.remaining(), values);

@@ -125,7 +125,9 @@ class TicketServiceTest {
 
   private TicketCode code(long order, int unit) {
     return TicketCode.parse(
-        tickets(new TicketReader(log.state()).page(order, 1, null, 10, true)).get(unit - 1).code());
+        tickets(new TicketReader(log.state()).page(order, 1, null, null, 10, true))
+            .get(unit - 1)
+            .code());
   }
 
   private static TicketRequest admit(TicketCode code, String at) {
@@ -448,7 +450,7 @@ class TicketServiceTest {
       List<String> all = new ArrayList<>();
       String after = null;
       do {
-        var page = reader.page(0, 2, after, limit, true);
+        var page = reader.page(0, 2, null, after, limit, true);
         assertThat(tickets(page)).hasSizeBetween(1, limit);
         tickets(page).forEach(ticket -> all.add(ticket.name() + " " + ticket.unit()));
         after = page.next();
@@ -456,7 +458,8 @@ class TicketServiceTest {
 
       assertThat(all).containsExactly("Pass 1", "Pass 2", "Poster 1", "Poster 2", "Poster 3");
     }
-    assertThatThrownBy(() -> reader.page(0, 1, "1-1", 5, true)).hasMessageContaining("after must");
+    assertThatThrownBy(() -> reader.page(0, 1, null, "1-1", 5, true))
+        .hasMessageContaining("after must");
   }
 
   @Test
@@ -530,8 +533,8 @@ class TicketServiceTest {
   @DisplayName("A list without codes has all other fields")
   void listsWithoutCodes() throws Exception {
     TicketReader reader = new TicketReader(log.state());
-    Ticket whole = tickets(reader.page(0, 1, null, 1, true)).getFirst();
-    Ticket shown = tickets(reader.page(0, 1, null, 1, false)).getFirst();
+    Ticket whole = tickets(reader.page(0, 1, null, null, 1, true)).getFirst();
+    Ticket shown = tickets(reader.page(0, 1, null, null, 1, false)).getFirst();
 
     ObjectNode expected = (ObjectNode) Json.tree(Json.toJson(whole));
     assertThat(expected.remove("code")).isNotNull();
@@ -544,13 +547,13 @@ class TicketServiceTest {
     var _ = answers(admit(code(0, 1), "Friday"));
     var _ = cancel(refund(1, null));
     TicketReader reader = new TicketReader(log.state());
-    List<Ticket> before = tickets(reader.page(0, 1, null, 5, true));
+    List<Ticket> before = tickets(reader.page(0, 1, null, null, 5, true));
 
     var _ = cancel(refund(1, null));
     var _ = answers(undo(code(0, 1), "Friday"));
 
-    assertThat(tickets(reader.page(0, 1, null, 5, true))).isEqualTo(before);
-    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, 5, true)))
+    assertThat(tickets(reader.page(0, 1, null, null, 5, true))).isEqualTo(before);
+    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, null, 5, true)))
         .isNotEqualTo(before);
   }
 }
