@@ -40,6 +40,8 @@ class DamagedReplicaTest {
     TestStore store = TestStore.prepare();
     shared = store;
     store.toyctl().succeeds("up", "--supervise");
+    // Clients buy until a node has halted, which takes many purchases on a busy machine.
+    store.toyctl().succeeds("product", "restock", "Tux", "100000");
     buy(store, 20);
   }
 
