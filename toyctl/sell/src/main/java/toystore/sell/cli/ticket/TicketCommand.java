@@ -112,7 +112,7 @@ public final class TicketCommand {
       String why =
           "a lost order may have had this number, so the codes are not shown. Give the --proof that"
               + " the sale has returned, or find the buyer's order and its proof with"
-              + " 'toyctl order export'";
+              + " 'toyctl checkout list --customer CUSTOMER -o json'";
       if (output.isQuiet() && output.isForPeople()) {
         throw usage("order " + order, why);
       }
