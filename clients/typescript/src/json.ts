@@ -20,7 +20,7 @@ export function parse(json: string): unknown {
   return JSON.parse(
     json.replace(
       MONEY_FIELD,
-      (_, field: string, amount: string) => `${field}"${fromCents(toCents(amount as Money))}"`,
+      (_, field: string, amount: string) => `${field}"${fromCents(toCents(amount))}"`,
     ),
   );
 }
