@@ -30,6 +30,7 @@ final class Replacements {
           "java.util.concurrent.locks.ReentrantLock.lock",
           "java.util.concurrent.locks.ReentrantLock.tryLock/2",
           "java.util.concurrent.locks.Condition.awaitNanos",
+          "java.util.concurrent.CountDownLatch.await/2",
           "java.util.concurrent.CompletableFuture.get/2",
           "java.util.concurrent.CompletableFuture.orTimeout",
           "java.util.concurrent.ThreadLocalRandom.nextInt/1",
@@ -42,7 +43,14 @@ final class Replacements {
   private static final Map<String, Set<String>> UNCHANGED =
       Map.of(
           "java.lang.Thread",
-          Set.of("currentThread", "interrupt", "interrupted", "isInterrupted", "start", "equals"),
+          Set.of(
+              "currentThread",
+              "interrupt",
+              "interrupted",
+              "isInterrupted",
+              "setDaemon",
+              "start",
+              "equals"),
           "java.util.concurrent.locks.LockSupport",
           Set.of("park", "unpark"),
           "java.util.concurrent.ThreadLocalRandom",
@@ -66,8 +74,7 @@ final class Replacements {
           "java.util.concurrent.Executors.newSingleThreadExecutor",
           "java.util.concurrent.Executors.newVirtualThreadPerTaskExecutor",
           "java.util.concurrent.ForkJoinPool.commonPool",
-          "java.util.concurrent.locks.Condition.await/2",
-          "java.util.concurrent.CountDownLatch.await/2");
+          "java.util.concurrent.locks.Condition.await/2");
 
   private Replacements() {}
 

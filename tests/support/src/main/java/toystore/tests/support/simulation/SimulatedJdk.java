@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -120,6 +121,22 @@ public final class SimulatedJdk {
     Interruption timeout = new Interruption(Simulation.current(), unit.toNanos(time));
     try {
       lock.lockInterruptibly();
+      return true;
+    } catch (InterruptedException e) {
+      if (timeout.hasHappened()) {
+        return false;
+      }
+      throw e;
+    } finally {
+      timeout.cancel();
+    }
+  }
+
+  public static boolean await(CountDownLatch latch, long time, TimeUnit unit)
+      throws InterruptedException {
+    Interruption timeout = new Interruption(Simulation.current(), unit.toNanos(time));
+    try {
+      latch.await();
       return true;
     } catch (InterruptedException e) {
       if (timeout.hasHappened()) {

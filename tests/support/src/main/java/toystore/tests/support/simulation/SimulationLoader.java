@@ -131,6 +131,10 @@ public final class SimulationLoader extends ReplacingLoader {
       Replacements.requireAllowedToCreate(owner, type);
       code.invokespecial(Replacements.ofCreated(owner), name, type);
     } else if (Replacements.isThreadBuilder(owner)) {
+      // A builder that a method has got as an argument still has the type of the JDK.
+      if (type.parameterCount() == 1) {
+        code.swap().checkcast(Replacements.THREAD_BUILDER).swap();
+      }
       code.invokevirtual(Replacements.THREAD_BUILDER, name, Replacements.withThreadBuilder(type));
     } else if (Replacements.isReplaced(owner, name, type)) {
       code.invokestatic(JDK, name, Replacements.withThreadBuilder(withObject(call)));
