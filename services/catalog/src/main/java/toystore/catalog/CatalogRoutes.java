@@ -5,9 +5,11 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.ProductRow;
 import toystore.catalog.product.RowFilter;
 import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.catalog.state.CatalogState;
@@ -180,27 +182,32 @@ final class CatalogRoutes {
     clock.advance();
   }
 
+  /** The short view cannot say that a product is not listed, so it omits such products. */
   private Encoded<Data<List<ShortProduct>>> products(CatalogCalls.Listing listing)
       throws Exception {
     readCheck.await();
-    return Encoded.data(page(listing).map(shown -> shown.product().product()).toList());
+    return Encoded.data(
+        page(listing, row -> row.saleSetup().described().offered())
+            .map(shown -> shown.product().product())
+            .toList());
   }
 
   private Encoded<Data<List<Product>>> fullProducts(CatalogCalls.Listing listing) throws Exception {
     awaitCurrentTimes();
-    return Encoded.data(page(listing).map(shown -> views.full(shown, refills)).toList());
+    return Encoded.data(page(listing, _ -> true).map(shown -> views.full(shown, refills)).toList());
   }
 
-  private Stream<ProductViews.Shown> page(CatalogCalls.Listing listing) {
+  private Stream<ProductViews.Shown> page(
+      CatalogCalls.Listing listing, Predicate<ProductRow> shown) {
     RowFilter filter = RowFilter.of(listing, replica.state().products()::poolsAfter, zone);
-    return views.page(listing.after(), listing.limit(), filter).stream();
+    return views.page(listing.after(), listing.limit(), filter, shown).stream();
   }
 
   private ProductReadRequest.Answers productPage(ProductPageRequest page) throws Exception {
     readCheck.await();
     int limit = Math.clamp(page.limit(), 1, ApiPaths.PRODUCT_PAGE);
     return new ProductReadRequest.Answers(
-        views.page(page.after(), limit, RowFilter.ALL).stream()
+        views.page(page.after(), limit, RowFilter.ALL, _ -> true).stream()
             .map(shown -> new ProductReadRequest.Answer(shown.product(), false, null))
             .toList());
   }

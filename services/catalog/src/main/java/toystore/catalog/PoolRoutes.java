@@ -12,7 +12,10 @@ import toystore.internal.call.CatalogCalls;
 import toystore.internal.call.Encoded;
 import toystore.internal.http.Data;
 import toystore.internal.http.InputLimits;
+import toystore.internal.http.SetupRisk;
 import toystore.internal.message.PoolChanges;
+import toystore.internal.stored.catalog.SetupRisks;
+import toystore.internal.stored.catalog.Stock;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.CallContext;
 import toystore.protocol.api.Pool;
@@ -24,6 +27,8 @@ import toystore.settings.StoreConfig;
 final class PoolRoutes {
   /** While anybody waits, the order leader tells the lengths more often than this. */
   private static final Duration LENGTHS_PATIENCE = Duration.ofSeconds(1);
+
+  private static final int MAX_RISKS = 100;
 
   private final Replica<CatalogState> replica;
   private final PoolChangeReader pools;
@@ -63,6 +68,7 @@ final class PoolRoutes {
         .serve(CatalogCalls.NEXT_OPENING_AT_ANY_LOAD, _ -> nextOpening.untilMs(clock.nowMs()))
         .serve(CatalogCalls.POOL, this::pool)
         .serve(CatalogCalls.POOLS, this::pools)
+        .serve(CatalogCalls.SETUP_RISKS, _ -> risks())
         // Only a front end of release 2.0.0 asks at this path.
         .serve(CatalogCalls.POOLS.at("/filtered/pools"), this::pools);
   }
@@ -90,6 +96,22 @@ final class PoolRoutes {
     RowFilter.Rows all = replica.state().products()::poolsAfter;
     return Encoded.data(
         lengths.views(RowFilter.of(listing, all, zone).pools(all, last, listing.limit())));
+  }
+
+  private Encoded<Data<List<SetupRisk>>> risks() throws Exception {
+    readCheck.await();
+    List<Stock> rows =
+        replica.state().products().all().stream()
+            .filter(ProductRow::shared)
+            .map(ProductRow::stock)
+            .toList();
+    SetupRisks risks = SetupRisks.among(rows);
+    return Encoded.data(
+        rows.stream()
+            .flatMap(row -> risks.of(row.name()).stream())
+            .limit(MAX_RISKS)
+            .map(risk -> new SetupRisk(risk.name(), risk.message()))
+            .toList());
   }
 
   private void awaitCurrent() throws Exception {

@@ -1,5 +1,7 @@
 package toystore.catalog;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.lang.System.Logger.Level;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -7,7 +9,12 @@ import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.internal.http.ApiException;
+import toystore.internal.stored.FeatureLevel;
+import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.ProductChanges;
+import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupRisks;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.stored.checkout.KeyIds;
 import toystore.protocol.api.Refusal;
 import toystore.replica.StartupWait;
@@ -54,9 +61,14 @@ final class ProductEditor {
    * @throws ApiException if one of the changes is impossible; then nothing has changed
    */
   ProductChanges.Changed edit(ProductChanges request, boolean identified) throws Exception {
-    if (!request.areBasic() || request.changes().stream().anyMatch(this::addsRetired)) {
+    boolean isSetup = request.changes().stream().anyMatch(this::isSetup);
+    if (isSetup || !request.areBasic() || request.changes().stream().anyMatch(this::addsRetired)) {
       // A correction needs a stock that is right.
       accounted.awaitCompared(CatalogProposer.TIMEOUT);
+    }
+    if (isSetup) {
+      // An older replica would make a change that this one refuses.
+      gate.await(this::judges, () -> "one runs an older version or does not answer");
     }
     // The log finds a repetition under the client's own id only once it follows the journal.
     boolean ownKey =
@@ -93,8 +105,28 @@ final class ProductEditor {
                 ? clock.nowMs()
                 : null,
             /* safeDefaults= */ true,
-            request.mayOversell());
+            request.mayOversell(),
+            judges());
     return additions.before(edit.changes(), () -> commits.commit(edit, names));
+  }
+
+  private boolean judges() {
+    return journal.level() >= FeatureLevel.SAFE_RESCUES;
+  }
+
+  /** Whether a change can bring one of the {@link SetupRisks}, or gets a default from the level. */
+  private boolean isSetup(ProductChanges.Change change) {
+    SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
+    Description described = setup.described();
+    ProductRow row = state.products().get(change.name());
+    return change.action() == ProductChanges.Action.ADD_POOL
+        || setup.uses() != null
+        || described.listed() != null
+        || described.startsAtMs() != null
+        || described.partOf() != null
+        || described.door() != null
+        || Unlimited.is(change.quantity())
+        || (row != null && row.shared() && (row.retired() || Unlimited.is(row.stocked())));
   }
 
   private boolean addsRetired(ProductChanges.Change change) {

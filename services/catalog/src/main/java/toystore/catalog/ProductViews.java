@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.product.EffectiveProduct;
@@ -84,15 +85,20 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
    * The products on sale after the named one that a filter selects. Fewer than {@code limit} only
    * if no more follow.
    */
-  List<Shown> page(@Nullable String after, int limit, RowFilter filter) {
+  List<Shown> page(
+      @Nullable String after, int limit, RowFilter filter, Predicate<ProductRow> included) {
     List<Shown> page = new ArrayList<>();
     int place = place(after);
+    String pool = filter.pool();
+    RowFilter.Rows candidates =
+        pool == null ? applied::after : (from, most) -> applied.usersAfter(pool, from, most);
     while (page.size() < limit) {
-      List<ProductRow> rows = filter.page(applied::after, place, limit - page.size());
+      List<ProductRow> rows = filter.page(candidates, place, limit - page.size());
       if (rows.isEmpty()) {
         break;
       }
       rows.stream()
+          .filter(included)
           .map(row -> publisher.product(row.name()))
           .flatMap(Stream::ofNullable)
           .map(this::shown)

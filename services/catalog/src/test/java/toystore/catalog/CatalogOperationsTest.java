@@ -621,7 +621,9 @@ class CatalogOperationsTest {
     List<CatalogCommand> log = new ArrayList<>();
     log.add(new CatalogCommand.Import(1, lines.size(), 0, lines, false));
     for (ProductChanges old : oldRequests) {
-      log.add(new CatalogCommand.Edit(1, old.id(), "ada", old.changes(), false, null, false, null));
+      log.add(
+          new CatalogCommand.Edit(
+              1, old.id(), "ada", old.changes(), false, null, false, null, false));
     }
     start("old", List.of(), log.toArray(CatalogCommand[]::new));
   }
@@ -1084,7 +1086,7 @@ class CatalogOperationsTest {
     return holdService
         .baskets(
             new BasketHold.Batch(
-                new StockMove.Page(0, List.of(begun), 1, FeatureLevel.SAFE_DEFAULTS),
+                new StockMove.Page(0, List.of(begun), 1, FeatureLevel.NEWEST),
                 List.of(),
                 holds,
                 0))
@@ -1119,7 +1121,7 @@ class CatalogOperationsTest {
     assertThat(holdWithPools("Fox", "Tux")).hasOnlyElementsOfType(BasketHold.Granted.class);
     var tux = new ShortProduct.Versioned(new ShortProduct("Tux", new Price(1599), 3), 5);
     assertThat(views.read("Tux")).isEqualTo(new ProductReadRequest.Answer(tux, false, null));
-    assertThat(views.page(null, 9, RowFilter.ALL))
+    assertThat(views.page(null, 9, RowFilter.ALL, _ -> true))
         .extracting(ProductViews.Shown::product)
         .containsExactly(
             tux, new ShortProduct.Versioned(new ShortProduct("Fox", new Price(1599), 3), 4));
@@ -1127,7 +1129,8 @@ class CatalogOperationsTest {
 
     assertThat(views.read("Hall").product()).isNull();
     assertThat(views.read("Hal").suggestion()).isNull();
-    assertThatThrownBy(() -> views.page("Hall", 9, RowFilter.ALL)).hasMessage("product not found");
+    assertThatThrownBy(() -> views.page("Hall", 9, RowFilter.ALL, _ -> true))
+        .hasMessage("product not found");
   }
 
   @Test

@@ -80,6 +80,7 @@ record FrontendRoutes(Node node, Leaders leaders, NodeReaders readers, Products 
         .get(ADMIT, ApiPaths.LOST_PERIODS, orders::lostPeriods)
         .get(BROWSE, ApiPaths.ACCESS, new AccessRoute(config.security()))
         .get(BROWSE, ApiPaths.SELLER, new SellerRoute(config))
+        .get(READ, ApiPaths.SETUP_RISKS, pools::risks)
         .post(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::change)
         .get(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::list)
         .get(READ, ApiPaths.ORDERS + "/{number}/origin", orders::origin)

@@ -53,6 +53,7 @@ paths:
       operationId: listProducts
       tags: [products]
       summary: Returns one page of products, in the order of the catalog.
+      description: Without `view=full`, the list omits the products that are not `listed`.
       parameters:
         - name: after
           in: query
@@ -302,6 +303,41 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/NotJson"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /setup-risks:
+    get:
+      operationId: listSetupRisks
+      tags: [pools]
+      summary: Returns the stored set-ups that the store would refuse today, at most 100.
+      description: An earlier release has accepted them, or a seller has with `allow_oversell`.
+      parameters:
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The risks, in the order of the catalog.
+          headers:
+            ETag: {$ref: "#/components/headers/ContentTag"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                title: SetupRiskListResponse
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items:
+                      title: SetupRisk
+                      type: object
+                      required: [name, message]
+                      properties:
+                        name: {$ref: "#/components/schemas/Name"}
+                        message: {description: "What can go wrong with this product or pool, and what helps.", type: string}
+        "304": {$ref: "#/components/responses/NotModified"}
+        "400": {$ref: "#/components/responses/Invalid"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -2414,10 +2450,11 @@ components:
           description: |
             The additional units for `restock` and `adjust`, or the own units on hand after `add`,
             `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
-            `adjust` takes a number below 0.
-          type: integer
-          minimum: -1000000000
-          maximum: 1000000000
+            `adjust` takes a number below 0. `add`, `add-pool` and `count` also take `unlimited`,
+            which the store shows as 1000000000000 units less those that are taken.
+          oneOf:
+            - {type: integer, minimum: -1000000000, maximum: 1000000000}
+            - {type: string, enum: [unlimited]}
         restock:
           description: |
             Only for `add` and `set` of a product. Without it, `add` sets `never`. A product that
@@ -2431,8 +2468,8 @@ components:
           $ref: "#/components/schemas/Uses"
         allow_oversell:
           description: |
-            Only for `add` and `set` of a product. With true, the product may leave a pool, take less
-            of one, or join one although it has sold or reserved units.
+            Only for `add`, `add-pool` and `set`. With true, you accept the risk of this product or
+            pool for which the request has got the reason `would_oversell`.
           type: boolean
         opens_at:
           description: Only for `add`, `add-pool` and `set`.
@@ -2456,7 +2493,9 @@ components:
           description: Only for `add` and `set` of a product.
           $ref: "#/components/schemas/Listed"
         starts_at:
-          description: Only for `add-pool` and `set` of a pool, which it makes an evening. It opens and closes no sale.
+          description: |
+            Only for `add-pool` and `set` of a pool, which it makes an evening. Without `closes_at`, a
+            new or moved evening closes 24 hours after its beginning.
           $ref: "#/components/schemas/NewSaleTime"
         part_of:
           description: Only for `add-pool` and `set` of a pool that is no evening. An empty text removes it.
@@ -2537,6 +2576,7 @@ components:
         starts_at: {$ref: "#/components/schemas/SaleTime"}
         part_of: {$ref: "#/components/schemas/PartOf"}
         door: {$ref: "#/components/schemas/Door"}
+        door_for_all: {description: "True if the pool is no evening and the seller has given it a door, so that it also admits tickets that have an evening. Otherwise absent.", type: boolean}
         called_off: {description: Absent unless the pool is called off., type: string, enum: [running, done]}
     CallOff:
       description: |
@@ -2610,7 +2650,7 @@ components:
     Group: {description: The show or the line of goods., type: string, maxLength: 100}
     Listed: {description: Whether a shop should offer the product. The store sells it in both cases., type: boolean}
     PartOf: {description: The evening of which the pool is a share., type: string, maxLength: 64}
-    Door: {description: "Whether people are admitted at the pool. By default, only a share has no door.", type: boolean}
+    Door: {description: "Whether people are admitted at the pool. By default, a share and an unlimited pool have no door, and any other pool that is no evening admits only tickets without an evening.", type: boolean}
     Availability:
       description: |
         Whether the product can be bought: the first of these values that applies. It can lag by 2
@@ -3301,7 +3341,7 @@ components:
           finds that nothing is owed.
         - `wrong_order`: the order with this `Order-Proof` does not have this number. A restore may
           have lost it.
-        - `would_oversell`: the new `uses` could let a pool oversell, and need `allow_oversell`.
+        - `would_oversell`: the set-up could oversell or admit a ticket twice, and needs `allow_oversell`.
       type: string
       enum: [out_of_stock, limit_exceeded, price_changed, confirmed, released, expired, too_many,
         below_zero, version_changed, not_open, closed, others_waiting, already_waiting, queue_full,

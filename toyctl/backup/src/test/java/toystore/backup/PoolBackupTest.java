@@ -17,7 +17,7 @@ import toystore.toyctl.cluster.verify.VerifyReport;
 
 class PoolBackupTest {
   private static final SaleSetup POOL =
-      new SaleSetup(true, List.of(), 5L, null, true, false, true, 0, 1, null, null, null);
+      new SaleSetup(true, List.of(), 5L, null, true, false, true, 0, 1, null, null, null, false);
   private static final SaleSetup USES =
       new SaleSetup(
           false,
@@ -31,7 +31,8 @@ class PoolBackupTest {
           0,
           0L,
           null,
-          null);
+          null,
+          false);
 
   /** The catalog has sold more since the fence, and holds units. */
   private static final Stock HALL =

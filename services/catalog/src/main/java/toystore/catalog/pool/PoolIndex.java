@@ -3,13 +3,12 @@ package toystore.catalog.pool;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,7 +26,9 @@ import toystore.protocol.api.PoolUse;
  */
 public final class PoolIndex {
   private final NavigableMap<Integer, ProductRow> pools = new TreeMap<>();
-  private final Map<String, Set<String>> users = new HashMap<>();
+
+  /** For each pool, the names of the products on sale that use it, by their places in listings. */
+  private final Map<String, NavigableMap<Integer, String>> users = new HashMap<>();
 
   /** Each row under the number of its last change. */
   private final NavigableMap<Long, ProductRow> byChange = new TreeMap<>();
@@ -46,9 +47,10 @@ public final class PoolIndex {
     if (row.pool()) {
       pools.put(row.place(), row);
     } else if (!usesOnSale(before).equals(usesOnSale(row))) {
-      usesOnSale(before).forEach(use -> requireNonNull(users.get(use.name())).remove(row.name()));
+      usesOnSale(before).forEach(use -> requireNonNull(users.get(use.name())).remove(row.place()));
       usesOnSale(row)
-          .forEach(use -> users.computeIfAbsent(use.name(), _ -> new TreeSet<>()).add(row.name()));
+          .forEach(use ->
+              users.computeIfAbsent(use.name(), _ -> new TreeMap<>()).put(row.place(), row.name()));
     }
   }
 
@@ -56,9 +58,13 @@ public final class PoolIndex {
     return product == null || product.retired() ? List.of() : product.saleSetup().uses();
   }
 
-  /** The names of the products on sale that use a pool, sorted. */
-  Set<String> users(String pool) {
-    return users.getOrDefault(pool, Set.of());
+  /** The names of the products on sale that use a pool, after a place in listing order. */
+  public Stream<String> usersAfter(String pool, int place) {
+    return users
+        .getOrDefault(pool, Collections.emptyNavigableMap())
+        .tailMap(place, false)
+        .values()
+        .stream();
   }
 
   public int poolCount() {

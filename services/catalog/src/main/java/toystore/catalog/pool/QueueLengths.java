@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import toystore.catalog.product.ProductRow;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.catalog.Description;
+import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.protocol.api.Pool;
@@ -73,8 +74,9 @@ public final class QueueLengths implements LeadershipListener {
         described.group(),
         SaleTimes.format(described.startsAtMs()),
         described.partOf(),
-        described.hasDoor(),
+        Door.of(pool.stocked(), setup).admits(),
         setup.calledOff(),
-        pool.held() == 0 ? null : pool.held());
+        pool.held() == 0 ? null : pool.held(),
+        described.hasDoorForAll() ? true : null);
   }
 }

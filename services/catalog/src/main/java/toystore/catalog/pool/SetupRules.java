@@ -17,6 +17,8 @@ import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupRisks;
+import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.catalog.UsesChange;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
@@ -129,7 +131,41 @@ public final class SetupRules {
         : null;
   }
 
-  /** See {@link UsesChange#risk}. A retired pool sells nothing, so a product may leave it. */
+  /** The risks that the whole request brings. */
+  public List<SetupRisks.Risk> newRisks() {
+    return risks().since(new SetupRules(products, Map.of()).risks(), changed.keySet());
+  }
+
+  /** Judges the rows as the request has left them so far. */
+  private SetupRisks risks() {
+    return new SetupRisks(
+        new SetupRisks.Rows() {
+          @Override
+          public @Nullable Stock get(String name) {
+            ProductRow row = row(name);
+            return row == null ? null : row.stock();
+          }
+
+          @Override
+          public Stream<Stock> users(String pool) {
+            return SetupRules.this.users(pool).map(ProductRow::stock);
+          }
+
+          @Override
+          public Stream<Stock> pools() {
+            return withChanged(
+                    products.shared().poolsAfter(-1, Integer.MAX_VALUE).stream()
+                        .map(ProductRow::name))
+                .filter(ProductRow::pool)
+                .map(ProductRow::stock);
+          }
+        });
+  }
+
+  /**
+   * The only risk for which the catalog looks in an entry from before feature level 8; see {@link
+   * UsesChange#risk}. A retired pool sells nothing, so a product may leave it.
+   */
   public @Nullable String risk(ProductRow before, ProductRow after) {
     List<PoolUse> from =
         before.saleSetup().uses().stream().filter(use -> unusable(use) == null).toList();
@@ -178,11 +214,16 @@ public final class SetupRules {
 
   /** The products on sale that use a pool, in the same order on all replicas. */
   public Stream<ProductRow> users(String pool) {
-    return Stream.concat(products.shared().users(pool).stream(), changed.keySet().stream())
+    return withChanged(products.shared().usersAfter(pool, -1))
+        .filter(row -> UsesChange.places(row.saleSetup().uses(), pool) > 0);
+  }
+
+  /** The named rows and the changed ones, each once, without the retired ones. */
+  private Stream<ProductRow> withChanged(Stream<String> names) {
+    return Stream.concat(names, changed.keySet().stream())
+        .distinct()
         .map(name -> requireNonNull(row(name)))
-        .filter(row ->
-            !row.retired()
-                && row.saleSetup().uses().stream().anyMatch(use -> use.name().equals(pool)));
+        .filter(row -> !row.retired());
   }
 
   public static ApiProblem notFound(String pool, @Nullable String suggestion) {

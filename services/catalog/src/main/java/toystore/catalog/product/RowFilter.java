@@ -150,8 +150,11 @@ public record RowFilter(
     }
     List<ProductRow> page = new ArrayList<>();
     List<ProductRow> read = rows.after(after, ROWS_PER_READ);
-    while (!read.isEmpty() && page.size() < limit) {
+    while (!read.isEmpty()) {
       read.stream().filter(selected).limit(limit - page.size()).forEach(page::add);
+      if (page.size() == limit || read.size() < ROWS_PER_READ) {
+        break;
+      }
       // Nothing preempts a virtual thread, and purchases may wait for its core.
       Thread.yield();
       read = rows.after(read.getLast().place(), ROWS_PER_READ);

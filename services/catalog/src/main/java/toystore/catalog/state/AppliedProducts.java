@@ -99,6 +99,20 @@ public final class AppliedProducts {
     }
   }
 
+  /**
+   * The products on sale that use a pool, after a place in listing order, at most {@code limit}.
+   */
+  public List<ProductRow> usersAfter(String pool, int place, int limit) {
+    synchronized (lock) {
+      return table
+          .shared()
+          .usersAfter(pool, place)
+          .limit(limit)
+          .map(name -> requireNonNull(table.get(name)))
+          .toList();
+    }
+  }
+
   /** The products after a position in listing order, at most {@code limit}. */
   public List<ProductRow> after(int position, int limit) {
     synchronized (lock) {

@@ -188,6 +188,8 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param safeDefaults false in an entry from before {@link FeatureLevel#SAFE_DEFAULTS}. The
    *     changes stay as they were sent, so that a repeated request equals the first one
    * @param mayOversell see {@link ProductChanges}
+   * @param judged whether {@link toystore.internal.stored.catalog.SetupRisks} judges the result,
+   *     and new pools get the defaults of {@link FeatureLevel#SAFE_RESCUES}
    */
   @CborTag(13)
   record Edit(
@@ -198,7 +200,8 @@ public sealed interface CatalogCommand extends CborRecord {
       @Added boolean ownKey,
       @Added @Nullable Long wallMs,
       @Added boolean safeDefaults,
-      @Added @Nullable List<String> mayOversell)
+      @Added @Nullable List<String> mayOversell,
+      @Added boolean judged)
       implements CatalogCommand {
 
     public Edit {

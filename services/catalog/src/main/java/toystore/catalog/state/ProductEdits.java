@@ -24,7 +24,10 @@ import toystore.internal.codec.RecordCodec;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.stored.catalog.ProductChanges;
+import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupRisks;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.stored.checkout.KeyIds;
 import toystore.internal.text.ProductName;
 import toystore.productfile.ProductCsv;
@@ -38,6 +41,9 @@ final class ProductEdits {
   static final int REMEMBERED = 10_000;
 
   private static final int ROWS_PER_READ = 1_000;
+
+  private static final String CONSENT =
+      "; allow_oversell (--allow-oversell in toyctl) accepts the risk";
 
   /** Maps the id of each remembered request to a checksum of its changes, oldest request first. */
   private final Map<UUID, Integer> requests = new LinkedHashMap<>();
@@ -136,7 +142,10 @@ final class ProductEdits {
       }
       ProductRow after =
           before == null
-              ? first(change, pool, products.size() + added.size())
+              ? first(
+                  change,
+                  pool ? Setups.newPool(edit.judged()) : null,
+                  products.size() + added.size())
               : edited(before, change, edit.safeDefaults())
                   .withRules(change.restock(), change.limit());
       if (edit.safeDefaults() && change.action().adds() && change.restock() == null) {
@@ -144,6 +153,7 @@ final class ProductEdits {
       }
       SetupChange setup = change.terms();
       if (setup != null) {
+        setup = edit.judged() ? Setups.withDefaultClose(after.saleSetup(), setup) : setup;
         after = rules.apply(after, setup, requireNonNullElse(edit.wallMs(), edit.timeMs()));
         // A product that leaves its pools may refill itself again.
         after = after.withRules(change.restock(), null);
@@ -162,13 +172,13 @@ final class ProductEdits {
       if (problem != null) {
         return CatalogCommand.Result.refused(problem, null);
       }
-      String risk = before == null || !isGuarded(edit, change) ? null : rules.risk(before, after);
+      String risk =
+          before == null || edit.judged() || !isGuarded(edit, change.name())
+              ? null
+              : rules.risk(before, after);
       if (risk != null) {
         return conflict(
-            Refusal.Reason.WOULD_OVERSELL,
-            change,
-            risk
-                + "; uses replaces all pools, and allow_oversell (--allow-oversell in toyctl) accepts the risk");
+            Refusal.Reason.WOULD_OVERSELL, change, risk + "; uses replaces all pools" + CONSENT);
       }
       rows.add(
           new ProductChangeRow(
@@ -182,6 +192,17 @@ final class ProductEdits {
                   after.version(),
                   pool)));
     }
+    for (SetupRisks.Risk risk : edit.judged() ? rules.newRisks() : List.<SetupRisks.Risk>of()) {
+      if (!risk.acceptable()) {
+        return CatalogCommand.Result.refused(
+            new ApiProblem(400, risk.message(), risk.name(), null), null);
+      }
+      if (isGuarded(edit, risk.name())) {
+        return CatalogCommand.Result.refused(
+            new ApiProblem(409, risk.message() + CONSENT, risk.name(), null),
+            Refusal.Reason.WOULD_OVERSELL);
+      }
+    }
     changed
         .values()
         .forEach(product -> {
@@ -192,9 +213,9 @@ final class ProductEdits {
     return made(products, changed);
   }
 
-  private static boolean isGuarded(CatalogCommand.Edit edit, ProductChanges.Change change) {
+  private static boolean isGuarded(CatalogCommand.Edit edit, String name) {
     List<String> accepted = edit.mayOversell();
-    return edit.safeDefaults() && (accepted == null || !accepted.contains(change.name()));
+    return edit.safeDefaults() && (accepted == null || !accepted.contains(name));
   }
 
   private static CatalogCommand.Result made(ProductTable products, Map<String, ProductRow> rows) {
@@ -322,7 +343,16 @@ final class ProductEdits {
   private static @Nullable ApiProblem problem(ProductRow row, ProductChanges.Change change) {
     if (!change.action().adds()) {
       if (!row.retired()) {
-        return null;
+        return Unlimited.is(row.stocked())
+                && (change.action() == ProductChanges.Action.RESTOCK
+                    || change.action() == ProductChanges.Action.ADJUST)
+            ? problem(
+                400,
+                "'"
+                    + row.name()
+                    + "' is unlimited and never runs out; change the stock of a pool or product that counts",
+                change)
+            : null;
       }
       return row.pool()
           ? SetupRules.retired(row.name())
@@ -355,14 +385,15 @@ final class ProductEdits {
         : problem(404, "product not found", change);
   }
 
-  private static ProductRow first(ProductChanges.Change change, boolean pool, int position) {
+  private static ProductRow first(
+      ProductChanges.Change change, @Nullable SaleSetup setup, int position) {
     return new CatalogCommand.Line(
             change.name(),
             change.priceCents(),
             change.quantity(),
             change.restock(),
             change.limit(),
-            pool ? Setups.POOL : null)
+            setup)
         .firstRow(position);
   }
 

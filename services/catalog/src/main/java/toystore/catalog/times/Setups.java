@@ -12,19 +12,25 @@ import toystore.protocol.api.SaleState;
 
 /** How a {@link SaleSetup} changes: by a request, and as time passes. */
 public final class Setups {
-  /** The setup of a new pool. */
-  public static final SaleSetup POOL =
-      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null, null, null);
 
   /** The setup of a pool that only the journal knows. Removing its close opens it. */
-  public static final SaleSetup UNKNOWN_POOL = withState(POOL, true, true, null);
+  public static final SaleSetup UNKNOWN_POOL = withState(newPool(false), true, true, null);
 
   private Setups() {}
+
+  /** The setup of a new pool. See {@link SaleSetup} for the parameter. */
+  public static SaleSetup newPool(boolean yieldsToEvenings) {
+    return new SaleSetup(
+        true, List.of(), null, null, true, false, false, 0, 0, null, null, null, yieldsToEvenings);
+  }
 
   /** The setup in a first import, in which the product and each of its pools have version 1. */
   public static SaleSetup first(boolean pool, @Nullable SetupChange given, long wallMs) {
     SaleSetup setup =
-        changed(pool ? POOL : SaleSetup.NONE, requireNonNullElse(given, SetupChange.NONE), wallMs);
+        changed(
+            pool ? newPool(true) : SaleSetup.NONE,
+            requireNonNullElse(given, SetupChange.NONE),
+            wallMs);
     List<PoolUse> uses = given == null ? null : given.uses();
     return uses == null || uses.isEmpty() ? setup : withUses(setup, uses, -uses.size());
   }
@@ -56,8 +62,19 @@ public final class Setups {
             setup.openings(),
             setup.versionOffset(),
             setup.described().after(change.described()),
-            setup.calledOff());
+            setup.calledOff(),
+            setup.yieldsToEvenings());
     return withState(set, opened, closed, closed ? setup.calledOff() : null);
+  }
+
+  /**
+   * See {@link SetupChange#withDefaultClose}. A pool that a call-off or a restore has closed gets
+   * no new close, because that would open it.
+   */
+  public static SetupChange withDefaultClose(SaleSetup setup, SetupChange change) {
+    return setup.calledOff() != null || (setup.closed() && setup.closesAtMs() == null)
+        ? change
+        : change.withDefaultClose(setup.described().startsAtMs(), setup.closesAtMs());
   }
 
   /**
@@ -111,7 +128,8 @@ public final class Setups {
         setup.openings() + (draws ? 1 : 0),
         setup.versionOffset(),
         setup.description(),
-        calledOff);
+        calledOff,
+        setup.yieldsToEvenings());
   }
 
   public static SaleSetup withUses(SaleSetup setup, List<PoolUse> uses, long versionOffset) {
@@ -127,6 +145,7 @@ public final class Setups {
         setup.openings(),
         versionOffset,
         setup.description(),
-        setup.calledOff());
+        setup.calledOff(),
+        setup.yieldsToEvenings());
   }
 }

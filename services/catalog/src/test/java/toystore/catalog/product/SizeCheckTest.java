@@ -44,7 +44,19 @@ class SizeCheckTest {
           RestockPolicy.NEVER,
           10L,
           new SaleSetup(
-              false, DAYS, 1L << 41, 1L << 42, true, false, false, 0, 0, -(1L << 50), null, null));
+              false,
+              DAYS,
+              1L << 41,
+              1L << 42,
+              true,
+              false,
+              false,
+              0,
+              0,
+              -(1L << 50),
+              null,
+              null,
+              false));
 
   private long bytes;
   private final SizeCheck check = new SizeCheck(Map.of("Week", WEEK)::get, () -> bytes);

@@ -31,6 +31,7 @@ import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.CheckoutRow;
 import toystore.internal.stored.checkout.PoolShare;
@@ -204,7 +205,9 @@ public class CatalogFixture implements AutoCloseable {
         action,
         words.get(1),
         action == ProductChanges.Action.ADD ? 100 : 0,
-        action.hasQuantity() ? Long.parseLong(words.get(2)) : 0,
+        action.hasQuantity()
+            ? Long.parseLong(words.get(2).replace(Unlimited.WORD, "" + Unlimited.UNITS))
+            : 0,
         field(given, "restock", InputLimits::restockPolicy),
         field(given, "limit", Long::valueOf),
         field(given, "version", Long::valueOf),
@@ -229,7 +232,8 @@ public class CatalogFixture implements AutoCloseable {
             false,
             wallMs,
             level >= FeatureLevel.SAFE_DEFAULTS,
-            mayOversell.length == 0 ? null : List.of(mayOversell)));
+            mayOversell.length == 0 ? null : List.of(mayOversell),
+            level >= FeatureLevel.SAFE_RESCUES));
   }
 
   public List<ProductChanges.State> edit(String changes) {

@@ -96,7 +96,7 @@ class CatalogRecoveryTest {
   @DisplayName(
       "A pool is recounted, and a product that has joined it since sells no more than the pool allows")
   void catalogLacksUses() {
-    ProductRow hall = ProductRow.added("Hall", 1, 0, 15).withSetup(Setups.POOL);
+    ProductRow hall = ProductRow.added("Hall", 1, 0, 15).withSetup(Setups.newPool(false));
 
     List<ProductRow> rows = withHall(3, TUX, hall);
 
@@ -115,7 +115,7 @@ class CatalogRecoveryTest {
                 null,
                 RestockPolicy.NEVER,
                 null,
-                Setups.POOL));
+                Setups.newPool(false)));
     assertThat(tux(rows).quantity()).isEqualTo(1);
     assertThat(tux(rows).version()).isEqualTo(7 + LATER);
     assertThat(rows.getFirst().restock()).isEqualTo(RestockPolicy.NEVER);
@@ -141,7 +141,7 @@ class CatalogRecoveryTest {
   @DisplayName(
       "A catalog that has missed a call-off closes the pool, but one that has reopened it does not")
   void catalogLacksCallOff() throws Exception {
-    var hall = List.of(ProductRow.added("Hall", 0, 0, 15).withSetup(Setups.POOL));
+    var hall = List.of(ProductRow.added("Hall", 0, 0, 15).withSetup(Setups.newPool(false)));
     var marks = Map.of("Hall", new RecoveryFiles.Mark(3, CallOffState.DONE, 500));
     var sales = new RecoveryFiles.Sales(0, 4, 0, Map.of(), Map.of(), Map.of(), marks);
 
@@ -149,6 +149,6 @@ class CatalogRecoveryTest {
         .returns(SaleState.CLOSED, SaleSetup::state)
         .returns(CallOffState.DONE, SaleSetup::calledOff);
     assertThat(CatalogRecovery.recounted(hall, 4, sales, warnings::add).getFirst().terms())
-        .isEqualTo(Setups.POOL);
+        .isEqualTo(Setups.newPool(false));
   }
 }

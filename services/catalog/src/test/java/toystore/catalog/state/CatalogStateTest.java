@@ -981,7 +981,7 @@ class CatalogStateTest {
       var all = new ProductChanges.Change(Action.ADJUST, "Tux", 0, -1);
       log.add(
           new CatalogCommand.Edit(
-              NOW, id(1_000_000 + request), "ada", List.of(all), false, null, false, null));
+              NOW, id(1_000_000 + request), "ada", List.of(all), false, null, false, null, false));
       log.add(new CatalogCommand.Restock(NOW, 1, 1));
     }
     return log;
@@ -1099,7 +1099,8 @@ class CatalogStateTest {
         false,
         null,
         false,
-        null);
+        null,
+        false);
   }
 
   private static Map<String, Stock> byName(Stock.Report report) {

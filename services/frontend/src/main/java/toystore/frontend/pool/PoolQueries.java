@@ -8,6 +8,7 @@ import toystore.frontend.http.PathPrefix;
 import toystore.frontend.leader.CatalogPages;
 import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
+import toystore.internal.call.Call;
 import toystore.internal.call.CatalogCalls;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
@@ -36,6 +37,12 @@ public record PoolQueries(CatalogPages catalog) {
     }
     response.header(HeaderNames.ETAG, page.tag());
     ApiResponses.sendLarge(request, response, page.reply().body());
+  }
+
+  public void risks(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request);
+    ApiResponses.sendTagged(
+        request, response, catalog.one(CatalogCalls.SETUP_RISKS.with(Call.NOTHING)));
   }
 
   private static String pageAfter(@Nullable String name, int limit) {

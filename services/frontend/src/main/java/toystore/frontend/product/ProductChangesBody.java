@@ -14,6 +14,7 @@ import toystore.internal.http.InputLimits;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.ProductChanges.Action;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.text.ProductName;
 import toystore.protocol.api.Price;
 
@@ -109,6 +110,7 @@ final class ProductChangesBody {
                 "name",
                 "quantity",
                 "limit",
+                ALLOW_OVERSELL,
                 "opens_at",
                 "closes_at",
                 "queue",
@@ -154,15 +156,13 @@ final class ProductChangesBody {
     if (change.has(ALLOW_OVERSELL) && change.flag(ALLOW_OVERSELL)) {
       mayOversell.add(InputLimits.checkName(name));
     }
-    long least =
-        action == Action.ADJUST ? -ProductChanges.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
     return new ProductChanges.Change(
         action,
         action == Action.ADD || action == Action.ADD_POOL
             ? InputLimits.checkNewName(name)
             : InputLimits.checkName(name),
         action == Action.ADD || action == Action.PRICE ? priceCents(change.decimal("price")) : 0,
-        action.hasQuantity() ? change.number("quantity", least, ProductChanges.MAX_QUANTITY) : 0,
+        action.hasQuantity() ? quantity(action, change) : 0,
         change.has("restock") ? InputLimits.restockPolicy(node.path("restock").textValue()) : null,
         change.has("limit") ? change.number("limit", 0, ProductChanges.MAX_QUANTITY) : null,
         action == Action.COUNT && (change.has("if_version") || !hasJustAdded(earlier, name))
@@ -170,6 +170,16 @@ final class ProductChangesBody {
             : null,
         change.optionalText("reason", InputLimits.MAX_REASON),
         setup);
+  }
+
+  private static long quantity(Action action, BodyFields change) {
+    if ((action.adds() || action == Action.COUNT)
+        && Unlimited.WORD.equals(change.object().path("quantity").textValue())) {
+      return Unlimited.UNITS;
+    }
+    long least =
+        action == Action.ADJUST ? -ProductChanges.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
+    return change.number("quantity", least, ProductChanges.MAX_QUANTITY);
   }
 
   private static Action action(JsonNode node) {

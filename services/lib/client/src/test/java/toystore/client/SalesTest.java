@@ -140,6 +140,7 @@ class SalesTest {
                 null,
                 null,
                 null,
+                null,
                 null));
     assertThatThrownBy(() -> sales.pool("")).isInstanceOf(UnsendableTextException.class);
     assertThat(asked).containsExactly("/pools", "/pools?after=A%20b", "/pools/a%2Fb");

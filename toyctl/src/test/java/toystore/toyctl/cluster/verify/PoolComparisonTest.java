@@ -12,7 +12,7 @@ import toystore.internal.stored.journal.JournalChain;
 
 class PoolComparisonTest {
   private static final SaleSetup POOL =
-      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null, null, null);
+      new SaleSetup(true, List.of(), null, null, true, false, false, 0, 0, null, null, null, false);
   private static final Stock FAMILY =
       new Stock("Family", 900, 50, 47, 0, 2, 1, false, 1L, null, null, null, null);
 

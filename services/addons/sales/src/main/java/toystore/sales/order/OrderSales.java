@@ -75,7 +75,7 @@ final class OrderSales implements OrderAddOn.Sales {
     QueueService queues = new QueueService(log, proposer, baskets, new SharedRows(rows));
     queues.start(leader.tasks());
     QueueMetrics.bind(node.metrics(), log);
-    tickets = new TicketService(log, proposer, queues::hasDoor);
+    tickets = new TicketService(log, proposer, queues::doors);
     tickets.start(leader.tasks());
     repetition =
         new TicketRepetition(

@@ -15,6 +15,7 @@ import toystore.internal.call.Call.Nothing;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.Data;
 import toystore.internal.http.InputLimits;
+import toystore.internal.http.SetupRisk;
 import toystore.internal.http.ShortProduct;
 import toystore.internal.message.CacheLeaseMessages;
 import toystore.internal.message.CatalogEdits;
@@ -139,6 +140,10 @@ public final class CatalogCalls {
 
   public static final Call<Listing, Encoded<Data<List<Pool>>>> POOLS =
       Call.get("/pools", Listing.class, encodedJson(), LEADER_ONLY);
+
+  /** The leader names the first stored set-ups that it would refuse today. */
+  public static final Call<Nothing, Encoded<Data<List<SetupRisk>>>> SETUP_RISKS =
+      Call.get("/setup-risks", Nothing.class, encodedJson(), LEADER_ONLY);
 
   public static final Call<ChangesAfter, Encoded<Data<List<ProductChanges.Listed>>>>
       PRODUCT_CHANGES =

@@ -16,6 +16,7 @@ public final class ApiPaths {
   public static final String CHECKOUTS = "/checkouts";
 
   public static final String POOLS = "/pools";
+  public static final String SETUP_RISKS = "/setup-risks";
   public static final String TICKETS = "/tickets";
   public static final String ADMISSIONS = "/admissions";
   public static final String EVENTS = "/events";

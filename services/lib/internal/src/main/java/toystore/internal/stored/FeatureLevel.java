@@ -44,7 +44,8 @@ public final class FeatureLevel {
 
   /**
    * A refill skips the products that have reserved units. A change of a ticket that a restore has
-   * dropped is repeated with its code and its time. An accepted loss is listed like a restore.
+   * dropped is repeated with its code and its time. An accepted loss is listed like a restore. The
+   * catalog refuses risky set-ups, and gives a new evening a close.
    */
   public static final int SAFE_RESCUES = 8;
 

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param door whether people are admitted here; null if the store does not know descriptions
  * @param calledOff null unless the pool is called off
  * @param held the units that undecided requests have taken, or null for none
+ * @param doorForAll true if the pool is no evening and the seller has given it a door, so that it
+ *     also admits tickets that have an evening; otherwise null
  */
 public record Pool(
     String name,
@@ -35,4 +37,5 @@ public record Pool(
     @Added @Nullable String partOf,
     @Added @Nullable Boolean door,
     @Added @Nullable CallOffState calledOff,
-    @Added @Nullable Long held) {}
+    @Added @Nullable Long held,
+    @Added @Nullable Boolean doorForAll) {}

@@ -92,6 +92,7 @@ class CallOffCommandTest {
             null,
             null,
             null,
+            null,
             null);
     return switch (request.path()) {
       case "/pools" -> Reply.data(List.of(pool));

@@ -69,6 +69,7 @@ class PoolCommandsTest {
           null,
           null,
           null,
+          null,
           null);
   private static final Pool GALA =
       new Pool(
@@ -89,6 +90,7 @@ class PoolCommandsTest {
           NINE,
           null,
           true,
+          null,
           null,
           null);
   private static final Product ADULT =
@@ -295,6 +297,7 @@ class PoolCommandsTest {
             0,
             2,
             9,
+            null,
             null,
             null,
             null,

@@ -108,7 +108,8 @@ class EditedEventTest {
         0,
         null,
         null,
-        null);
+        null,
+        false);
   }
 
   private Reply answer(FakeServer.Request request) throws IOException {
@@ -139,6 +140,7 @@ class EditedEventTest {
             0,
             0,
             1,
+            null,
             null,
             null,
             null,
@@ -310,7 +312,8 @@ class EditedEventTest {
   @DisplayName("A pool that a restore has closed opens only with an option")
   void poolThatARestoreHasClosed() throws IOException {
     var closed =
-        new SaleSetup(true, List.of(), null, null, true, true, false, 0, 0, null, null, null);
+        new SaleSetup(
+            true, List.of(), null, null, true, true, false, 0, 0, null, null, null, false);
     has("Loft", RestockPolicy.NEVER, closed);
 
     assertRefused(imports("Loft,yes,,10,,,2099-06-01T10:00Z", ""), "'Loft' is closed", "--reopen");

@@ -75,6 +75,7 @@ class TicketCommandsTest {
           null,
           null,
           null,
+          null,
           null);
 
   @TempDir private Path directory = Path.of("");

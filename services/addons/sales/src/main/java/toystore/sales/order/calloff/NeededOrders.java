@@ -6,13 +6,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.message.ArchivedOrders;
+import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.catalog.Description;
+import toystore.internal.stored.catalog.Door;
+import toystore.internal.stored.catalog.SaleSetup;
+import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.CheckoutRow;
 import toystore.internal.stored.checkout.PoolShare;
@@ -21,6 +29,7 @@ import toystore.internal.stored.journal.CheckoutEntry;
 import toystore.internal.stored.journal.OrderCancelled;
 import toystore.internal.stored.journal.PaidOut;
 import toystore.internal.stored.order.LoggedOrder;
+import toystore.internal.text.ProductName;
 import toystore.internal.time.Deadline;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.PoolUse;
@@ -36,14 +45,22 @@ public final class NeededOrders {
   /** An evening has no end, and a festival is one evening. */
   static final Duration OVER_AFTER = Duration.ofDays(7);
 
-  private record Sold(long number, int quantity, List<PoolUse> uses) {}
+  private static final int NAMES_PER_CALL = 200;
+
+  private record Sold(long number, String product, int quantity, List<PoolUse> uses) {}
 
   private final OrderLog log;
   private final Function<UUID, @Nullable CheckoutRow> checkouts;
   private final CallOffService.Rows catalog;
   private final long wallMs;
   private final Deadline deadline;
-  private @Nullable PoolRows pools;
+  private final Map<String, Stock> pools = new HashMap<>();
+
+  /** The close of each product that the catalog has described, or null if it has none. */
+  private final Map<String, @Nullable Long> closes = new HashMap<>();
+
+  private @Nullable UUID epoch;
+  private long last;
 
   public NeededOrders(
       OrderLog log,
@@ -58,10 +75,19 @@ public final class NeededOrders {
     this.deadline = deadline;
   }
 
-  /** The first needed one of the orders from {@code from} up to but without {@code end}. */
+  /** Returns the first order in {@code [from, end)} that must not be archived, or null. */
   public ArchivedOrders.@Nullable Needed first(long from, long end) throws IOException {
     long next = from;
-    for (LoggedOrder order : log.lookup().after(from - 1, (int) (end - from))) {
+    List<LoggedOrder> orders = log.lookup().after(from - 1, (int) (end - from));
+    for (List<String> some :
+        orders.stream()
+            .map(order -> ProductName.canonical(order.name()))
+            .distinct()
+            .gather(Gatherers.windowFixed(NAMES_PER_CALL))
+            .toList()) {
+      ask(some);
+    }
+    for (LoggedOrder order : orders) {
       if (order.number() >= next && order.number() < end) {
         List<Sold> together = soldWith(order);
         String reason = reason(new ArrayDeque<>(together));
@@ -79,7 +105,9 @@ public final class NeededOrders {
         ? ordersOf(
             ((CheckoutEntry) requireNonNull(log.journal().placing(order.number())).entry())
                 .checkout())
-        : List.of(new Sold(order.number(), order.quantity(), List.of()));
+        : List.of(
+            new Sold(
+                order.number(), ProductName.canonical(order.name()), order.quantity(), List.of()));
   }
 
   private static List<Sold> ordersOf(CheckoutRow checkout) {
@@ -87,6 +115,7 @@ public final class NeededOrders {
         .mapToObj(line ->
             new Sold(
                 checkout.firstOrder() + line,
+                checkout.lines().get(line).name(),
                 checkout.lines().get(line).quantity(),
                 PoolShare.usesOf(checkout.shares(), line)))
         .toList();
@@ -102,16 +131,9 @@ public final class NeededOrders {
       }
       UUID cancellations = OrderCancelled.of(order.number());
       long cancelled = log.journal().value(cancellations);
-      for (PoolUse use : cancelled < order.quantity() ? order.uses() : List.<PoolUse>of()) {
-        String state = unlessOver(use.name());
-        if (state != null) {
-          return "order "
-              + order.number()
-              + " has a valid ticket for '"
-              + use.name()
-              + "', which "
-              + state;
-        }
+      String valid = cancelled < order.quantity() ? stillValid(order) : null;
+      if (valid != null) {
+        return "order " + order.number() + " has a valid ticket for " + valid;
       }
       if (cancelled > 0) {
         for (long number : log.journal().list(cancellations, -1, Integer.MAX_VALUE)) {
@@ -125,22 +147,65 @@ public final class NeededOrders {
     return null;
   }
 
-  /** Why people may still get in at a pool, or null. */
-  private @Nullable String unlessOver(String name) throws IOException {
-    if (pools == null) {
-      pools = new PoolRows(name);
-      pools.refresh(catalog, false, deadline);
+  /** Names a pool or product at which an order's tickets may still get in, and says why. */
+  private @Nullable String stillValid(Sold order) throws IOException {
+    if (!closes.containsKey(order.product())) {
+      ask(List.of(order.product()));
     }
-    Description pool = pools.setup(name).described();
-    Long startsAtMs =
-        (pool.partOf() == null ? pool : pools.setup(pool.partOf()).described()).startsAtMs();
-    if (startsAtMs == null) {
-      return pool.hasDoor()
-          ? "has no date; if it is over, 'toyctl pool set --starts-at' gives it one"
-          : null;
+    List<PoolUse> places = Door.places(order.product(), order.uses(), this::door);
+    for (PoolUse use : order.uses()) {
+      Description pool = setup(use.name()).described();
+      Long startsAtMs =
+          (pool.partOf() == null ? pool : setup(pool.partOf()).described()).startsAtMs();
+      if (startsAtMs == null && places.contains(use)) {
+        return "'"
+            + use.name()
+            + "', which has no date; if it is over, 'toyctl pool set --starts-at' gives it one";
+      }
+      if (isRecent(startsAtMs)) {
+        return "'" + use.name() + "', which counts as over only a week after its beginning";
+      }
     }
-    return wallMs - startsAtMs < OVER_AFTER.toMillis()
-        ? "counts as over only a week after its beginning"
+    // A ticket that gets in at its product has no date but the close of its sale.
+    return places.contains(new PoolUse(order.product(), 1))
+            && (isRecent(closes.get(order.product()))
+                || order.uses().stream().anyMatch(use -> isRecent(setup(use.name()).closesAtMs())))
+        ? "'" + order.product() + "', which counts as over only a week after its sale has closed"
         : null;
+  }
+
+  /** Whether a time is still ahead, or less than {@link #OVER_AFTER} ago. */
+  private boolean isRecent(@Nullable Long timeMs) {
+    return timeMs != null && wallMs - timeMs < OVER_AFTER.toMillis();
+  }
+
+  private SaleSetup setup(String pool) {
+    return pools.get(pool) instanceof Stock row ? row.saleSetup() : SaleSetup.NONE;
+  }
+
+  private Door door(String pool) {
+    return pools.get(pool) instanceof Stock row
+        ? Door.of(row.stocked(), row.saleSetup())
+        : Door.FOR_ALL;
+  }
+
+  /** Reads these products from the catalog, with all pools and their products. */
+  private void ask(List<String> products) throws IOException {
+    products.forEach(name -> closes.putIfAbsent(name, null));
+    PoolChanges.Page page;
+    do {
+      page =
+          catalog.changes(
+              new PoolChanges.Since(epoch, last, true, products, false, null), deadline);
+      for (Stock row : Stream.concat(page.rows().stream(), page.asked().stream()).toList()) {
+        if (row.saleSetup().pool()) {
+          pools.put(row.name(), row);
+        } else {
+          closes.put(row.name(), row.saleSetup().closesAtMs());
+        }
+      }
+      epoch = page.epoch();
+      last = page.last();
+    } while (!page.complete());
   }
 }

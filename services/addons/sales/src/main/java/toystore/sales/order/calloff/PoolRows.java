@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.calloff.PoolOrder;
+import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.text.Spelling;
@@ -89,8 +90,9 @@ final class PoolRows {
 
   /** Whether people still get in at a pool that the fair share does not count. */
   boolean isUndatedDoor(String name) {
-    SaleSetup setup = setup(name);
-    return setup.described().hasDoor() && !isEvening(name) && setup.calledOff() == null;
+    return pools.get(name) instanceof Stock row
+        && Door.of(row.stocked(), row.saleSetup()) == Door.FOR_ALL
+        && row.saleSetup().calledOff() == null;
   }
 
   /** See {@link PoolOrder#evenings}. */

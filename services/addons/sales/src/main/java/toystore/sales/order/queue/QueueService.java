@@ -16,6 +16,7 @@ import toystore.internal.http.ApiException;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.catalog.Article;
+import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.step.BasketHold;
 import toystore.internal.stored.step.QueueRound;
@@ -129,10 +130,10 @@ public final class QueueService implements Queues {
   }
 
   /**
-   * Whether a pool admits people. A new leader first asks the catalog, and its polls then keep the
+   * Tells whom each pool admits. A new leader first asks the catalog, and its polls then keep the
    * answer current.
    */
-  public boolean hasDoor(String pool) throws InterruptedException {
+  public Function<String, Door> doors() throws InterruptedException {
     long term = proposer.term();
     if (askedDoorsInTerm != term) {
       Deadline deadline = Deadline.in(DOOR_PATIENCE);
@@ -148,7 +149,7 @@ public final class QueueService implements Queues {
       }
       askedDoorsInTerm = term;
     }
-    return rows.hasDoor(pool);
+    return rows::door;
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.call.CatalogCalls;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.catalog.Article;
+import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.time.Deadline;
@@ -51,7 +52,7 @@ public final class SharedRows {
   private final Set<String> opened = new LinkedHashSet<>();
 
   /** Outlasts {@link #clear}, because the last known value counts while the catalog is down. */
-  private final Set<String> withoutDoor = ConcurrentHashMap.newKeySet();
+  private final Map<String, Door> doors = new ConcurrentHashMap<>();
 
   private @Nullable UUID epoch;
   private long last;
@@ -99,10 +100,8 @@ public final class SharedRows {
 
   private void put(Stock stock) {
     SaleSetup all = stock.saleSetup();
-    if (all.described().hasDoor()) {
-      withoutDoor.remove(stock.name());
-    } else {
-      withoutDoor.add(stock.name());
+    if (all.pool()) {
+      doors.put(stock.name(), Door.of(stock.stocked(), all));
     }
     SaleSetup setup =
         known(
@@ -119,7 +118,8 @@ public final class SharedRows {
                 all.openings(),
                 null,
                 null,
-                null));
+                null,
+                false));
     Article before =
         rows.put(
             stock.name(),
@@ -178,8 +178,8 @@ public final class SharedRows {
     return row == null ? List.of() : row.saleSetup().uses();
   }
 
-  boolean hasDoor(String pool) {
-    return !withoutDoor.contains(pool);
+  Door door(String pool) {
+    return doors.getOrDefault(pool, Door.FOR_ALL);
   }
 
   boolean hasQueue(String product) {

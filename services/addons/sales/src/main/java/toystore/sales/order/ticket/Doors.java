@@ -1,8 +1,11 @@
 package toystore.sales.order.ticket;
 
+import java.util.function.Function;
+import toystore.internal.stored.catalog.Door;
+
 /** Knows where people are admitted. */
 @FunctionalInterface
 public interface Doors {
-  /** False only if the catalog has last said that this pool has no door. */
-  boolean hasDoor(String pool) throws InterruptedException;
+  /** The door of each pool as the catalog has last described it. An unknown pool admits all. */
+  Function<String, Door> current() throws InterruptedException;
 }

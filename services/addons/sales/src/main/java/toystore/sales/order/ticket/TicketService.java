@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
-import toystore.internal.stored.checkout.BoughtOrder;
+import toystore.internal.stored.catalog.Door;
+import toystore.internal.stored.catalog.UsesChange;
 import toystore.internal.stored.journal.TicketSecret;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.stored.ticket.TicketStep;
@@ -39,7 +40,7 @@ public final class TicketService {
   private final Doors doors;
 
   /** A request that names a ticket. */
-  private record Found(int position, LoggedOrder order, TicketStep step) {}
+  private record Found(int position, LoggedOrder order, List<PoolUse> uses, TicketStep step) {}
 
   public TicketService(OrderLog log, OrderProposer proposer, Doors doors) {
     this.doors = doors;
@@ -82,7 +83,7 @@ public final class TicketService {
     if (!found.isEmpty()) {
       List<TicketStep> steps = new ArrayList<>();
       for (Found one : found) {
-        steps.add(atDoor(one.step()));
+        steps.add(atDoor(one));
       }
       List<?> outcomes = proposer.changeTickets(steps, deadline.timeLimit());
       for (int i = 0; i < found.size(); i++) {
@@ -95,21 +96,25 @@ public final class TicketService {
   }
 
   /**
-   * No ticket is valid where there is no door. The log refuses it, because only it knows a repeated
-   * key.
+   * Lets a scan admit nobody if the ticket does not get in at its place. The log refuses such a
+   * scan, because only the log knows a repeated key. An undo also works where the door has gone.
    */
-  private TicketStep atDoor(TicketStep step) throws InterruptedException {
+  private TicketStep atDoor(Found found) throws InterruptedException {
+    TicketStep step = found.step();
     TicketStep.Scan scan = step.scan();
-    return scan == null || scan.undo() || doors.hasDoor(scan.at())
-        ? step
-        : new TicketStep(
-            step.key(),
-            step.order(),
-            step.quantity(),
-            step.unit(),
-            new TicketStep.Scan(scan.replacements(), scan.at(), 0, false),
-            step.by(),
-            null);
+    if (scan == null || scan.undo()) {
+      return step;
+    }
+    List<PoolUse> places = Door.places(product(found.order()), found.uses(), doors.current());
+    return new TicketStep(
+        step.key(),
+        step.order(),
+        step.quantity(),
+        step.unit(),
+        new TicketStep.Scan(
+            scan.replacements(), scan.at(), UsesChange.places(places, scan.at()), false),
+        step.by(),
+        null);
   }
 
   /** Answers the requests that name no ticket, and returns the others. */
@@ -121,18 +126,23 @@ public final class TicketService {
       TicketRequest request = requests.get(i);
       try {
         LoggedOrder order = orderOf(request);
+        List<PoolUse> uses =
+            request instanceof TicketRequest.Scan
+                ? requireNonNullElse(views.bought(order).uses(), List.of())
+                : List.of();
         TicketStep.Scan scan =
             request instanceof TicketRequest.Scan(_, TicketCode code, String at, boolean undo, _)
                 ? new TicketStep.Scan(
                     codes.replacementsBefore(code, order, log.journal()),
                     at,
-                    places(views.bought(order), at),
+                    at.equals(product(order)) ? 1 : UsesChange.places(uses, at),
                     undo)
                 : null;
         found.add(
             new Found(
                 i,
                 order,
+                uses,
                 new TicketStep(
                     request.key(),
                     order.number(),
@@ -167,12 +177,8 @@ public final class TicketService {
             null);
   }
 
-  /** The units that a ticket took of a place, or 0 if it is not valid there. */
-  private static int places(BoughtOrder bought, String at) {
-    List<PoolUse> uses =
-        requireNonNullElse(
-            bought.uses(), List.of(new PoolUse(ProductName.canonical(bought.order().name()), 1)));
-    return uses.stream().filter(use -> use.name().equals(at)).mapToInt(PoolUse::quantity).sum();
+  private static String product(LoggedOrder order) {
+    return ProductName.canonical(order.name());
   }
 
   private static TicketAnswer answer(

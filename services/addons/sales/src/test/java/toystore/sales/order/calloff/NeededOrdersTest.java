@@ -58,6 +58,18 @@ class NeededOrdersTest {
   }
 
   @Test
+  @DisplayName("A ticket without a pool stays until a week after the close of its product")
+  void productWithClose() throws Exception {
+    assertThat(needed(1, 0)).isEqualTo("none");
+
+    season.closes.put("Poster", 1L);
+
+    assertThat(needed(1, 0)).startsWith("0: order 0 has a valid ticket for 'Poster'");
+    assertThat(needed(1, OVER_MS - 1)).startsWith("0: ");
+    assertThat(needed(1, OVER_MS)).isEqualTo("none");
+  }
+
+  @Test
   @DisplayName("A pass stays while one of its doors has no date")
   void undatedPool() throws Exception {
     season.sell("Pass", 1, 10_000);

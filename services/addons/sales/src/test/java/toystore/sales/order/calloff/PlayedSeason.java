@@ -54,6 +54,7 @@ final class PlayedSeason implements AutoCloseable {
           Map.of("Adult", List.of("Fri"), "Pass", List.of("Fri", "Public", "Sat", "Sun")));
   final Map<String, CallOffState> marks = new ConcurrentHashMap<>();
   final List<String> evenings = new ArrayList<>(List.of("Fri", "Sat", "Sun"));
+  final Map<String, Long> closes = new HashMap<>();
   long held;
   @Nullable Long number;
 
@@ -123,7 +124,7 @@ final class PlayedSeason implements AutoCloseable {
             !uses.containsKey(name),
             pools,
             null,
-            null,
+            closes.get(name),
             true,
             false,
             false,
@@ -131,7 +132,8 @@ final class PlayedSeason implements AutoCloseable {
             0,
             null,
             described,
-            marks.get(name));
+            marks.get(name),
+            false);
     return new Stock(name, 99_999, 0, 0, held, 0, 1, false, null, null, null, null, setup);
   }
 

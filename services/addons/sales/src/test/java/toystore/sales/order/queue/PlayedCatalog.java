@@ -127,7 +127,8 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
             row.openings,
             null,
             new Description(null, null, null, null, null, row.door),
-            null);
+            null,
+            false);
     return new Stock(
         name,
         row.priceCents,

@@ -175,10 +175,10 @@ class QueueServiceTest {
   @DisplayName("A new leader asks for the doors before it admits, and its polls keep them current")
   void newLeaderKnowsTheDoors() throws Exception {
     catalog.hall.door = false;
-    assertThat(queues.hasDoor("Hall")).isFalse();
+    assertThat(queues.doors().apply("Hall").admits()).isFalse();
     catalog.hall.door = true;
     settle();
-    assertThat(queues.hasDoor("Hall")).isTrue();
+    assertThat(queues.doors().apply("Hall").admits()).isTrue();
   }
 
   @Test
@@ -189,8 +189,8 @@ class QueueServiceTest {
     queues.follow();
     catalog.down = true;
     catalog.asked.clear();
-    assertThat(queues.hasDoor("Hall")).isFalse();
-    assertThat(queues.hasDoor("Unknown")).isTrue();
+    assertThat(queues.doors().apply("Hall").admits()).isFalse();
+    assertThat(queues.doors().apply("Unknown").admits()).isTrue();
     assertThat(catalog.asked).hasSize(1);
   }
 
@@ -891,7 +891,7 @@ class QueueServiceTest {
   void paceSpreadsTurns(int perMinute) {
     var setup =
         new SaleSetup(
-            true, List.of(), null, null, true, false, true, perMinute, 0, null, null, null);
+            true, List.of(), null, null, true, false, true, perMinute, 0, null, null, null, false);
     Article pool = new Stock("Hall", 0, 0, 0, 0, 0, 1, false, null, null, null, null, setup);
     Pace pace = new Pace(log.state().journal());
     List<Long> turns = new ArrayList<>();

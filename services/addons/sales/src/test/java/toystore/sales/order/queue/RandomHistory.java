@@ -21,6 +21,7 @@ import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.calloff.CallOffChoices;
 import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.calloff.PoolOrder;
+import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.catalog.Hold;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.CheckoutRow;
@@ -175,7 +176,7 @@ final class RandomHistory implements AutoCloseable {
       }
       case UPGRADE -> {
         log.commit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.TICKETS));
-        new TicketService(state(), log.proposer(), _ -> true).chooseSecret();
+        new TicketService(state(), log.proposer(), () -> _ -> Door.FOR_ALL).chooseSecret();
       }
       case REFUND, EXCHANGE, CALL_OFF, PAY_OUT, SCAN, REPLACE -> changeTicket(step);
       case PURCHASE -> {
@@ -275,7 +276,7 @@ final class RandomHistory implements AutoCloseable {
                 random.nextInt(3) == 0,
                 "t");
     var _ =
-        new TicketService(state(), log.proposer(), _ -> true)
+        new TicketService(state(), log.proposer(), () -> _ -> Door.FOR_ALL)
             .decide(List.of(request), Deadline.in(TIMEOUT));
   }
 

@@ -14,11 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +37,7 @@ import toystore.internal.message.OrderHead;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.backup.BackupFiles;
+import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.PoolShare;
 import toystore.internal.stored.checkout.RefundDetails;
@@ -72,7 +72,7 @@ class TicketServiceTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Path directory;
-  private final Set<String> withoutDoor = new HashSet<>();
+  private final Map<String, Door> doors = new HashMap<>();
   @AutoClose private InstantLog log;
 
   TicketServiceTest(@TempDir Path directory) throws Exception {
@@ -96,7 +96,8 @@ class TicketServiceTest {
   }
 
   private TicketService service() {
-    return new TicketService(log.state(), log.proposer(), pool -> !withoutDoor.contains(pool));
+    return new TicketService(
+        log.state(), log.proposer(), () -> pool -> doors.getOrDefault(pool, Door.FOR_ALL));
   }
 
   private CheckoutAnswer sell(CheckoutStep step) throws Exception {
@@ -173,7 +174,7 @@ class TicketServiceTest {
   void noDoorNoAdmission() throws Exception {
     TicketRequest first = admit(code(0, 1), "Friday");
     Ticket admitted = ((TicketAnswer.Done) decide(first)).ticket();
-    withoutDoor.add("Friday");
+    doors.put("Friday", Door.NONE);
 
     assertThat(decide(first)).isEqualTo(new TicketAnswer.Done(admitted, true));
     assertThat(
@@ -183,6 +184,33 @@ class TicketServiceTest {
                 undo(code(0, 1), "Friday")))
         .containsExactly("wrong_place", "done", "done");
     assertThat(count("Friday")).isEqualTo(new AdmissionCount("Friday", 0, 0));
+  }
+
+  @Test
+  @DisplayName("A ticket with an evening gets in at another pool only if the seller gave it a door")
+  void onlyAtEvenings() throws Exception {
+    doors.putAll(Map.of("Friday", Door.EVENING, "Saturday", Door.WITHOUT_EVENING));
+    assertThat(answers(admit(code(0, 1), "Saturday"), admit(code(0, 1), "Friday")))
+        .containsExactly("wrong_place", "done");
+
+    doors.put("Saturday", Door.FOR_ALL);
+    assertThat(answers(admit(code(0, 1), "Saturday"))).containsExactly("done");
+
+    doors.putAll(Map.of("Friday", Door.WITHOUT_EVENING, "Saturday", Door.WITHOUT_EVENING));
+    assertThat(answers(admit(code(0, 2), "Saturday"))).containsExactly("done");
+  }
+
+  @Test
+  @DisplayName("A ticket whose pools are all unlimited gets in at its product")
+  void unlimitedPools() throws Exception {
+    doors.put("Friday", Door.UNLIMITED);
+    assertThat(answers(admit(code(0, 1), "Friday"), admit(code(0, 1), "Pass")))
+        .containsExactly("wrong_place", "wrong_place");
+
+    doors.put("Saturday", Door.UNLIMITED);
+    assertThat(
+            answers(admit(code(0, 1), "Pass"), admit(code(0, 1), "Pass"), undo(code(0, 1), "Pass")))
+        .containsExactly("done", "already_admitted", "done");
   }
 
   @Test

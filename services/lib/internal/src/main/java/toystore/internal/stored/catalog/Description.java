@@ -65,6 +65,11 @@ public record Description(
     return requireNonNullElse(door, partOf == null);
   }
 
+  /** Whether the seller has given a door to a pool that is no evening. See {@link Door}. */
+  public boolean hasDoorForAll() {
+    return Boolean.TRUE.equals(door) && startsAtMs == null;
+  }
+
   /** Whether a shop should offer this product. */
   public boolean offered() {
     return requireNonNullElse(listed, true);
@@ -94,8 +99,9 @@ public record Description(
   public Description changeTo(Description row) {
     // part_of moves only a door that nobody has set.
     boolean setsDoor =
-        (door != null || row.door != null)
-            && (hasDoor() != row.hasDoor() || !Objects.equals(partOf, row.partOf));
+        (door == null && row.hasDoorForAll())
+            || ((door != null || row.door != null)
+                && (hasDoor() != row.hasDoor() || !Objects.equals(partOf, row.partOf)));
     return new Description(
         difference(title, row.title, ""),
         difference(group, row.group, ""),

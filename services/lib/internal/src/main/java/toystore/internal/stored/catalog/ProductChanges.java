@@ -20,8 +20,8 @@ import toystore.protocol.api.RestockPolicy;
  * repeated request with the same id has no further effect.
  *
  * @param user who requested the changes
- * @param mayOversell the products whose new pools the user accepts although a pool could then
- *     oversell; null for none
+ * @param mayOversell the products and pools whose {@link SetupRisks} the user accepts; null for
+ *     none
  */
 public record ProductChanges(
     UUID id, String user, List<Change> changes, @Added @Nullable List<String> mayOversell) {

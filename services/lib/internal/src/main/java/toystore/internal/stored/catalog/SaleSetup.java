@@ -23,6 +23,8 @@ import toystore.protocol.api.SaleState;
  * @param versionOffset a product's version less its own version and those of its pools; null if it
  *     has never used a pool
  * @param calledOff null unless a call-off has closed the pool, and nobody has opened it since
+ * @param yieldsToEvenings whether the pool refuses tickets that have an evening, unless the seller
+ *     has given it a door. It is false for the pools that release 2.0.0 and earlier ones added
  */
 public record SaleSetup(
     boolean pool,
@@ -36,12 +38,14 @@ public record SaleSetup(
     long openings,
     @Nullable Long versionOffset,
     @Added @Nullable Description description,
-    @Added @Nullable CallOffState calledOff)
+    @Added @Nullable CallOffState calledOff,
+    @Added boolean yieldsToEvenings)
     implements CborRecord {
 
   /** The setup of a plain product. */
   public static final SaleSetup NONE =
-      new SaleSetup(false, List.of(), null, null, true, false, false, 0, 0, null, null, null);
+      new SaleSetup(
+          false, List.of(), null, null, true, false, false, 0, 0, null, null, null, false);
 
   public SaleSetup {
     // Each of 100,000 products can name several pools, and a node has all of them in memory.

@@ -2,6 +2,7 @@ package toystore.internal.stored.catalog;
 
 import static java.util.Objects.requireNonNullElse;
 
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.CborRecord;
@@ -27,6 +28,9 @@ public record SetupChange(
 
   public static final int MAX_PACE = 1_000_000;
 
+  /** An evening sells for this long after its beginning, unless the seller gives another close. */
+  private static final long EVENING_MS = Duration.ofHours(24).toMillis();
+
   /** Changes nothing. */
   public static final SetupChange NONE = new SetupChange(null, null, null, null, null);
 
@@ -51,5 +55,30 @@ public record SetupChange(
 
   public SetupChange with(Description other) {
     return new SetupChange(uses, opensAtMs, closesAtMs, queue, pace, other);
+  }
+
+  /**
+   * This change with a close, if it makes or moves an evening and names no close. A close that the
+   * seller has chosen stays, unless the evening moves to more than a day before it.
+   *
+   * @param storedStartMs the pool's beginning before the change, or null
+   * @param storedCloseMs its close before the change, or null
+   */
+  public SetupChange withDefaultClose(@Nullable Long storedStartMs, @Nullable Long storedCloseMs) {
+    Long startMs = described().startsAtMs();
+    if (closesAtMs != null
+        || startMs == null
+        || startMs == NO_TIME
+        || startMs.equals(storedStartMs)) {
+      return this;
+    }
+    boolean keepsClose =
+        storedCloseMs != null
+            && (storedStartMs == null
+                || (storedCloseMs != storedStartMs + EVENING_MS
+                    && storedCloseMs <= startMs + EVENING_MS));
+    return keepsClose
+        ? this
+        : new SetupChange(uses, opensAtMs, startMs + EVENING_MS, queue, pace, description);
   }
 }

@@ -33,7 +33,8 @@ public record UsesChange(List<PoolUse> from, List<PoolUse> to, long taken) {
         : "could oversell, because it would " + String.join(" and ", risks);
   }
 
-  private static int places(List<PoolUse> uses, String pool) {
+  /** The units that one unit of a product takes of a pool. */
+  public static int places(List<PoolUse> uses, String pool) {
     return uses.stream().filter(use -> use.name().equals(pool)).mapToInt(PoolUse::quantity).sum();
   }
 }

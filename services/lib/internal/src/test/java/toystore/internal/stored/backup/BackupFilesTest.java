@@ -135,8 +135,10 @@ class BackupFilesTest {
   void returnsTerms() throws IOException {
     String hall = "a, \"b\" 🦒";
     List<PoolUse> uses = List.of(new PoolUse(hall, 4));
-    var pool = new SaleSetup(true, List.of(), 5L, 9L, true, true, true, 60, 2, null, null, null);
-    var family = new SaleSetup(false, uses, null, null, true, false, false, 0, 0, -3L, null, null);
+    var pool =
+        new SaleSetup(true, List.of(), 5L, 9L, true, true, true, 60, 2, null, null, null, false);
+    var family =
+        new SaleSetup(false, uses, null, null, true, false, false, 0, 0, -3L, null, null, false);
     List<Stock> rows =
         List.of(
             new Stock(hall, 0, 9, 1, 0, 4, 7, false, 4L, null, RestockPolicy.NEVER, 6L, pool),

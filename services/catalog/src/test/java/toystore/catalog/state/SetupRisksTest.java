@@ -1,0 +1,174 @@
+package toystore.catalog.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.catalog.product.ProductRow;
+import toystore.internal.http.ApiProblem;
+import toystore.internal.stored.FeatureLevel;
+import toystore.internal.stored.catalog.Door;
+import toystore.protocol.api.Refusal;
+
+/** Friday has 5 places, of which the public may buy 3. One Adult, Tux and Camper are taken. */
+class SetupRisksTest {
+  private static final long DAY_MS = Duration.ofDays(1).toMillis();
+
+  @AutoClose private final CatalogFixture catalog;
+
+  SetupRisksTest(@TempDir Path directory) {
+    catalog = new CatalogFixture(directory.resolve("catalog"));
+    catalog.level = FeatureLevel.NEWEST;
+    catalog.edit(
+        """
+        add-pool Fri 5 starts=5000, add-pool Sat 5 starts=6000, add-pool Run unlimited,
+        add-pool Open 3 part=Fri title=Public, add-pool Box 2 part=Sat, add-pool Tent 9,
+        add Adult unlimited uses=Fri:1+Open:1, add Guest 2 uses=Fri:1 listed=false,
+        add Tux 5, add Camper 5 uses=Tent:1, add Late 5 uses=Sat:1\
+        """);
+    catalog.hold("Adult:1 Tux:1 Camper:1").granted();
+  }
+
+  private String refusal(String changes, String... accepted) {
+    ApiProblem problem = catalog.tryEdit(changes, accepted).refusal();
+    return problem == null ? "none" : problem.code() + " " + problem.message();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          add Seat 2 uses=Box:1                      | Seat   | it must also use 'Sat=1'
+          add Seat 2 uses=Box:2+Sat:1                | Seat   | it must also use 'Sat=2'
+          set Tent part=Sat                          | Camper | it must also use 'Sat=1'
+          set Open part=Sat                          | Adult  | it must also use 'Sat=1'
+          add Air unlimited                          | Air    | needs a pool that counts
+          add Air unlimited uses=Run:1               | Air    | needs a pool that counts
+          set Adult uses=Run:1                       | Adult  | needs a pool that counts
+          count Tux unlimited                        | Tux    | needs a pool that counts
+          set Run starts=5000                        | Run    | counts no places
+          set Run door=true                          | Run    | counts no places
+          add-pool Rest unlimited part=Sat           | Rest   | counts no places
+          count Run 5                                | Run    | cannot change between
+          count Sat unlimited                        | Sat    | counts no places
+          restock Adult 5                            | Adult  | never runs out
+          adjust Run -5                              | Run    | never runs out
+          """)
+  @DisplayName("A set-up that cannot work is refused, also with consent")
+  void impossible(String changes, String name, String fact) {
+    List<ProductRow> before = catalog.state.products().all();
+
+    assertThat(refusal(changes, name)).startsWith("400 '" + name + "' ").contains(fact);
+    assertThat(catalog.state.products().all()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          add Season 5 uses=Fri:1+Sat:1                  | Season | holds back for guests
+          add Pair 5 uses=Fri:2+Open:1                   | Pair   | unless it also uses 'Open=2'
+          set Guest listed=true                          | Guest  | holds back for guests
+          set Tux uses=Sat:1                             | Tux    | join the pool 'Sat'
+          set Camper uses=Tent:3                         | Camper | the further 2
+          set Camper uses=                               | Camper | leave the pool 'Tent'
+          retire Camper, set Tent part=Sat               | Tent   | may not count 1
+          """)
+  @DisplayName("A set-up that can oversell needs consent for that product or pool")
+  void risky(String changes, String name, String fact) {
+    assertThat(refusal(changes, "Other")).startsWith("409 '" + name + "' ").contains(fact);
+    assertThat(catalog.tryEdit(changes).reason()).isEqualTo(Refusal.Reason.WOULD_OVERSELL);
+    assertThat(refusal(changes, name)).isEqualTo("none");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          set Tux uses=Run:1
+          set Adult uses=Fri:1+Open:1+Run:1, set Adult uses=Fri:1+Open:1+Run:2
+          add Season 5 uses=Fri:1+Open:1+Sat:1
+          add Press 1 uses=Fri:1+Run:1 listed=false
+          add Seat 2 uses=Box:1, set Seat uses=Box:1+Sat:1
+          count Adult 2, restock Adult 1
+          count Camper unlimited
+          """)
+  @DisplayName("Only the set-up at the end of a request counts, and a safe one needs no consent")
+  void safe(String changes) {
+    assertThat(refusal(changes)).isEqualTo("none");
+  }
+
+  @Test
+  @DisplayName("The name of a retired pool is free only if the pool has no sales")
+  void retiredPool() {
+    catalog.edit("retire Camper, retire Tent, retire Box");
+
+    assertThat(refusal("add-pool Tent 9")).contains("409 'Tent' is a retired pool with sales");
+    assertThat(refusal("add-pool Box 9")).isEqualTo("none");
+    assertThat(refusal("add-pool Tent 9", "Tent")).isEqualTo("none");
+  }
+
+  @Test
+  @DisplayName("An unlimited product sells what its pools have")
+  void unlimitedProduct() {
+    assertThat(catalog.seen("Adult").quantity()).isEqualTo(2);
+
+    catalog.edit("restock Fri 10, restock Open 10");
+
+    assertThat(catalog.seen("Adult").quantity()).isEqualTo(12);
+  }
+
+  @Test
+  @DisplayName("A stored set-up keeps its uses, times and doors, and stops no other change")
+  void stored() {
+    catalog.level = FeatureLevel.SAFE_DEFAULTS;
+    catalog.edit("add Seat 2 uses=Box:1, add-pool Sun 5 starts=7000, add-pool Stalls 5");
+    catalog.level = FeatureLevel.NEWEST;
+
+    assertThat(refusal("price Seat, restock Seat 1, set Box title=Box, set Sun title=Sunday"))
+        .isEqualTo("none");
+    assertThat(close("Sun")).isNull();
+    assertThat(List.of(door("Stalls"), door("Tent")))
+        .containsExactly(Door.FOR_ALL, Door.WITHOUT_EVENING);
+    assertThat(refusal("add Twice 1 uses=Sun:1+Stalls:1")).contains("once more at 'Stalls'");
+    assertThat(refusal("set Stalls door=true, add Twice 1 uses=Sun:1+Stalls:1")).isEqualTo("none");
+  }
+
+  @Test
+  @DisplayName("A new or moved evening closes a day after its beginning, unless told otherwise")
+  void defaultClose() {
+    assertThat(close("Fri")).isEqualTo(5_000 + DAY_MS);
+
+    catalog.edit("set Fri starts=9000, set Sat starts=9000 closes=none, set Tent closes=4000");
+    catalog.edit("set Tent starts=5000, set Sat starts=9000");
+    assertThat(close("Fri")).isEqualTo(9_000 + DAY_MS);
+    assertThat(close("Sat")).isNull();
+    assertThat(close("Tent")).isEqualTo(4_000);
+
+    catalog.edit("set Tent starts=8000, set Fri closes=" + 9 * DAY_MS + ", set Fri starts=2000");
+    assertThat(close("Tent")).as("a sale that the seller has ended stays so").isEqualTo(4_000);
+    assertThat(close("Fri")).isEqualTo(2_000 + DAY_MS);
+  }
+
+  private @Nullable Long close(String pool) {
+    return catalog.row(pool).saleSetup().closesAtMs();
+  }
+
+  private Door door(String pool) {
+    ProductRow row = catalog.row(pool);
+    return Door.of(row.stocked(), row.saleSetup());
+  }
+}

@@ -1,0 +1,313 @@
+package toystore.internal.stored.catalog;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.PoolUse;
+
+/**
+ * Judges a whole set-up of products and pools: can it oversell, or admit a ticket twice? The
+ * catalog refuses a request that brings a new risk. {@code toyctl} asks this class before an
+ * import, so that the import does not stop in the middle.
+ *
+ * <p>Replicas run these rules while they apply an entry, so a change of a rule needs a feature
+ * level. One object judges one state of the catalog.
+ */
+public final class SetupRisks {
+  /** One state of the catalog. All replicas return the rows in the same order. */
+  public interface Rows {
+    @Nullable Stock get(String name);
+
+    /** The products on sale that use a pool. */
+    Stream<Stock> users(String pool);
+
+    /** The pools that are not retired. */
+    Stream<Stock> pools();
+  }
+
+  /**
+   * What is wrong with a product or pool.
+   *
+   * @param fact continues the sentence that the name begins
+   * @param acceptable whether a seller may accept the risk with {@code allow_oversell}
+   */
+  public record Risk(String name, String fact, boolean acceptable) {
+    public String message() {
+      return "'" + name + "' " + fact;
+    }
+  }
+
+  private final Rows rows;
+  private final Map<String, List<Stock>> publicShares = new HashMap<>();
+  private @Nullable Map<String, List<Stock>> sharesByEvening;
+
+  public SetupRisks(Rows rows) {
+    this.rows = rows;
+  }
+
+  /** Judges a catalog that has exactly these rows. */
+  public static SetupRisks among(Collection<Stock> all) {
+    Map<String, Stock> byName = new HashMap<>();
+    Map<String, List<Stock>> users = new HashMap<>();
+    for (Stock row : all) {
+      byName.put(row.name(), row);
+      for (PoolUse use : row.retired() ? List.<PoolUse>of() : uses(row)) {
+        users.computeIfAbsent(use.name(), _ -> new ArrayList<>()).add(row);
+      }
+    }
+    return new SetupRisks(
+        new Rows() {
+          @Override
+          public @Nullable Stock get(String name) {
+            return byName.get(name);
+          }
+
+          @Override
+          public Stream<Stock> users(String pool) {
+            return users.getOrDefault(pool, List.of()).stream();
+          }
+
+          @Override
+          public Stream<Stock> pools() {
+            return all.stream().filter(row -> row.saleSetup().pool() && !row.retired());
+          }
+        });
+  }
+
+  /**
+   * The risks that changes of the named rows have brought since an earlier state. A risk that was
+   * stored before stops no other change of its row.
+   */
+  public List<Risk> since(SetupRisks before, Collection<String> changed) {
+    Set<Risk> risks = new LinkedHashSet<>();
+    for (String name : changed) {
+      Stock row = requireNonNull(rows.get(name));
+      Stock old = before.rows.get(name);
+      risks.addAll(newSince(before, name));
+      if (old == null || row.retired()) {
+        continue;
+      }
+      if (!row.saleSetup().pool()) {
+        risks.addAll(ofNewUses(before, old, row));
+        continue;
+      }
+      risks.addAll(ofChangedPool(old, row));
+      if (door(old) != door(row) || !Objects.equals(partOf(old), partOf(row))) {
+        rows.users(name).forEach(user -> risks.addAll(newSince(before, user.name())));
+      }
+    }
+    return List.copyOf(risks);
+  }
+
+  private List<Risk> newSince(SetupRisks before, String name) {
+    List<Risk> now = of(name);
+    return now.isEmpty()
+        ? now
+        : now.stream().filter(risk -> !before.of(name).contains(risk)).toList();
+  }
+
+  /** The risks that a product or pool has as it stands. */
+  public List<Risk> of(String name) {
+    Stock row = rows.get(name);
+    if (row == null || row.retired()) {
+      return List.of();
+    }
+    return row.saleSetup().pool() ? ofPool(row) : ofProduct(row);
+  }
+
+  private static List<Risk> ofPool(Stock pool) {
+    Description described = pool.saleSetup().described();
+    return door(pool) == Door.UNLIMITED
+            && (described.startsAtMs() != null
+                || described.partOf() != null
+                || Boolean.TRUE.equals(described.door()))
+        ? List.of(
+            new Risk(
+                pool.name(),
+                "is unlimited and counts no places, so it cannot have starts_at, part_of or a door",
+                false))
+        : List.of();
+  }
+
+  private List<Risk> ofProduct(Stock product) {
+    List<Risk> risks = new ArrayList<>();
+    String name = product.name();
+    List<Stock> pools =
+        uses(product).stream().flatMap(use -> Stream.ofNullable(rows.get(use.name()))).toList();
+    if (Unlimited.is(product.stocked())
+        && pools.stream().allMatch(pool -> door(pool) == Door.UNLIMITED)) {
+      risks.add(
+          new Risk(
+              name,
+              "is unlimited, so it needs a pool that counts; give it such a pool, or a number as its quantity",
+              false));
+    }
+    boolean hasEvening = pools.stream().anyMatch(pool -> door(pool) == Door.EVENING);
+    for (Stock pool : pools) {
+      int places = places(product, pool.name());
+      String evening = partOf(pool);
+      if (evening != null && places(product, evening) < places) {
+        risks.add(
+            new Risk(
+                name,
+                "uses the share '%s' without as many places of its evening, so the evening could oversell; it must also use '%s=%d'"
+                    .formatted(pool.name(), evening, places),
+                false));
+      }
+      if (hasEvening && door(pool) == Door.FOR_ALL && pool.saleSetup().described().door() == null) {
+        risks.add(
+            new Risk(
+                name,
+                "gets in at its evening, and once more at '%s'; set the door of that pool to yes or no"
+                    .formatted(pool.name()),
+                true));
+      }
+      for (Stock share : isGuest(product) ? List.<Stock>of() : publicShares(pool)) {
+        if (places(product, share.name()) < places) {
+          risks.add(
+              new Risk(
+                  name,
+                  "can take the places that '%s' holds back for guests, unless it also uses '%s=%d'"
+                      .formatted(pool.name(), share.name(), places),
+                  true));
+        }
+      }
+    }
+    return risks;
+  }
+
+  /** A pool counts a unit when it is sold, and never later. A retired pool sells nothing. */
+  private List<Risk> ofNewUses(SetupRisks before, Stock old, Stock product) {
+    List<PoolUse> from =
+        uses(old).stream()
+            .filter(use -> before.rows.get(use.name()) instanceof Stock pool && !pool.retired())
+            .toList();
+    List<PoolUse> to =
+        uses(product).stream().filter(use -> places(old, use.name()) > 0 || counts(use)).toList();
+    List<Risk> risks = new ArrayList<>();
+    String risk = new UsesChange(from, to, taken(old)).risk();
+    if (risk != null) {
+      risks.add(new Risk(product.name(), risk + "; uses replaces all pools", true));
+    }
+    for (PoolUse use : from) {
+      long missing = taken(old) * (places(product, use.name()) - use.quantity());
+      if (missing > 0 && counts(use)) {
+        risks.add(
+            new Risk(
+                product.name(),
+                "could oversell, because the pool '%s' does not count the further %d that its earlier sales and reservations would need"
+                    .formatted(use.name(), missing),
+                true));
+      }
+    }
+    return risks;
+  }
+
+  private List<Risk> ofChangedPool(Stock old, Stock pool) {
+    List<Risk> risks = new ArrayList<>();
+    if (old.retired() && taken(old) > 0) {
+      risks.add(
+          new Risk(
+              pool.name(),
+              "is a retired pool with sales, whose tickets would get in again, and be refunded by a call-off; choose another name",
+              true));
+    }
+    if (Unlimited.is(old.stocked()) != Unlimited.is(pool.stocked())
+        && !(old.retired() && taken(old) == 0)) {
+      risks.add(
+          new Risk(
+              pool.name(),
+              "cannot change between unlimited and a number; add another pool, and let the products use it",
+              false));
+    }
+    String evening = partOf(pool);
+    if (evening != null && !evening.equals(partOf(old))) {
+      // The products on sale must use the evening. The other units are those of former products.
+      long uncounted =
+          taken(old)
+              - rows.users(pool.name())
+                  .mapToLong(user -> taken(user) * places(user, pool.name()))
+                  .sum();
+      if (uncounted > 0) {
+        risks.add(
+            new Risk(
+                pool.name(),
+                "could oversell '%s', which may not count %d of its earlier sales and reservations"
+                    .formatted(evening, uncounted),
+                true));
+      }
+    }
+    return risks;
+  }
+
+  /**
+   * The shares of an evening that stand for its public places, so that the rest is held back for
+   * guests. No field marks such a share. It has the name or the title that the box office gives it,
+   * or it leaves exactly as many places as the guests have tickets.
+   */
+  public List<Stock> publicShares(Stock evening) {
+    if (sharesByEvening == null) {
+      sharesByEvening =
+          rows.pools()
+              .filter(pool -> partOf(pool) != null)
+              .collect(groupingBy(pool -> requireNonNull(partOf(pool))));
+    }
+    List<Stock> shares = sharesByEvening.getOrDefault(evening.name(), List.of());
+    return publicShares.computeIfAbsent(
+        evening.name(), _ -> shares.stream().filter(share -> isPublic(share, evening)).toList());
+  }
+
+  private boolean isPublic(Stock share, Stock evening) {
+    long heldBack = evening.stocked() - share.stocked();
+    return "Public".equals(share.saleSetup().described().title())
+        || share.name().equals(evening.name() + ", public")
+        || (heldBack > 0 && heldBack == guestTickets(evening));
+  }
+
+  /** The number of an evening's free tickets for guests, as the box office makes them. */
+  public long guestTickets(Stock evening) {
+    return rows.users(evening.name())
+        .filter(user -> isGuest(user) && user.priceCents() == 0 && uses(user).size() == 1)
+        .mapToLong(Stock::stocked)
+        .sum();
+  }
+
+  private static boolean isGuest(Stock product) {
+    return !product.saleSetup().described().offered();
+  }
+
+  private boolean counts(PoolUse use) {
+    return !(rows.get(use.name()) instanceof Stock pool && Unlimited.is(pool.stocked()));
+  }
+
+  private static Door door(Stock pool) {
+    return Door.of(pool.stocked(), pool.saleSetup());
+  }
+
+  private static @Nullable String partOf(Stock pool) {
+    return pool.saleSetup().described().partOf();
+  }
+
+  /** The units that are held, reserved or sold. */
+  private static long taken(Stock row) {
+    return row.stocked() - row.onHand();
+  }
+
+  private static List<PoolUse> uses(Stock product) {
+    return product.saleSetup().uses();
+  }
+
+  private static int places(Stock product, String pool) {
+    return UsesChange.places(uses(product), pool);
+  }
+}
