@@ -20,6 +20,7 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.Seller;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 
@@ -47,6 +48,9 @@ public final class FakeStore implements FakeServer.Handler {
   @Override
   public synchronized Reply handle(Request request) throws IOException {
     String path = request.path();
+    if (path.equals("/seller")) {
+      return Reply.data(new Seller(null, "UTC"));
+    }
     if (path.equals(ApiPaths.POOLS)) {
       return Reply.data(List.of());
     }

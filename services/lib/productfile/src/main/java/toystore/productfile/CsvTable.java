@@ -86,11 +86,15 @@ record CsvTable(
   List<Integer> columns(String name) {
     List<Integer> found = new ArrayList<>();
     for (int i = 0; i < header.size(); i++) {
-      if (comparable(header.get(i)).equals(comparable(name))) {
+      if (isSameTitle(header.get(i), name)) {
         found.add(i);
       }
     }
     return found;
+  }
+
+  static boolean isSameTitle(String one, String other) {
+    return comparable(one).equals(comparable(other));
   }
 
   private static String comparable(String name) {

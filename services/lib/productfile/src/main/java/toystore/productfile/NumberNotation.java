@@ -24,6 +24,8 @@ public final class NumberNotation {
   private static final String CURRENCY =
       "([A-Z]{0,2}[\\p{Sc}&&[^¢￠]]|[A-Z]{3}|(?:kr|Fr)\\.?|zł|Kč|Ft|円|元)";
 
+  private static final Pattern SIGN = Pattern.compile(CURRENCY);
+
   private static final Pattern MONEY =
       Pattern.compile("(?s)" + CURRENCY + "\\h*(.*)|(.*?)\\h*" + CURRENCY);
 
@@ -59,7 +61,7 @@ public final class NumberNotation {
     }
   }
 
-  private final boolean prefersPoint;
+  private final StoreCurrency store;
 
   /** The decimal marks of the numbers that have one meaning. */
   private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
@@ -70,13 +72,11 @@ public final class NumberNotation {
   /** The columns in which some number surely has three decimal places, such as 2400.000. */
   private final Set<String> withThreePlaces = new HashSet<>();
 
+  /** The sign of the first price that has one. */
   private @Nullable String currency;
 
-  /**
-   * @param prefersPoint whether {@code 1.200} is a decimal number unless it has a currency
-   */
-  NumberNotation(boolean prefersPoint) {
-    this.prefersPoint = prefersPoint;
+  NumberNotation(StoreCurrency store) {
+    this.store = store;
   }
 
   /**
@@ -84,8 +84,17 @@ public final class NumberNotation {
    *
    * @throws IllegalArgumentException with a message for the user
    */
-  public static BigDecimal amount(String text) {
-    return new NumberNotation(true).read(PRICE, text);
+  public static BigDecimal amount(String text, StoreCurrency store) {
+    return new NumberNotation(store).read(PRICE, text);
+  }
+
+  /** Refuses a text that names another currency than the store's, such as {@code Price (USD)}. */
+  void requireOwnCurrency(String text) {
+    for (String word : text.split("[^\\p{L}\\p{Sc}]+", -1)) {
+      if (Cell.isSign(word)) {
+        store.requireOwn(word, text);
+      }
+    }
   }
 
   void learn(String column, String cell) {
@@ -104,9 +113,18 @@ public final class NumberNotation {
   /**
    * Reads a price, or a number of another column.
    *
-   * @throws IllegalArgumentException if the cell is no number or its meaning is in doubt
+   * @throws IllegalArgumentException if the cell is no number, its meaning is in doubt, or it does
+   *     not obey the store's currency
    */
   BigDecimal read(String column, String cell) {
+    BigDecimal number = number(column, cell);
+    if (column.equals(PRICE)) {
+      store.requirePayable(number, cell);
+    }
+    return number;
+  }
+
+  private BigDecimal number(String column, String cell) {
     if (!cell.isEmpty() && PLAIN.matcher(cell).matches()) {
       return new BigDecimal(cell);
     }
@@ -119,32 +137,35 @@ public final class NumberNotation {
     if (!Mark.POINT.fits(text) && !Mark.COMMA.fits(text)) {
       throw notA(column, cell);
     }
-    if (currency == null) {
-      currency = parts.currency();
-    } else if (parts.currency() != null && !currency.equals(parts.currency())) {
-      throw new IllegalArgumentException(
-          "'%s' is in %s, but an earlier price is in %s; a store has one currency"
-              .formatted(cell, parts.currency(), currency));
+    String sign = parts.currency();
+    if (sign != null) {
+      store.requireOwn(sign, cell);
+      if (currency == null) {
+        currency = sign;
+      } else if (!currency.equals(sign) && !store.isSet()) {
+        throw new IllegalArgumentException(
+            "'%s' is in %s, but an earlier price is in %s; a store has one currency"
+                .formatted(cell, sign, currency));
+      }
     }
     return Mark.POINT.fits(text) && Mark.COMMA.fits(text) && hasMark(text)
-        ? decide(column, text)
+        ? decide(column, text, sign != null)
         : (Mark.POINT.fits(text) ? Mark.POINT : Mark.COMMA).value(text);
   }
 
   /** Reads a number with exactly three digits after its only point or comma. */
-  private BigDecimal decide(String column, String text) {
+  private BigDecimal decide(String column, String text, boolean hasSign) {
     Mark own = text.contains(".") ? Mark.POINT : Mark.COMMA;
     Mark other = own == Mark.POINT ? Mark.COMMA : Mark.POINT;
-    if (marks.equals(Set.of(other))) {
+    // Nobody writes ¥1,200 with decimal places.
+    if (marks.equals(Set.of(other)) || (marks.isEmpty() && hasSign && store.isWhole())) {
       return other.value(text);
     }
     // A program that writes three decimal places writes them in the whole column. A decimal
     // point in the prices proves nothing: a person may still type 1.000 for a thousand units.
     boolean isUniform = withThreePlaces.contains(column) && !withoutMark.contains(column);
     boolean isPrice = column.equals(PRICE);
-    if (marks.isEmpty()
-        ? prefersPoint && currency == null && own == Mark.POINT
-        : marks.size() == 1 && (isPrice || isUniform)) {
+    if (marks.size() == 1 && (isPrice || isUniform)) {
       return own.value(text);
     }
     throw new IllegalArgumentException(
@@ -174,11 +195,15 @@ public final class NumberNotation {
       if (column.equals(PRICE) && money.matches()) {
         boolean isBefore = money.group(1) != null;
         String sign = money.group(isBefore ? 1 : 4);
-        if (!sign.matches("[A-Z]{3}") || isCurrencyCode(sign)) {
+        if (isSign(sign)) {
           return new Cell(money.group(isBefore ? 2 : 3), sign);
         }
       }
       return new Cell(text, null);
+    }
+
+    static boolean isSign(String text) {
+      return SIGN.matcher(text).matches() && (!text.matches("[A-Z]{3}") || isCurrencyCode(text));
     }
 
     private static boolean isCurrencyCode(String code) {

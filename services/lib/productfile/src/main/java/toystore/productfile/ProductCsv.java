@@ -104,10 +104,26 @@ public final class ProductCsv {
    *
    * @param nameWithHandle the name for use beside a namesake; the plain one if there is no handle
    * @param invented the columns whose values only stand for "without limit"
+   * @param isWithheld whether the shop does not publish the product, whose row is therefore no item
    */
-  public record ShopRow(String plainName, String nameWithHandle, Set<String> invented) {
+  public record ShopRow(
+      String plainName, String nameWithHandle, Set<String> invented, boolean isWithheld) {
     /** The stock of a product whose stock a shop does not track. */
     public static final long PLENTY = 1_000_000;
+  }
+
+  /**
+   * The store for which a file is read.
+   *
+   * @param zone asked only for a time without an offset
+   * @param ignoresFile whether the store has its products already and takes none from the file, so
+   *     that an unread column does no harm
+   */
+  public record Store(Supplier<ZoneId> zone, StoreCurrency currency, boolean ignoresFile) {
+    /** A store without a currency. */
+    public static Store in(ZoneId zone) {
+      return new Store(() -> zone, StoreCurrency.NONE, false);
+    }
   }
 
   /**
@@ -147,7 +163,7 @@ public final class ProductCsv {
    *     the first bad rows
    */
   public static List<Item> read(Path file, ZoneId zone) {
-    Content content = read(file, Map.of(), MAX_QUANTITY, () -> zone);
+    Content content = read(file, Map.of(), MAX_QUANTITY, Store.in(zone));
     return content.items().isEmpty() ? List.of() : content.firstProducts(file.toString());
   }
 
@@ -158,32 +174,27 @@ public final class ProductCsv {
    * @param fileName the name of the file in error messages
    */
   public static List<Item> read(InputStream in, String fileName) throws IOException {
-    return read(in, fileName, Map.of(), MAX_QUANTITY, () -> ZoneOffset.UTC).firstProducts(fileName);
+    return read(in, fileName, Map.of(), MAX_QUANTITY, Store.in(ZoneOffset.UTC))
+        .firstProducts(fileName);
   }
 
   /**
    * Reads any product file.
    *
    * @param titles maps some of {@link #COLUMNS} to their different names in the file. An empty name
-   *     turns an optional column off
-   * @param zone the store's, which is asked only for a time without an offset
+   *     turns an optional column off, or passes over the file's column with that title
    * @throws ConfigException as {@link #read(Path, ZoneId)} does
    */
-  public static Content read(
-      Path file, Map<String, String> titles, long maxQuantity, Supplier<ZoneId> zone) {
+  public static Content read(Path file, Map<String, String> titles, long maxQuantity, Store store) {
     try (InputStream in = Files.newInputStream(file)) {
-      return read(in, file.toString(), titles, maxQuantity, zone);
+      return read(in, file.toString(), titles, maxQuantity, store);
     } catch (IOException e) {
       throw new ConfigException(file + ": " + FailureText.reason(e), e);
     }
   }
 
   private static Content read(
-      InputStream in,
-      String fileName,
-      Map<String, String> titles,
-      long maxQuantity,
-      Supplier<ZoneId> zone)
+      InputStream in, String fileName, Map<String, String> titles, long maxQuantity, Store store)
       throws IOException {
     String text;
     try {
@@ -200,7 +211,7 @@ public final class ProductCsv {
     if (shop == null && !isPlain && titles.isEmpty()) {
       ShopifyExport.refuseInventory(fileName, text);
     }
-    return new ProductRows(shop == null ? table : shop.table, titles, shop, maxQuantity, zone)
+    return new ProductRows(shop == null ? table : shop.table, titles, shop, maxQuantity, store)
         .read();
   }
 

@@ -2,15 +2,17 @@ package toystore.productfile;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,11 +39,20 @@ final class ProductRows {
 
   private static final Pattern DIGITS = Pattern.compile("[^\\p{L}]*\\p{Nd}[^\\p{L}]*");
 
+  private static final Pattern CURRENCY_TITLE = Pattern.compile("(?i)(price.?)?currency(.?code)?");
+
+  /** An export has rules of its own for what the shop does not offer, and for its sale prices. */
+  private static final Pattern SHOP_TITLE =
+      Pattern.compile(
+          "(?i)status|published|visibility in catalog|in stock[?]|available|date sale price .*");
+
+  private final Instant now = Instant.now();
   private final CsvTable table;
   private final Map<String, String> chosen;
   private final @Nullable ShopExport shop;
   private final long maxQuantity;
-  private final NumberNotation numbers = new NumberNotation(false);
+  private final ProductCsv.Store store;
+  private final NumberNotation numbers;
   private final TotalsRows totals = new TotalsRows();
   private final SetupColumns setup;
 
@@ -60,6 +71,9 @@ final class ProductRows {
   /** The unread columns that could keep products from being sold or offered, by their indexes. */
   private final Map<Integer, SimilarColumn> similarColumns = new LinkedHashMap<>();
 
+  /** The indexes of the other unread columns, unless the user passes over them. */
+  private final Set<Integer> foreignColumns = new LinkedHashSet<>();
+
   /**
    * Finds the columns.
    *
@@ -71,8 +85,10 @@ final class ProductRows {
       Map<String, String> chosen,
       @Nullable ShopExport shop,
       long maxQuantity,
-      Supplier<ZoneId> zone) {
-    this.setup = new SetupColumns(zone);
+      ProductCsv.Store store) {
+    this.store = store;
+    this.numbers = new NumberNotation(store.currency());
+    this.setup = new SetupColumns(store.zone());
     this.table = table;
     this.chosen = chosen;
     this.shop = shop;
@@ -116,12 +132,23 @@ final class ProductRows {
         columns.put(column, found.getFirst());
       }
     }
-    // An export has rules of its own for what the shop does not offer.
-    String ofShop = "(?i)status|published|visibility in catalog|in stock[?]|available";
+    if (!store.ignoresFile()) {
+      findUnread(known, titles);
+    }
+  }
+
+  private void findUnread(List<String> known, Map<String, String> titles) {
+    Set<String> unmatched = new TreeSet<>(chosen.keySet());
+    ProductCsv.COLUMNS.forEach(unmatched::remove);
     for (int i = 0; i < table.header().size(); i++) {
-      String title = table.header().get(i).strip();
-      boolean understood = ProductCsv.COLUMNS.contains(title) || columns.containsValue(i);
-      if (understood || (shop != null && title.matches(ofShop))) {
+      String title = title(i);
+      if (columns.containsValue(i)) {
+        continue;
+      }
+      unmatched.removeIf(key -> CsvTable.isSameTitle(key, title));
+      if (ProductCsv.COLUMNS.contains(title)
+          || isPassedOver(title)
+          || (shop != null && SHOP_TITLE.matcher(title).matches())) {
         continue;
       }
       for (String column : known) {
@@ -131,7 +158,30 @@ final class ProductRows {
           similarColumns.putIfAbsent(i, new SimilarColumn(title, column));
         }
       }
+      if (!similarColumns.containsKey(i)) {
+        foreignColumns.add(i);
+      }
     }
+    if (!unmatched.isEmpty()) {
+      throw invalid(
+          table.line(),
+          "--columns passes over %s, but the file has no unread column with this title"
+              .formatted(String.join(" and ", unmatched)));
+    }
+  }
+
+  private String title(int index) {
+    String title = table.header().get(index).strip();
+    return title.isEmpty() ? "column " + (index + 1) : title;
+  }
+
+  /** The user can name an unread column by its title, or by the column that it looks like. */
+  private boolean isPassedOver(String title) {
+    return chosen.keySet().stream()
+        .filter(key -> "".equals(chosen.get(key)))
+        .anyMatch(key ->
+            CsvTable.isSameTitle(key, title)
+                || (ProductCsv.COLUMNS.contains(key) && SimilarColumn.resembles(title, key)));
   }
 
   private boolean has(String column) {
@@ -175,7 +225,18 @@ final class ProductRows {
     });
     // The second pass finds the malformed rows again.
     table.forEachRow(new BadRows(table.fileName()), this::learn);
-    table.forEachRow(bad, this::add);
+    try {
+      numbers.requireOwnCurrency(title(index(PRICE)));
+    } catch (IllegalArgumentException e) {
+      bad.add(table.line(), "the column " + e.getMessage());
+    }
+    table.forEachRow(
+        bad,
+        (row, line) -> {
+          requireWidth(row, line);
+          checkForeignCells(row, line, bad);
+          add(row, line);
+        });
     bad.requireNone();
     return new ProductCsv.Content(
         items,
@@ -215,7 +276,7 @@ final class ProductRows {
         IntStream.range(0, header.size())
             .filter(i -> !columns.containsValue(i))
             .filter(i -> !header.get(i).isBlank() || filledColumns.get(i))
-            .mapToObj(i -> header.get(i).isBlank() ? "column " + (i + 1) : header.get(i))
+            .mapToObj(this::title)
             .collect(Collectors.joining(", "));
     boolean unreadDescription =
         columns.containsKey(SetupColumns.IS_POOL)
@@ -233,8 +294,34 @@ final class ProductRows {
                     : ""));
   }
 
+  /** Each column is named once, because the user mends it as a whole. */
+  private void checkForeignCells(List<String> row, int line, BadRows bad) {
+    foreignColumns.removeIf(index -> {
+      String problem = foreignProblem(title(index), CsvTable.cell(row, index));
+      if (problem != null) {
+        bad.add(line, problem + ", or pass over it with --columns '" + title(index) + "='");
+      }
+      return problem != null;
+    });
+  }
+
+  /** No list has all the titles that people give to an opening, so the values decide. */
+  private @Nullable String foreignProblem(String title, String cell) {
+    if (FutureDate.isIn(cell, now, store.zone())) {
+      return "the column %s is not read, but '%s' looks like a future date; if it opens or closes the sale, read it with --columns 'opens_at=%1$s' or 'closes_at=%1$s'"
+          .formatted(title, cell);
+    }
+    try {
+      if (CURRENCY_TITLE.matcher(title).matches()) {
+        numbers.requireOwnCurrency(cell.length() == 3 ? cell.toUpperCase(Locale.ROOT) : cell);
+      }
+      return null;
+    } catch (IllegalArgumentException e) {
+      return e.getMessage() + "; correct the prices and the column " + title;
+    }
+  }
+
   private void add(List<String> row, int line) {
-    requireWidth(row, line);
     similarColumns.forEach((index, column) -> column.requireHarmless(CsvTable.cell(row, index)));
     Map<String, String> cells = new HashMap<>();
     columns.keySet().forEach(column -> cells.put(column, cell(row, column)));

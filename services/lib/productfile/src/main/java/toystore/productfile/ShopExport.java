@@ -3,6 +3,7 @@ package toystore.productfile;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,7 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   /** These name all their products, because nothing else shows which ones were left out. */
   final ProductWarnings warnings = new ProductWarnings(Integer.MAX_VALUE);
 
-  final Map<Integer, ShopRow> rows = new HashMap<>();
+  final Map<Integer, ShopRow> rows = new LinkedHashMap<>();
 
   private final Map<String, List<Integer>> columns = new HashMap<>();
 
@@ -122,6 +123,19 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
       cells.put("price", offer.price());
     }
     Set<String> invented = new HashSet<>();
+    boolean isWithheld = !offer.isPublished();
+    String nameTitle = chosen.get("name");
+    boolean hasShopsName = nameTitle == null || nameTitle.equalsIgnoreCase(titles().get("name"));
+    String ownName = cells.getOrDefault("name", "");
+    rows.put(
+        line,
+        hasShopsName
+            ? new ShopRow(
+                shortened(offer.plainName()),
+                shortened(offer.nameWithHandle()),
+                invented,
+                isWithheld)
+            : new ShopRow(ownName, ownName, invented, isWithheld));
     if (!rewriteStock(row, offer, cells, chosen, invented)) {
       return false;
     }
@@ -130,20 +144,13 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
       warnings.add(system() + " hides these, so they get listed no", offer.name());
       cells.put("listed", "no");
     }
-    String nameTitle = chosen.get("name");
-    if (nameTitle == null || nameTitle.equalsIgnoreCase(titles().get("name"))) {
+    if (hasShopsName) {
       String name = shortened(offer.name());
       if (!name.equals(offer.name())) {
         warnings.add(
             "names that are too long are shortened", offer.name(), "becomes '" + name + "'");
       }
       cells.put("name", name);
-      rows.put(
-          line,
-          new ShopRow(shortened(offer.plainName()), shortened(offer.nameWithHandle()), invented));
-    } else {
-      String name = cells.getOrDefault("name", "");
-      rows.put(line, new ShopRow(name, name, invented));
     }
     if ("".equals(chosen.get("restock"))) {
       cells.remove("restock");

@@ -15,6 +15,7 @@ record SimilarColumn(String title, String meant) {
   private static final String HIDES =
       "(is)?(hidden|hide|draft|unlisted|archived|disabled|private|retired|discontinued|soldout"
           + "|outofstock|(un|in|not)%s)".formatted(OFFERS);
+  private static final String SALE = "((ticket)?sales?)?";
   private static final String WHEN = "(at|on|date|time)?";
 
   /** Whether a title means a column. A short name allows fewer edits, or user would mean uses. */
@@ -23,7 +24,8 @@ record SimilarColumn(String title, String meant) {
         switch (column) {
           case "opens_at" ->
               "(sales?)?(opens?|opening|starts?|release)" + WHEN + "|" + OFFERS + "from";
-          case "closes_at" -> "(sales?)?(closes?|closing|ends?)" + WHEN + "|" + OFFERS + "until";
+          case "closes_at" ->
+              SALE + "(closes?|closing|ends?)(of)?" + SALE + WHEN + "|" + OFFERS + "until";
           case "uses" -> "u[se]{2,4}|(uses?)?pools?";
           case "pace" -> "p[ace]{3}s?";
           case "limit" -> "(purchase|customer)limit|(limit|max)per.+";

@@ -171,7 +171,10 @@ class EventFileTest {
             "name,price,quantity,Uses,Opens at\nKite,5,3,outdoor,09:00\n");
     ProductCsv.Content read =
         ProductCsv.read(
-            file, Map.of("uses", "", "opens_at", ""), ProductCsv.MAX_QUANTITY, () -> UTC);
+            file,
+            Map.of("uses", "", "opens_at", ""),
+            ProductCsv.MAX_QUANTITY,
+            ProductCsv.Store.in(UTC));
     assertThat(read.items()).containsExactly(new ProductCsv.Item("Kite", new Price(500), 3));
     assertThat(read.warnings()).singleElement().asString().contains("Uses, Opens at");
   }

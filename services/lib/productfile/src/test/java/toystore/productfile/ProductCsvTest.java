@@ -113,8 +113,8 @@ class ProductCsvTest {
     Path file = Files.writeString(folder.resolve("none.csv"), ProductCsv.text(List.of()));
 
     assertThat(ProductCsv.read(file, UTC)).isEmpty();
-    assertThatThrownBy(
-            () -> ProductCsv.read(file, Map.of(), 1, () -> UTC).firstProducts("none.csv"))
+    assertThatThrownBy(() ->
+            ProductCsv.read(file, Map.of(), 1, ProductCsv.Store.in(UTC)).firstProducts("none.csv"))
         .hasMessageContaining("there are no products; --empty starts a store without any");
   }
 

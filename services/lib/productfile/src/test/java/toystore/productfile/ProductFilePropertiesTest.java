@@ -47,7 +47,8 @@ class ProductFilePropertiesTest {
       Path file = Files.writeString(directory.resolve("products.csv"), text, UTF_8);
 
       ProductCsv.Content read =
-          ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY, () -> ZoneOffset.UTC);
+          ProductCsv.read(
+              file, Map.of(), ProductCsv.MAX_QUANTITY, ProductCsv.Store.in(ZoneOffset.UTC));
 
       assertThat(read.items()).as("%s", text).isEqualTo(items);
     }
@@ -109,7 +110,7 @@ class ProductFilePropertiesTest {
               + String.format(Locale.ROOT, "%02d", cents % 100);
       String price = List.of(amount, "$" + amount, amount + " €").get(random.nextInt(3));
       String quantity = grouped(units, thousands);
-      NumberNotation numbers = new NumberNotation(false);
+      NumberNotation numbers = new NumberNotation(StoreCurrency.NONE);
       numbers.learn("price", price);
       numbers.learn("quantity", quantity);
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.protocol.api.PoolUse;
 
@@ -24,7 +25,8 @@ class RestrictingColumnsTest {
 
   private List<ProductCsv.Item> read(String text, Map<String, String> titles) throws IOException {
     Path file = Files.writeString(directory.resolve("f.csv"), text);
-    return ProductCsv.read(file, titles, 1_000, () -> ZoneId.of("Europe/Berlin")).items();
+    return ProductCsv.read(file, titles, 1_000, ProductCsv.Store.in(ZoneId.of("Europe/Berlin")))
+        .items();
   }
 
   @Test
@@ -47,6 +49,8 @@ class RestrictingColumnsTest {
     "opensAt, 2099-01-08T10:00, opens_at",
     "Sale start, 2099-01-08, opens_at",
     "Available until, 2001-01-08, closes_at",
+    "End Sale Date, 2001-01-08, closes_at",
+    "Ticket sales end, 2001-01-08, closes_at",
     "Pool, Hall, uses",
     "limits, 2, limit",
     "Max per order, 2, limit",
@@ -75,6 +79,65 @@ class RestrictingColumnsTest {
     assertThat(read(text, Map.of(meant, ""))).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2099-05-11T09:00",
+        "2099-05-11 09:00:00 +0200",
+        "2099/5/11",
+        "11.05.2099 9.30 Uhr",
+        "5/31/2099 9:00 AM",
+        "31/5/2099",
+        "5/31/45",
+        "31-May-45",
+        "Monday, May 11th, 2099 at 9pm",
+        "11 September 2099",
+        "2099年5月11日"
+      })
+  @DisplayName("An unread column with a future date is refused once, whatever its title")
+  void futureDate(String date) {
+    String text = "name,price,quantity,Go\nCap,1,1,\nA,1,1,\"%s\"\nB,1,1,\"%1$s\"".formatted(date);
+
+    assertThatThrownBy(() -> read(text, Map.of()))
+        .message()
+        .hasLineCount(1)
+        .contains("f.csv:3: ", date, "--columns 'opens_at=Go'", "--columns 'Go='");
+  }
+
+  @Test
+  @DisplayName("Each column with future dates is read or passed over, and opens_at stays read")
+  void waysOutOfFutureDates() throws IOException {
+    String text =
+        "name,price,quantity,Start Sale Date,Best before,\nTea,4,3,2099-01-08T10:00Z,2099-12-31,2099-12-31";
+
+    assertThatThrownBy(() -> read(text, Map.of("opens_at", "Start Sale Date")))
+        .hasMessageContainingAll("'Best before='", "'column 6='");
+    assertThatThrownBy(() -> read(text, Map.of("best befor", "")))
+        .hasMessageContaining("passes over best befor, but the file has no unread column");
+    Map<String, String> titles =
+        Map.of("opens_at", "Start Sale Date", "best before", "", "column 6", "");
+    assertThat(ItemSetup.after(read(text, titles).getFirst()).opensAtMs())
+        .isEqualTo(Instant.parse("2099-01-08T10:00:00Z").toEpochMilli());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2030-03-04 12:30, false",
+    "2030-03-04 13:30, true",
+    "3/4/2030 1:30 PM, true",
+    "2030-03-04T12:30Z, true",
+    "2030-03-04, false",
+    "2030-03-05, true",
+    "02/04/2030, true",
+    "04.02.2030, false"
+  })
+  @DisplayName("At 13:00 in Berlin, the time of day, the offset and each order of a date count")
+  void datesAroundNow(String cell, boolean isFuture) {
+    Instant now = Instant.parse("2030-03-04T12:00:00Z");
+
+    assertThat(FutureDate.isIn(cell, now, () -> ZoneId.of("Europe/Berlin"))).isEqualTo(isFuture);
+  }
+
   @Test
   @DisplayName("A draft is refused also beside the column listed")
   void draftBesideListed() {
@@ -94,7 +157,12 @@ class RestrictingColumnsTest {
     "Quote, 6",
     "user, ann",
     "fees, 2",
-    "posted, 2020-01-08"
+    "posted, 2020-01-08",
+    "born, 12/5/98",
+    "Size, 10 20 30",
+    "Size, 40/50/30",
+    "SKU, 20990511",
+    "Note, Good until 2099-05-11"
   })
   @DisplayName("Columns and values that restrict nothing are no obstacle")
   void harmless(String title, String cell) throws IOException {

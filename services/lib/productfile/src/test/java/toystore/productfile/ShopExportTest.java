@@ -36,7 +36,8 @@ class ShopExportTest {
 
   private List<String> warnings(String text, Map<String, String> titles) throws IOException {
     Path file = Files.writeString(directory.resolve("f"), text);
-    return ProductCsv.read(file, titles, ProductCsv.MAX_QUANTITY, () -> UTC).warnings();
+    return ProductCsv.read(file, titles, ProductCsv.MAX_QUANTITY, ProductCsv.Store.in(UTC))
+        .warnings();
   }
 
   private static List<String> read(String text) throws IOException {

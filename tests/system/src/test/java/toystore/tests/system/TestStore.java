@@ -140,6 +140,9 @@ public final class TestStore implements AutoCloseable {
   }
 
   private static TestStore startWithUnlimitedStock(TestStore store, String... names) {
+    if (names.length == 0) {
+      return store.upWith("--empty", "--skip-cache");
+    }
     StringBuilder csv = new StringBuilder("name,price,quantity\n");
     for (String name : names) {
       csv.append('"').append(name.replace("\"", "\"\"")).append("\",9.99,1000000000\n");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import toystore.productfile.ProductCsv;
+import toystore.productfile.StoreCurrency;
 import toystore.sell.cli.calloff.PayoutCommand;
 import toystore.sell.cli.checkout.CancelCommand;
 import toystore.sell.cli.checkout.CheckoutCommand;
@@ -61,12 +62,17 @@ public final class SellAddOn implements AddOn {
   public Optional<String> firstProducts(
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {
     StoreConfig config = context.settings().load();
-    // A store that is not new ignores the file, so no doubt about its times may stop the start.
+    // A store that is not new ignores the file, so no doubt about its times or prices may stop the
+    // start.
     Supplier<ZoneId> zone =
         isNewStore ? () -> HostZone.forTypedTime(config.zone()) : config::zoneId;
+    // The shipped toys are for trying the store out, and keep their prices in every currency.
+    boolean obeysCurrency = isNewStore && !file.equals(context.distribution().shippedCatalog());
+    StoreCurrency currency =
+        obeysCurrency ? new StoreCurrency(config::currency) : StoreCurrency.NONE;
     return Optional.of(
         ProductCsv.text(
-            new ProductFileReader(columns, zone)
-                .firstProducts(file, isNewStore, config.zoneId(), context.output())));
+            new ProductFileReader(columns, new ProductCsv.Store(zone, currency, !isNewStore))
+                .firstProducts(file, config.zoneId(), context.output())));
   }
 }

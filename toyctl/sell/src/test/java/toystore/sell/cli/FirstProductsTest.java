@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.toyctl.cli.FakeNodesFixture;
 import toystore.toyctl.cluster.ExitCode;
 
@@ -22,5 +24,21 @@ class FirstProductsTest extends FakeNodesFixture {
         .contains(catalog + ":3: ")
         .contains("Tux");
     assertThat(cli.data).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'Cap,USD 19,5,', not in the store's currency JPY",
+    "'Cap,19.90,5,', has a fraction",
+    "'Cap,19,5,2099-05-11', future date"
+  })
+  @DisplayName("A file that a new store refuses lets an existing store start, which ignores it")
+  void existingStoreStarts(String row, String why) throws IOException {
+    Path file = Files.writeString(directory.resolve("toys.csv"), "name,price,quantity,Go\n" + row);
+    String[] up = {"up", "--config=" + config("currency: JPY"), "--catalog=" + file};
+
+    assertThat(cli.run(up).exitedWith(ExitCode.USAGE).err()).contains(why);
+    Files.createDirectories(cli.data.resolve("catalog"));
+    assertThat(cli.succeeds(up).err()).contains("ignores --catalog");
   }
 }

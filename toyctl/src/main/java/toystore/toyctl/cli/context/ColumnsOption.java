@@ -13,7 +13,8 @@ public final class ColumnsOption {
       paramLabel = "COLUMN=NAME",
       description =
           "What the file calls name, price, quantity or another column, for example"
-              + " 'name=Title,price=Variant Price'. With limit= a column limit is not read.")
+              + " 'name=Title,price=Variant Price'. With limit= or 'Best before=', the"
+              + " import passes over that column.")
   private List<String> columns = new ArrayList<>();
 
   /** The option for a command that a user can type, with a space before it; empty if not given. */

@@ -1,5 +1,7 @@
 package toystore.toyctl.cli.context;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -9,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
 import toystore.client.internal.ApiHttpClient;
 import toystore.internal.http.ShortProduct;
+import toystore.productfile.StoreCurrency;
+import toystore.protocol.api.Seller;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
@@ -34,7 +38,7 @@ public final class StoreClients {
   private final CommandSettings settings;
   private @Nullable ApiHttpClient http;
   private @Nullable ThrowingStoreClient lastStore;
-  private @Nullable ZoneId zone;
+  private @Nullable Seller seller;
 
   StoreClients(
       GlobalOptions options,
@@ -134,15 +138,24 @@ public final class StoreClients {
 
   /** The time zone of the running store. This host may have other settings, or none. */
   public ZoneId zone() {
+    return ZoneId.of(requireNonNullElse(seller("time zone").zone(), HostZone.UTC));
+  }
+
+  /** The currency of the running store, which is asked only if an amount depends on it. */
+  public StoreCurrency currency() {
+    return new StoreCurrency(() -> requireNonNullElse(seller("currency").currency(), ""));
+  }
+
+  private Seller seller(String what) {
     try {
-      if (zone == null) {
+      if (seller == null) {
         ThrowingStoreClient store = lastStore == null ? store() : lastStore;
-        zone = store.sales("time zone", null, options.timeout, Sales::zone);
+        seller = store.sales(what, null, options.timeout, Sales::seller);
       }
-      return zone;
+      return seller;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ToyctlException(ExitCode.FAILED, "time zone", "interrupted", null, e);
+      throw new ToyctlException(ExitCode.FAILED, what, "interrupted", null, e);
     }
   }
 

@@ -1,8 +1,11 @@
 package toystore.toyctl.cli.context;
 
+import java.math.BigDecimal;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import toystore.productfile.NumberNotation;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient.SalesCall;
 import toystore.toyctl.cluster.ThrowingStoreClient.StoreCall;
 import toystore.toyctl.cluster.ToyctlException;
@@ -43,6 +46,15 @@ public abstract class ToyctlCommand implements Callable<Integer> {
   /** An error in the arguments, which refers the user to the help of this command. */
   protected final ToyctlException usage(String what, String why) {
     return new ToyctlException(ExitCode.USAGE, what, why, commandName + " --help");
+  }
+
+  /** Reads money in all the forms that a product file may have, and in the store's currency. */
+  protected final BigDecimal amount(String option, String text) {
+    try {
+      return NumberNotation.amount(text, context.clients().currency());
+    } catch (IllegalArgumentException e) {
+      throw usage(option, TextTable.printable(String.valueOf(e.getMessage())));
+    }
   }
 
   protected final void requireRange(String option, int value, int minimum, int maximum) {

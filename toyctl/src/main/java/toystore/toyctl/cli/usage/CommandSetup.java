@@ -1,6 +1,5 @@
 package toystore.toyctl.cli.usage;
 
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine;
@@ -23,7 +22,6 @@ public final class CommandSetup {
       commands.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
     }
     return commands
-        .registerConverter(BigDecimal.class, new AmountConverter())
         .registerConverter(Duration.class, new DurationConverter())
         .registerConverter(Path.class, CommandSetup::localPath)
         .setOut(invocation.out())

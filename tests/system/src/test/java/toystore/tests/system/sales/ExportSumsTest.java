@@ -63,8 +63,7 @@ class ExportSumsTest {
     firstDay = LocalDate.now(ZoneOffset.UTC).plusDays(1);
     clocks = ClockShim.forNodes(directory, NODES);
     store =
-        TestStore.startWithEnvironment(
-            clocks.environment(), "currency: JPY\nzone: Asia/Tokyo\n", "Tux");
+        TestStore.startWithEnvironment(clocks.environment(), "currency: JPY\nzone: Asia/Tokyo\n");
     at(
         0,
         10,
@@ -75,6 +74,7 @@ class ExportSumsTest {
         product add Adult --price=2000 --quantity=50 --uses=Fri
         product add Late --price=2000 --quantity=50 --uses=Sat
         product add Pass --price=3001 --quantity=50 --uses=Fri+Sat
+        product add Tux --price=999 --quantity=50
         buy Tux 5
         checkout create Child 4 Pass 2 --confirm --paid-by=cash
         checkout create Adult 3 Pass 1 --confirm --customer==a;b,"c

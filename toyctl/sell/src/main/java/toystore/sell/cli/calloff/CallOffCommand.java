@@ -61,7 +61,7 @@ public final class CallOffCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     name = ProductName.canonical(name);
-    var _ = choices.request(true); // Refuses wrong choices before any request.
+    var _ = request(true); // Refuses wrong choices before the search.
     StoreConfig config = context.settings().load(OWN_PORTS);
     ThrowingStoreClient store = context.clients().store(config);
     String what = PoolReader.what(name);
@@ -91,13 +91,17 @@ public final class CallOffCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
+  private CallOffRequest request(boolean isPreview) {
+    return choices.request(isPreview, context.clients().currency());
+  }
+
   private CallOff preview(Sales sales) throws InterruptedException {
     Pool pool = PoolReader.readUnlessRetired(sales, name);
     wasDone = pool != null && pool.calledOff() == CallOffState.DONE;
     output.describeProgress(() -> "searching the orders of the pool");
     CallOff preview;
     do {
-      preview = sales.callOff(name, choices.request(true));
+      preview = sales.callOff(name, request(true));
     } while (!preview.done());
     warnOf(preview);
     return preview;
@@ -176,7 +180,7 @@ public final class CallOffCommand extends ToyctlCommand {
     long expected = CalledOff.since(preview, preview, wasDone).orders();
     Deadline stalled = Deadline.in(patience);
     CalledOff reached = null;
-    CallOffRequest request = choices.request(false);
+    CallOffRequest request = request(false);
     try {
       while (true) {
         CallOff answer = sales.callOff(name, request);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import toystore.productfile.NumberNotation;
+import toystore.productfile.StoreCurrency;
 import toystore.protocol.api.CallOffRequest;
 import toystore.protocol.api.Price;
 import toystore.toyctl.cluster.ExitCode;
@@ -37,26 +38,26 @@ final class RefundChoices {
               + " ticket stays valid if it has another evening that is not called off.")
   private boolean fairShare;
 
-  CallOffRequest request(boolean dryRun) {
+  CallOffRequest request(boolean dryRun, StoreCurrency currency) {
     if (cancelOthers && fairShare) {
       throw wrong("--fair-share", "--cancel-others also chooses for all other products; give one");
     }
     List<CallOffRequest.Item> products =
         Stream.concat(
                 cancel.stream().map(CallOffRequest.Item::cancelling),
-                refund.stream().map(RefundChoices::refunding))
+                refund.stream().map(pair -> refunding(pair, currency)))
             .toList();
     return new CallOffRequest(products, cancelOthers, fairShare, dryRun, null);
   }
 
-  private static CallOffRequest.Item refunding(String pair) {
+  private static CallOffRequest.Item refunding(String pair, StoreCurrency currency) {
     // The name of a product can contain this sign, but an amount cannot.
     int sign = pair.lastIndexOf('=');
     if (sign < 1 || sign == pair.length() - 1) {
       throw wrong(pair, "--refund needs a product and an amount, as in Pass=20");
     }
     try {
-      Price each = Price.of(NumberNotation.amount(pair.substring(sign + 1)));
+      Price each = Price.of(NumberNotation.amount(pair.substring(sign + 1), currency));
       return CallOffRequest.Item.refunding(pair.substring(0, sign), each);
     } catch (IllegalArgumentException e) {
       throw wrong(pair, TextTable.printable(String.valueOf(e.getMessage())));

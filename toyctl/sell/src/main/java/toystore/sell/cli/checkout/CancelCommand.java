@@ -66,7 +66,7 @@ public final class CancelCommand extends ToyctlCommand {
       names = "--amount",
       paramLabel = "AMOUNT",
       description = "The money that the buyer gets back (default: the value of the tickets).")
-  private @Nullable BigDecimal amount;
+  private @Nullable String amount;
 
   @Option(
       names = "--no-pay-back",
@@ -98,7 +98,8 @@ public final class CancelCommand extends ToyctlCommand {
     if (ifUnused && evenIfUsed) {
       throw usage("order cancel", "give only one of --if-unused and --even-if-used");
     }
-    Refund made = proof.send(context, number, key, this::cancel);
+    BigDecimal money = amount == null ? null : amount("--amount", amount);
+    Refund made = proof.send(context, number, key, (sales, meant) -> cancel(sales, meant, money));
     output.outcome(made, () -> "order " + number + ": " + RefundText.inWords(made));
     warnOfDebt(made.owed());
     return ExitCode.OK;
@@ -112,8 +113,9 @@ public final class CancelCommand extends ToyctlCommand {
     }
   }
 
-  private Refund cancel(Sales sales, @Nullable String meant) throws InterruptedException {
-    boolean namesMoney = amount != null || paidBy != null || noPayBack;
+  private Refund cancel(Sales sales, @Nullable String meant, @Nullable BigDecimal money)
+      throws InterruptedException {
+    boolean namesMoney = money != null || paidBy != null || noPayBack;
     if (units == null && !ifUnused && !evenIfUsed && once == null && !namesMoney) {
       // The store may have this key with the short body, and would refuse it with another one.
       return sales.cancel(number, meant, quantity, restock, reason, key.value());
@@ -125,7 +127,7 @@ public final class CancelCommand extends ToyctlCommand {
             reason,
             units,
             ifUnused || (quantity > 0 && !evenIfUsed),
-            amount,
+            money,
             !noPayBack && paidBy == null,
             once,
             paidBy);

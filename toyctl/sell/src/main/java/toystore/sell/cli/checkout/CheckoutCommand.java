@@ -1,6 +1,5 @@
 package toystore.sell.cli.checkout;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +135,7 @@ public final class CheckoutCommand {
         names = "--expected-total",
         paramLabel = "PRICE",
         description = "Reserve only for this total.")
-    private @Nullable BigDecimal total;
+    private @Nullable String total;
 
     @Option(names = "--confirm", description = "Place the orders at once.")
     private boolean confirm;
@@ -164,7 +163,7 @@ public final class CheckoutCommand {
               customer.value(),
               reference,
               seconds,
-              total,
+              total == null ? null : amount("--expected-total", total),
               confirm,
               waits,
               paidBy);

@@ -1,7 +1,6 @@
 package toystore.sell.cli.checkout;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ public final class ExchangeCommand extends ToyctlCommand {
       names = "--expected-difference",
       paramLabel = "AMOUNT",
       description = "Exchange only if the new total less the value of the old tickets is this.")
-  private @Nullable BigDecimal difference;
+  private @Nullable String difference;
 
   @Option(
       names = "--paid-by",
@@ -67,7 +66,11 @@ public final class ExchangeCommand extends ToyctlCommand {
   public Integer call() throws IOException, InterruptedException {
     var request =
         new ExchangeRequest(
-            units, CheckoutCommand.lines(words, "order exchange"), difference, paidBy, !evenIfUsed);
+            units,
+            CheckoutCommand.lines(words, "order exchange"),
+            difference == null ? null : amount("--expected-difference", difference),
+            paidBy,
+            !evenIfUsed);
     String what = "order " + number;
     Exchange made =
         proof.send(

@@ -3,7 +3,6 @@ package toystore.sell.cli.product;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -200,7 +199,7 @@ public final class ProductChangeCommands {
   @Command(name = ADD, description = "Adds a product, or sells a retired product again.")
   public static final class AddCommand extends ChangeCommand {
     @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price.")
-    private BigDecimal price = BigDecimal.ZERO;
+    private String price = "";
 
     @Option(names = "--quantity", paramLabel = "N", description = "Units to offer (default: 0).")
     private long quantity;
@@ -209,7 +208,8 @@ public final class ProductChangeCommands {
 
     @Override
     protected Map<String, Object> fields() {
-      return rules.addTo(Map.of("action", ADD, PRICE, price, QUANTITY, quantity));
+      return rules.addTo(
+          Map.of("action", ADD, PRICE, amount("--price", price), QUANTITY, quantity));
     }
 
     @Override
@@ -232,11 +232,11 @@ public final class ProductChangeCommands {
   @Command(name = PRICE, description = "Changes the price of a product.")
   public static final class PriceCommand extends ChangeCommand {
     @Parameters(index = "1", paramLabel = "PRICE", description = "New price, such as 15.99.")
-    private BigDecimal price = BigDecimal.ZERO;
+    private String price = "";
 
     @Override
     protected Map<String, Object> fields() {
-      return Map.of("action", PRICE, PRICE, price);
+      return Map.of("action", PRICE, PRICE, amount("PRICE", price));
     }
   }
 

@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.UsesChange;
 import toystore.productfile.ProductCsv.Item;
+import toystore.productfile.ProductCsv.ShopRow;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
@@ -23,6 +25,10 @@ final class ImportEffects {
   /** What an import does only with a further option. */
   enum Risk {
     REOPENS,
+    /** The store would keep more units than the file has. */
+    KEEPS_MORE,
+    /** A product would get new units whenever it is sold out. */
+    REFILLS,
     /** The file's quantity would come on top of the sold units. */
     SELLS_AGAIN,
     /** A pool would not count all units of a product. */
@@ -58,8 +64,9 @@ final class ImportEffects {
    * Compares one row's product or pool before and after the import.
    *
    * @param isEvent if not, the quantity is a shop's count of its shelves, and needs no consent
+   * @param shopRow null unless the file is another shop's export
    */
-  void add(Item row, int line, boolean isEvent) {
+  void add(Item row, int line, boolean isEvent, @Nullable ShopRow shopRow) {
     StoredProduct will = Objects.requireNonNull(after.get(row.name()));
     StoredProduct was = before.get(row.name());
     if (was == null) {
@@ -76,7 +83,7 @@ final class ImportEffects {
         && (isEvent || was.sold() > 0)) {
       compareUnits(row, line, was, will);
     } else if (isEvent
-        && mode.quantities() == Quantities.UNSOLD
+        && (mode.quantities() == Quantities.UNSOLD || isFreePlaces(row, will))
         && will.isFinite(mode.storeRefills())
         && will.sold() > 0) {
       // A new size of a hall can happen to equal its free places.
@@ -87,15 +94,59 @@ final class ImportEffects {
       comparePools(row, line, was, will);
       compareRules(row, was, will);
     }
-    if (will.hasPlaces()
-        && was.isFinite(mode.storeRefills())
-        && !will.isFinite(mode.storeRefills())) {
+    if (mode.quantities() == Quantities.KEPT && !was.retired()) {
+      compareKeptStock(row, line, will, isEvent, shopRow != null && shopRow.isWithheld());
+    }
+    // The rule is stored also while the settings let nothing refill.
+    if (was.isFinite(true) && !will.isFinite(true)) {
       say(row, "refills itself whenever it is sold out");
       object(
           line,
-          Risk.SELLS_AGAIN,
+          Risk.REFILLS,
           "'%s' would refill itself whenever it is sold out; empty its restock, or else add --allow-oversell"
               .formatted(row.name()));
+    } else if (shopRow == null && refillsUnasked(row, was, will)) {
+      object(
+          line,
+          Risk.REFILLS,
+          "the file has none of '%s', but the store would refill it at once; give it the restock never, or else add --allow-oversell"
+              .formatted(row.name()));
+    }
+  }
+
+  private static boolean isFreePlaces(Item row, StoredProduct item) {
+    long free = item.product().quantity();
+    return row.quantity() == free || row.quantity() == free + item.reserved();
+  }
+
+  private boolean refillsUnasked(Item row, StoredProduct was, StoredProduct will) {
+    return row.quantity() == 0
+        && row.restock() == null
+        && mode.quantities() != Quantities.IGNORED
+        && !was.retired()
+        && !will.isFinite(mode.storeRefills());
+  }
+
+  /**
+   * The quantity of an event may mean all of its places, so it allows less also if it is above the
+   * free ones. Exactly the free units are what an export has, and are no edit.
+   */
+  private void compareKeptStock(
+      Item row, int line, StoredProduct will, boolean isEvent, boolean isWithheld) {
+    boolean countsSold = isEvent && will.isFinite(mode.storeRefills()) && will.sold() > 0;
+    long kept = will.product().quantity() + will.reserved() + (countsSold ? will.sold() : 0);
+    if (row.quantity() < kept && !isFreePlaces(row, will)) {
+      object(
+          line,
+          Risk.KEEPS_MORE,
+          "'%s' has %s, but the file %s; to lower its stock, add %s, or else add --keep-quantities"
+              .formatted(
+                  row.name(),
+                  countsSold ? kept + " in all, " + will.sold() + " of them sold" : kept,
+                  isWithheld ? "does not publish it" : "has only " + row.quantity(),
+                  countsSold
+                      ? "--set-totals (or --set-quantities if the file counts only unsold units)"
+                      : "--set-quantities"));
     }
   }
 
@@ -111,10 +162,7 @@ final class ImportEffects {
                 will.sold(),
                 reserved == 0 ? "" : reserved + " reserved, ",
                 free));
-    // Without an option, the stock of a product on sale can only fall from a made-up one.
-    boolean wasMadeUp = mode.quantities() == Quantities.KEPT && !was.retired();
     if ((was.hasPlaces() || will.hasPlaces())
-        && !wasMadeUp
         && mode.quantities() != Quantities.TOTAL
         && will.sold() > 0
         && free > 0) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.Json;
 import toystore.internal.stored.catalog.CatalogSize;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.productfile.BadRows;
 import toystore.productfile.ItemSetup;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
@@ -28,6 +29,7 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.ConfigException;
+import toystore.toyctl.cluster.ShellWord;
 
 /** Decides which changes make the products of a store as a file describes them. */
 final class ImportPlan {
@@ -56,7 +58,10 @@ final class ImportPlan {
 
   /** What the quantities of the file mean for the products that are on sale. */
   enum Quantities {
+    /** Nothing, so a file that has less than the store is refused. */
     KEPT(""),
+    /** Nothing, and the user knows it. */
+    IGNORED(" --keep-quantities"),
     /** The free, the reserved and the sold units. */
     TOTAL(" --set-totals"),
     /** The free and the reserved units. */
@@ -66,6 +71,10 @@ final class ImportPlan {
 
     Quantities(String option) {
       this.option = option;
+    }
+
+    boolean setStock() {
+      return this == TOTAL || this == UNSOLD;
     }
   }
 
@@ -123,7 +132,8 @@ final class ImportPlan {
   /**
    * Compares a file with a store.
    *
-   * @throws ConfigException for what the catalog would refuse only in the middle of the import
+   * @throws ConfigException for what the catalog would refuse only in the middle of the import, and
+   *     for an opening that the import cannot obey
    */
   ImportPlan(String file, ProductCsv.Content content, Map<String, StoredProduct> store, Mode mode) {
     this.mode = mode;
@@ -136,7 +146,9 @@ final class ImportPlan {
                 .anyMatch(content.columns()::contains),
             warnings);
     Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
-    ProductCsv.Content resolved = ImportedNames.resolve(file, content, store.keySet(), warnings);
+    ProductCsv.Content resolved =
+        quantities.withWithheld(
+            ImportedNames.resolve(file, content, store.keySet(), warnings), store);
     Map<String, Item> stored = new LinkedHashMap<>();
     store.forEach((name, known) -> stored.put(name, known.product()));
     Set<String> retired =
@@ -152,6 +164,7 @@ final class ImportPlan {
       }
     }
     ItemSetup.check(file, rows, resolved.lines(), stored, retired);
+    checkOpenings(file, rows, resolved.lines());
     findLateQueues(rows, stored, retired);
     for (Item item :
         rows.stream()
@@ -194,10 +207,9 @@ final class ImportPlan {
     }
     effects = new ImportEffects(store, after, mode);
     for (Item row : rows) {
+      int line = requireNonNull(resolved.lines().get(row.name()));
       effects.add(
-          row,
-          requireNonNull(resolved.lines().get(row.name())),
-          quantities.isEvent(store.get(row.name())));
+          row, line, quantities.isEvent(store.get(row.name())), resolved.shopRows().get(line));
     }
     Set<String> listed = rows.stream().map(Item::name).collect(Collectors.toSet());
     unbuyable =
@@ -247,30 +259,41 @@ final class ImportPlan {
   }
 
   /**
-   * The file of an event still has the planned opening after a person has opened the sale early. A
-   * closed sale takes the new opening, because a new close alone would open it at once.
+   * The file of an event still has the planned opening after a person has opened the sale early.
+   * Only the seller knows which of the two counts. A closed sale takes the new opening, because a
+   * new close alone would open it at once.
    */
-  private SetupChange keepingOpen(Item item, SetupChange setup, StoredProduct known) {
-    Long opens = setup.opensAtMs();
-    long opened = SaleWindow.own(known).opensMs();
+  private void checkOpenings(String file, List<Item> rows, Map<String, Integer> lines) {
+    BadRows bad = new BadRows(file);
     long nowMs = System.currentTimeMillis();
-    if (opens == null
-        || opens <= nowMs
-        || opened > nowMs
-        || SaleWindow.withPools(known, before).state(nowMs) == SaleState.CLOSED) {
-      return setup;
+    for (Item row : rows) {
+      StoredProduct known = before.get(row.name());
+      if (known == null || known.retired()) {
+        continue;
+      }
+      Long opens = newSetup(row, known.product()).opensAtMs();
+      long opened = SaleWindow.own(known).opensMs();
+      if (opens == null
+          || opens <= nowMs
+          || opened > nowMs
+          || SaleWindow.withPools(known, before).state(nowMs) == SaleState.CLOSED) {
+        continue;
+      }
+      String until = TimeText.format(opens, mode.zone());
+      if (opened == SetupChange.NO_TIME) {
+        warnings.add("the file stops a sale", row.name(), "until " + until);
+      } else {
+        bad.add(
+            requireNonNull(lines.get(row.name())),
+            "'%s' has opened, but the file lets it wait until %s; to go on selling, empty its opens_at, or else pause it first with: toyctl %s set %s --opens-at %2$s"
+                .formatted(
+                    row.name(),
+                    until,
+                    row.pool() ? "pool" : "product",
+                    ShellWord.quoted(row.name())));
+      }
     }
-    if (opened == SetupChange.NO_TIME) {
-      warnings.add(
-          "the file stops a sale", item.name(), "until " + TimeText.format(opens, mode.zone()));
-      return setup;
-    }
-    warnings.add(
-        "an import does not undo an opening that has passed; pool set and product set do, with --opens-at",
-        item.name(),
-        "does not wait until " + TimeText.format(opens, mode.zone()));
-    return new SetupChange(
-        setup.uses(), null, setup.closesAtMs(), setup.queue(), setup.pace(), setup.description());
+    bad.requireNone();
   }
 
   private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
@@ -302,7 +325,7 @@ final class ImportPlan {
       differ(item, Kind.PRICE, now.price(), item.price());
       needed.add(change(PRICE, item, PRICE, item.price().amount()));
     }
-    SetupChange setup = keepingOpen(item, newSetup(item, now), known);
+    SetupChange setup = newSetup(item, now);
     if (!setup.equals(SetupChange.NONE)
         || (item.restock() != null && item.restock() != now.restock())
         || (item.limit() != null && !item.limit().equals(now.limit()))) {
@@ -310,11 +333,12 @@ final class ImportPlan {
       differ(item, Kind.RULES, rules(item, now, old), rules(item, item, setup));
       needed.add(withRules(item, setup, Map.of("action", "set", "name", item.name())));
     }
-    long wanted = quantities.keeps(item) ? now.quantity() : quantities.wantedOnHand(item, known);
+    boolean keeps = !mode.quantities().setStock();
+    long wanted = keeps ? now.quantity() : quantities.wantedOnHand(item, known);
     if (wanted != now.quantity()) {
       differ(item, Kind.QUANTITY, now.quantity(), wanted);
       changeStock(item, ImportedQuantities.missing(known, wanted), needed);
-    } else if (quantities.keeps(item) && quantities.ignores(item, known)) {
+    } else if (keeps && quantities.ignores(item, known)) {
       differ(item, Kind.IGNORED, now.quantity() + known.reserved(), item.quantity());
     }
     after.put(item.name(), known.changed(item, setup, wanted));

@@ -1,11 +1,15 @@
 package toystore.sell.cli.productfile;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.productfile.ItemSetup;
+import toystore.productfile.NameAppearance;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductCsv.ShopRow;
@@ -16,9 +20,6 @@ import toystore.sell.cli.productfile.ImportPlan.Quantities;
 
 /** Decides which stock the quantity of a row means. */
 final class ImportedQuantities {
-  /** The store does not mark a made-up stock. A total that is this close to it counts as one. */
-  private static final long NEAR_PLENTY = ShopRow.PLENTY / 100;
-
   private final Mode mode;
   private final boolean isEventFile;
   private final ProductWarnings warnings;
@@ -28,9 +29,6 @@ final class ImportedQuantities {
 
   /** The products of the store for which the file has no real quantity. */
   private final Set<String> uncounted = new HashSet<>();
-
-  /** The products with a made-up stock for which the file has a real quantity. */
-  private final Set<String> newlyCounted = new HashSet<>();
 
   private boolean couldOversell;
 
@@ -46,25 +44,42 @@ final class ImportedQuantities {
   }
 
   /**
+   * Adds a row without units for each product on sale that the exporting shop does not publish,
+   * such as a draft. A published namesake in the file has the first claim to a name.
+   */
+  ProductCsv.Content withWithheld(ProductCsv.Content file, Map<String, StoredProduct> store) {
+    if (file.shopRows().values().stream().noneMatch(ShopRow::isWithheld)) {
+      return file;
+    }
+    Map<String, Item> onSale = new HashMap<>();
+    store.values().stream()
+        .filter(known -> !known.retired() && !known.product().pool())
+        .map(StoredProduct::product)
+        .forEach(product -> onSale.put(NameAppearance.ignoringCase(product.name()), product));
+    List<Item> items = new ArrayList<>(file.items());
+    Map<String, Integer> lines = new HashMap<>(file.lines());
+    file.shopRows()
+        .forEach((line, row) -> {
+          Item meant =
+              onSale.getOrDefault(
+                  NameAppearance.ignoringCase(row.nameWithHandle()),
+                  onSale.get(NameAppearance.ignoringCase(row.plainName())));
+          if (row.isWithheld() && meant != null && lines.putIfAbsent(meant.name(), line) == null) {
+            warnings.add(
+                "the export does not publish these, so they count as sold out", meant.name());
+            items.add(
+                new Item(meant.name(), meant.price(), 0, RestockPolicy.NEVER, null, false, null));
+          }
+        });
+    return new ProductCsv.Content(items, lines, file.columns(), file.warnings(), file.shopRows());
+  }
+
+  /**
    * What another shop sells without limit may have been counted here, so the store's stock stays.
-   * If that shop begins to limit a product, the stock that stood for no limit must not stay.
    */
   Item withoutInvented(Item row, ProductCsv.Content file, @Nullable StoredProduct known) {
     ShopRow shopRow = file.shopRows().get(file.lines().get(row.name()));
-    if (known == null || shopRow == null) {
-      return row;
-    }
-    if (shopRow.invented().isEmpty()) {
-      if (row.restock() != RestockPolicy.AUTO
-          && row.quantity() < ShopRow.PLENTY - NEAR_PLENTY
-          && Math.abs(known.total() - ShopRow.PLENTY) <= NEAR_PLENTY) {
-        newlyCounted.add(row.name());
-        boolean refills = !known.changed(row, known.setup(), 0).isFinite(mode.storeRefills());
-        warnings.add(
-            "the export now limits these, so its figure replaces the stock that stood for no limit",
-            row.name(),
-            refills ? "still refills itself" : "");
-      }
+    if (known == null || shopRow == null || shopRow.invented().isEmpty()) {
       return row;
     }
     Item now = known.product();
@@ -81,11 +96,6 @@ final class ImportedQuantities {
         row.name(), row.price(), now.quantity(), restock, row.limit(), row.pool(), row.setup());
   }
 
-  /** Whether a product on sale keeps its stock, whatever its row says. */
-  boolean keeps(Item row) {
-    return mode.quantities() == Quantities.KEPT && !newlyCounted.contains(row.name());
-  }
-
   /** The sold units of a product whose total counts, or else 0. */
   private long finiteSold(Item row, @Nullable StoredProduct known) {
     return known != null
@@ -97,8 +107,8 @@ final class ImportedQuantities {
   }
 
   /**
-   * Whether keeping the stock ignores an edit, of which this method then warns. An export has the
-   * unsold units, and the file of an event has all. Neither is an edit.
+   * Whether keeping the stock ignores an edit, of which this method warns unless the user has asked
+   * for it. An export has the unsold units, and the file of an event has all. Neither is an edit.
    */
   boolean ignores(Item item, StoredProduct known) {
     if (uncounted.contains(item.name())) {
@@ -110,6 +120,9 @@ final class ImportedQuantities {
     if (item.quantity() == onHand + known.reserved()
         || (hasSold && isEvent(known) && item.quantity() == known.total())) {
       return false;
+    }
+    if (mode.quantities() == Quantities.IGNORED) {
+      return true;
     }
     offered.add(Quantities.UNSOLD);
     if (hasSold || isEvent(known)) {

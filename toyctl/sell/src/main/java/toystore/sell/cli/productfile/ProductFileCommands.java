@@ -59,7 +59,8 @@ public final class ProductFileCommands {
             + " Pools have is_pool, queue, pace, starts_at and part_of. With is_pool and part_of, it may have title, group and door."
             + " Exports of Shopify and WooCommerce are read as they are.",
         "The import says what changes for an event, and needs a further option before it"
-            + " reopens or oversells one."
+            + " reopens or oversells one. It refuses a file that has less of a product than the"
+            + " store, until an option says which stock counts."
       })
   public static final class ImportCommand extends ToyctlCommand {
     @Parameters(paramLabel = "FILE", description = "File with products.")
@@ -85,6 +86,12 @@ public final class ProductFileCommands {
     private boolean setTotals;
 
     @Option(
+        names = "--keep-quantities",
+        description =
+            "Keep the stock of products that are on sale, also if the file has less of them.")
+    private boolean keepQuantities;
+
+    @Option(
         names = "--reopen",
         description =
             "Let the file sell retired products again, and open a sale that is closed, paused or not yet open.")
@@ -94,7 +101,8 @@ public final class ProductFileCommands {
         names = "--allow-oversell",
         description =
             "Let an event's quantities come on top of its sold units, and let products leave a"
-                + " pool, take less of one, or join one that does not count their earlier sales.")
+                + " pool, take less of one, or join one that does not count their earlier sales."
+                + " Let the file turn on the refills of a product that the store has.")
     private boolean allowOversell;
 
     /**
@@ -131,12 +139,16 @@ public final class ProductFileCommands {
       if (setQuantities && setTotals) {
         throw usage("--set-totals", "cannot be combined with --set-quantities");
       }
-      ProductCsv.Content content =
-          new ProductFileReader(options, context.clients()::typedZone).imported(file, output);
+      if (keepQuantities && quantities().setStock()) {
+        throw usage("--keep-quantities", "cannot be combined with" + quantities().option);
+      }
+      var store =
+          new ProductCsv.Store(context.clients()::typedZone, context.clients().currency(), false);
+      ProductCsv.Content content = new ProductFileReader(options, store).imported(file, output);
       context.interruption().interruptThisThread();
       StoreConfig config = context.settings().load(OWN_PORTS);
       ImportPlan plan = plan(content, config);
-      requireConsent(plan.effects().objections());
+      requireConsent(plan);
       // An import that stops in the middle needs its warnings too.
       plan.warnings().forEach(output::warn);
       plan.offered().forEach(way -> output.hint(again(way) + " --dry-run"));
@@ -149,29 +161,45 @@ public final class ProductFileCommands {
     }
 
     private Quantities quantities() {
-      return setTotals ? Quantities.TOTAL : setQuantities ? Quantities.UNSOLD : Quantities.KEPT;
+      if (setTotals || setQuantities) {
+        return setTotals ? Quantities.TOTAL : Quantities.UNSOLD;
+      }
+      return keepQuantities ? Quantities.IGNORED : Quantities.KEPT;
     }
 
     /** A dry run goes on, so that the user can see what the further options would do. */
-    private void requireConsent(List<Objection> objections) {
+    private void requireConsent(ImportPlan plan) {
       List<Objection> open =
-          objections.stream()
-              .filter(o -> !(o.risk() == Risk.REOPENS ? reopen : allowOversell))
-              .toList();
+          plan.effects().objections().stream().filter(o -> !accepts(o.risk())).toList();
       BadRows rows = new BadRows(file.toString());
       open.forEach(objection -> rows.add(objection.line(), objection.text()));
       try {
         rows.requireNone();
       } catch (ConfigException e) {
         if (!dryRun) {
-          boolean meansTotals = open.stream().anyMatch(o -> o.risk() == Risk.SELLS_AGAIN);
-          String remedy = again(meansTotals ? Quantities.TOTAL : quantities()) + " --dry-run";
+          Quantities meant = quantities();
+          for (Objection objection : open) {
+            if (objection.risk() == Risk.SELLS_AGAIN) {
+              meant = Quantities.TOTAL;
+            } else if (objection.risk() == Risk.KEEPS_MORE && !plan.offered().isEmpty()) {
+              meant = plan.offered().getLast();
+            }
+          }
+          String remedy = again(meant) + " --dry-run";
           throw ProductFileReader.invalid("nothing was changed", remedy, e);
         }
         String.valueOf(e.getMessage())
             .lines()
             .forEach(row -> output.warn("refused without --dry-run: " + row));
       }
+    }
+
+    private boolean accepts(Risk risk) {
+      return switch (risk) {
+        case REOPENS -> reopen;
+        case KEEPS_MORE -> keepQuantities;
+        case SELLS_AGAIN, REFILLS, PASSES_POOL -> allowOversell;
+      };
     }
 
     private ImportPlan plan(ProductCsv.Content content, StoreConfig config)

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import toystore.internal.stored.catalog.CatalogSize;
 import toystore.internal.text.ProductName;
 import toystore.productfile.ProductCsv;
@@ -25,25 +24,23 @@ public final class ProductFileReader {
   private static final long MAX_IMPORTED = 100 * ProductCsv.MAX_QUANTITY;
 
   private final ColumnsOption columns;
-  private final Supplier<ZoneId> zone;
+  private final ProductCsv.Store store;
 
-  public ProductFileReader(ColumnsOption columns, Supplier<ZoneId> zone) {
-    this.zone = zone;
+  public ProductFileReader(ColumnsOption columns, ProductCsv.Store store) {
+    this.store = store;
     this.columns = columns;
   }
 
   /**
    * Reads the file of {@code up}.
    *
-   * @param isNewStore if not, the store ignores the file, and may have its names already
    * @param shownZone the zone in which warnings show times
    */
-  public List<ProductCsv.Item> firstProducts(
-      Path file, boolean isNewStore, ZoneId shownZone, CommandOutput output) {
+  public List<ProductCsv.Item> firstProducts(Path file, ZoneId shownZone, CommandOutput output) {
     try {
       ProductCsv.Content content = read(file, ProductCsv.MAX_QUANTITY, output);
-      if (!isNewStore && !content.items().isEmpty()) {
-        // The file may use pools of the store.
+      if (store.ignoresFile() && !content.items().isEmpty()) {
+        // The file may use pools of the store, which may have its names already.
         return content.items();
       }
       ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
@@ -77,7 +74,7 @@ public final class ProductFileReader {
   }
 
   private ProductCsv.Content read(Path file, long maxQuantity, CommandOutput output) {
-    ProductCsv.Content content = ProductCsv.read(file, titles(), maxQuantity, zone);
+    ProductCsv.Content content = ProductCsv.read(file, titles(), maxQuantity, store);
     content.warnings().forEach(warning -> output.warn(TextTable.printable(warning)));
     return content;
   }
@@ -86,13 +83,14 @@ public final class ProductFileReader {
     Map<String, String> titles = new HashMap<>();
     for (String entry : columns.entries()) {
       String[] parts = entry.split("=", 2);
-      String column = parts[0].strip().toLowerCase(Locale.ROOT);
+      String column = unquoted(parts[0]).toLowerCase(Locale.ROOT);
       int index = ProductCsv.COLUMNS.indexOf(column);
-      if (parts.length < 2 || index < 0 || (parts[1].isBlank() && index < 3)) {
+      // Any title can be passed over, except the three that each file needs.
+      if (parts.length < 2 || (parts[1].isBlank() ? index >= 0 && index < 3 : index < 0)) {
         throw wrong(
             entry, "is not like price=Cost, for one of " + String.join(", ", ProductCsv.COLUMNS));
       }
-      String title = parts[1].strip().replaceFirst("^\"(.*)\"$", "$1");
+      String title = unquoted(parts[1]);
       boolean isTaken =
           !title.isEmpty()
               && titles.values().stream()
@@ -103,6 +101,10 @@ public final class ProductFileReader {
       }
     }
     return titles;
+  }
+
+  private static String unquoted(String text) {
+    return text.strip().replaceFirst("^\"(.*)\"$", "$1");
   }
 
   private static ToyctlException wrong(String entry, String why) {

@@ -169,7 +169,7 @@ record StoredProduct(
   static Map<String, StoredProduct> read(
       CommandContext context, StoreConfig config, List<Item> items, Quantities quantities)
       throws InterruptedException {
-    boolean setsQuantities = quantities != Quantities.KEPT;
+    boolean setsQuantities = quantities.setStock();
     ThrowingStoreClient store = context.clients().store(config);
     Map<String, StoredProduct> all = new LinkedHashMap<>();
     boolean hasSetup = items.stream().anyMatch(item -> item.pool() || item.setup() != null);

@@ -19,6 +19,7 @@ import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Refund;
+import toystore.protocol.api.Seller;
 import toystore.protocol.api.TicketEvent;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
@@ -82,6 +83,7 @@ class RefundCommandsTest {
       case "/orders/41/cancellations" -> Reply.data(all ? List.of(REFUND) : List.of());
       case "/orders/41" -> Reply.data(ORDER);
       case "/orders" -> Reply.data(List.of(ORDER));
+      case "/seller" -> Reply.data(new Seller("EUR", "UTC"));
       case "/restores" -> Reply.data(List.of());
       case "/events" -> Reply.data(all ? NEW_EVENTS : List.of());
       default -> Reply.problem(404, "not found");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.internal.codec.Json;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.Stock;
@@ -27,6 +28,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.api.Seller;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
@@ -126,6 +128,9 @@ class EditedEventTest {
       }
       return Reply.data(List.of());
     }
+    if (request.path().equals("/seller")) {
+      return Reply.data(new Seller(null, "UTC"));
+    }
     var barn =
         new Pool(
             "Barn",
@@ -223,6 +228,30 @@ class EditedEventTest {
     assertThat(imports("Barn,yes,,5/Seat,no,20,500", "--set-totals").err())
         .contains("'Barn' has 8 sold or reserved, but the file has 5");
     assertThat(sent).containsExactly("adjust Barn -2");
+  }
+
+  @ParameterizedTest
+  @DisplayName("A smaller hall is refused without an option, also if it is above the free places")
+  @ValueSource(ints = {0, 1, 5, 9})
+  void smallerHallNeedsAnOption(int places) throws IOException {
+    String rows = "Barn,yes,,%d/Seat,no,22,500".formatted(places);
+    assertRefused(
+        imports(rows, ""),
+        "'Barn' has 10 in all, 8 of them sold, but the file has only " + places,
+        "--keep-quantities",
+        "--set-totals --dry-run");
+
+    assertThat(imports(rows, "--keep-quantities").succeeded().err()).isEmpty();
+    assertThat(sent).containsExactly("price Seat");
+  }
+
+  @Test
+  @DisplayName("A file that lets an open sale wait is refused, and names the command that pauses")
+  void laterOpening() throws IOException {
+    assertRefused(
+        imports("Barn,yes,,10,,2098-06-01T10:00Z/Seat,no,22,500", ""),
+        "empty its opens_at",
+        "toyctl pool set Barn --opens-at 2098-06-01T10:00:00Z");
   }
 
   @Test
@@ -401,6 +430,7 @@ class EditedEventTest {
     assertThat(imports("Barn,yes,,2", "--set-quantities").out())
         .contains("'Barn' keeps 10 places in all, 8 of them sold");
     assertThat(sent).isEmpty();
+    assertThat(imports("Barn,yes,,2", "").succeeded().out()).contains("'Barn' keeps 10 places");
   }
 
   @Test

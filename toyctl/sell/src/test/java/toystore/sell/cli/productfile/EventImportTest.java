@@ -32,7 +32,7 @@ class EventImportTest {
 
   private ProductCsv.Content content(String text) throws IOException {
     return ProductCsv.read(
-        Files.writeString(directory.resolve("f"), text), Map.of(), 1000, () -> UTC);
+        Files.writeString(directory.resolve("f"), text), Map.of(), 1000, ProductCsv.Store.in(UTC));
   }
 
   private void has(String text) throws IOException {
@@ -73,11 +73,8 @@ class EventImportTest {
         .isEmpty();
     assertThat(sent(EVENT.replace(",,yes\n", ",,no\n")))
         .containsExactly("{action=set, name=Hall, queue=false}");
-    assertThat(plan(EVENT.replace("2020", "9020")).warnings())
-        .singleElement()
-        .asString()
-        .contains("does not undo an opening", "'Hall' does not wait until 9020");
-    assertThat(sent(EVENT.replace("2020", "9020"))).isEmpty();
+    assertThatThrownBy(() -> plan(EVENT.replace("2020", "9020")))
+        .hasMessageContaining("'Hall' has opened, but the file lets it wait until 9020");
     assertThat(plan(EVENT.replace("Hall + Bar", "")).warnings())
         .singleElement()
         .asString()

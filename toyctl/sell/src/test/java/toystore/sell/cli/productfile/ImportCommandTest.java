@@ -35,6 +35,7 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.Seller;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -88,6 +89,9 @@ class ImportCommandTest {
                 .strip());
       }
       return Reply.data(answer);
+    }
+    if (request.path().equals("/seller")) {
+      return Reply.data(new Seller(null, "UTC"));
     }
     if (request.path().equals(ApiPaths.POOLS)) {
       return Reply.data(List.of());
@@ -212,6 +216,71 @@ class ImportCommandTest {
         .contains("\"quantity\":6,\"restock\":\"auto\",\"limit\":0,\"plus_reserved\":4}");
   }
 
+  @Test
+  @DisplayName(
+      "A file with fewer units than the store is refused, until an option says which count")
+  void fewerUnits() throws IOException {
+    has("Poster", 10, 0, false);
+    String text = HEADER + "Poster,21,4\nKite,5,3\n";
+
+    assertThat(imports(text).exitedWith(ExitCode.USAGE).err())
+        .contains("f.csv:2: 'Poster' has 10, but the file has only 4", "--keep-quantities")
+        .contains(SET + " --dry-run");
+    assertThat(sent).isEmpty();
+    assertThat(imports(text, "--dry-run").succeeded().err()).contains("refused without --dry-run");
+    imports(text, SET, "--keep-quantities").exitedWith(ExitCode.USAGE);
+
+    assertThat(imports(text, "--keep-quantities").succeeded().err()).isEmpty();
+    assertThat(sent).containsExactly("price Poster", "add Kite 3");
+    imports(text, SET).succeeded();
+    assertThat(sent).containsExactly("price Poster", "adjust Poster -6", "add Kite 3");
+  }
+
+  @Test
+  @DisplayName("A fresh export needs no option, although it lacks the reserved units")
+  void exportHasNoFewerUnits() throws IOException {
+    has("Stalls", 6, 4, false);
+
+    imports(cli.run("product", "export").out()).succeeded();
+    imports(HEADER + "Stalls,20,8\n").exitedWith(ExitCode.USAGE);
+  }
+
+  @Test
+  @DisplayName("An old export turns refills on again only with consent")
+  void refillsNeedConsent() throws IOException {
+    has("Poster", 10, 0, false);
+    String text = "name,price,quantity,restock\nPoster,20,10,auto\nKite,5,3,auto\n";
+
+    assertThat(imports(text).exitedWith(ExitCode.USAGE).err())
+        .contains("'Poster' would refill itself", "--allow-oversell")
+        .doesNotContain("Kite", "--set-totals");
+    assertThat(sent).isEmpty();
+    imports(text, "--allow-oversell").succeeded();
+    assertThat(sent).containsExactly("set Poster", "add Kite 3");
+  }
+
+  @Test
+  @DisplayName("The quantity 0 is refused for a product that the store would refill at once")
+  void noneOfARefillingProduct() throws IOException {
+    restock = RestockPolicy.AUTO;
+    has("Poster", 10, 0, false);
+
+    assertThat(imports(HEADER + "Poster,20,0\n", SET).exitedWith(ExitCode.USAGE).err())
+        .contains("would refill it at once");
+    imports("name,price,quantity,restock\nPoster,20,0,never\n", SET).succeeded();
+    assertThat(sent).containsExactly("set Poster", "adjust Poster -10");
+  }
+
+  @Test
+  @DisplayName("The ways out of a column with future dates work as the message gives them")
+  void futureDates() throws IOException {
+    String text = "name,price,quantity,Best before\nTea,4,3,2099-12-31\n";
+
+    assertThat(imports(text).exitedWith(ExitCode.USAGE).err()).contains("--columns 'Best before='");
+    imports(text, "--columns", "Best before=").succeeded();
+    assertThat(sent).containsExactly("add Tea 3");
+  }
+
   /** The stock of a product that had 50 units, of which 40 are on hand. */
   private static Stock taken(String name, long held, long reserved) {
     long sold = 10 - held - reserved;
@@ -305,8 +374,11 @@ class ImportCommandTest {
     }
     full.put("Kite", StoredProduct.unsold(new ProductCsv.Item("Kite", new Price(100), 5)));
     var mode = new ImportPlan.Mode(ImportPlan.Quantities.KEPT, false, false, false, UTC);
-    var added = ProductCsv.read(Path.of(file(HEADER + "Tux,1,5\n")), Map.of(), 9, () -> UTC);
-    var repriced = ProductCsv.read(Path.of(file(HEADER + "Kite,2,5\n")), Map.of(), 9, () -> UTC);
+    var added =
+        ProductCsv.read(Path.of(file(HEADER + "Tux,1,5\n")), Map.of(), 9, ProductCsv.Store.in(UTC));
+    var repriced =
+        ProductCsv.read(
+            Path.of(file(HEADER + "Kite,2,5\n")), Map.of(), 9, ProductCsv.Store.in(UTC));
 
     assertThatThrownBy(() -> new ImportPlan("f.csv", added, full, mode))
         .hasMessageContaining("at most 50000000");
@@ -352,7 +424,12 @@ class ImportCommandTest {
     has("A", 5, 0, false);
     Path settings = Files.writeString(directory.resolve("s.yaml"), "catalog: {restock-to: 0}");
 
-    assertThat(imports("name,price,quantity,restock\nA,20,5,auto", "--config=" + settings).err())
+    assertThat(
+            imports(
+                    "name,price,quantity,restock\nA,20,5,auto",
+                    "--allow-oversell",
+                    "--config=" + settings)
+                .err())
         .contains("catalog.restock-to is 0");
   }
 

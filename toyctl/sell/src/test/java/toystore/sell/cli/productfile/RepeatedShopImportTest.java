@@ -31,7 +31,7 @@ class RepeatedShopImportTest {
 
   private ProductCsv.Content content(String text) throws IOException {
     Path file = Files.writeString(directory.resolve("f"), text);
-    return ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY, () -> UTC);
+    return ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY, ProductCsv.Store.in(UTC));
   }
 
   private void has(String text) throws IOException {
@@ -72,48 +72,40 @@ class RepeatedShopImportTest {
         .contains("product restock", "'Mug' has 3; 'Pin' is sold out; 'Old' has 2");
   }
 
-  @Test
-  @DisplayName("When the shop begins to limit a product, its figure replaces the made-up stock")
-  void limitReplacesPlenty() throws IOException {
-    has("name,price,quantity,restock\nMug,1,999990,auto\nPin,1,1000000,never\nCap,1,1000000,auto");
-    store.computeIfPresent("Mug", (_, p) -> new StoredProduct(p.product(), false, 1, 0, 9, 0));
-    has("name,price,quantity,restock\nNail,1,700000,never\nNut,1,1000000,never");
-    String rows =
-        """
-        m,Mug,1,shopify,3,deny
-        p,Pin,1,shopify,-2,deny
-        c,Cap,1,shopify,3,continue
-        n,Nail,1,shopify,3,deny
-        u,Nut,1,shopify,999999,deny
-        """;
-
-    ImportPlan plan = plan(STOCK + rows, Quantities.KEPT);
-
-    assertThat(sent(plan))
-        .containsExactly(
-            "{action=set, name=Mug, restock=never}",
-            "{action=adjust, name=Mug, quantity=-999988, reason=import}",
-            "{action=adjust, name=Pin, quantity=-1000000, reason=import}",
-            "{action=adjust, name=Cap, quantity=-999997, reason=import}");
-    assertThat(plan.warnings())
-        .anyMatch(line ->
-            line.contains("now limits")
-                && line.endsWith(": 'Mug'; 'Pin'; 'Cap' still refills itself"));
-    assertThat(sent(plan("name,price,quantity\nPin,1,3", Quantities.KEPT))).isEmpty();
+  private static List<String> objections(ImportPlan plan) {
+    return plan.effects().objections().stream().map(ImportEffects.Objection::text).toList();
   }
 
   @Test
-  @DisplayName("Replacing a made-up stock needs no consent, and names a refill that stays")
-  void replacementIsNoOversale() throws IOException {
-    has("name,price,quantity,restock\nMug,1,1000000,auto");
-    has("name,price,quantity,is_pool,uses\nHall,,5,yes,\nSeat,1,999999,,Hall");
-    store.computeIfPresent("Seat", (_, p) -> new StoredProduct(p.product(), false, 0, 0, 1, 0));
+  @DisplayName(
+      "When the shop begins to limit a product, the made-up stock neither stays nor falls unasked")
+  void limitReplacesPlenty() throws IOException {
+    has("name,price,quantity,restock\nMug,1,1000000,never");
+    String text = STOCK + "m,Mug,1,shopify,3,deny";
 
-    ImportPlan plan = plan(NAMES + "m,Mug,1,3,active\ns,Seat,1,3,active", Quantities.KEPT);
+    assertThat(objections(plan(text, Quantities.KEPT)))
+        .singleElement()
+        .asString()
+        .contains("'Mug' has 1000000, but the file has only 3");
+    assertThat(sent(plan(text, Quantities.UNSOLD)))
+        .containsExactly("{action=adjust, name=Mug, quantity=-999997, reason=import}");
+  }
 
-    assertThat(plan.effects().objections()).isEmpty();
-    assertThat(plan.warnings())
-        .anyMatch(line -> line.endsWith(": 'Mug' still refills itself; 'Seat'"));
+  @Test
+  @DisplayName(
+      "A product that has become a draft counts as sold out, unless a namesake is published")
+  void draftOfAStoredProduct() throws IOException {
+    has("name,price,quantity,restock\nMug,1,5,auto\nCap,1,5,never");
+    String text = NAMES + "m,Mug,2,5,draft\na,Cap,1,5,archived\nc,Cap,1,5,active\nn,New,1,5,draft";
+
+    assertThat(objections(plan(text, Quantities.KEPT)))
+        .singleElement()
+        .asString()
+        .contains("'Mug' has 5, but the file does not publish it");
+    assertThat(sent(plan(text, Quantities.UNSOLD)))
+        .containsExactly(
+            "{action=set, name=Mug, restock=never}",
+            "{action=adjust, name=Mug, quantity=-5, reason=import}");
   }
 
   @Test
@@ -155,7 +147,10 @@ class RepeatedShopImportTest {
     has(second + first + "active");
 
     for (String other : List.of(first + "active", first + "draft", "")) {
-      assertThat(sent(plan(second + other, Quantities.UNSOLD))).isEmpty();
+      assertThat(sent(plan(second + other, Quantities.UNSOLD)))
+          .as("only the draft loses its unit")
+          .hasSize(other.endsWith("draft") ? 1 : 0)
+          .allMatch(change -> change.endsWith("quantity=-1, reason=import}"));
     }
   }
 
