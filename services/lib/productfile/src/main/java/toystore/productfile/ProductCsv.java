@@ -140,6 +140,12 @@ public final class ProductCsv {
       Set<String> columns,
       List<String> warnings,
       Map<Integer, ShopRow> shopRows) {
+    /** Whether this may be the export of a store that has pools or sale times. */
+    public boolean hasColumnsOfEventExport() {
+      return columns.containsAll(List.of("restock", "limit"))
+          && columns.containsAll(SetupColumns.ALL);
+    }
+
     /**
      * The pools and then the products of a new store, checked as a whole. It needs at least one.
      */

@@ -108,7 +108,7 @@ class RestrictingColumnsTest {
   @DisplayName("Each column with future dates is read or passed over, and opens_at stays read")
   void waysOutOfFutureDates() throws IOException {
     String text =
-        "name,price,quantity,Start Sale Date,Best before,\nTea,4,3,2099-01-08T10:00Z,2099-12-31,2099-12-31";
+        "name,price,quantity,Start Sale Date,Best before,\nTea,4,3,2099-01-08T10:00Z,2099-12-31,31 Dec 2099";
 
     assertThatThrownBy(() -> read(text, Map.of("opens_at", "Start Sale Date")))
         .hasMessageContainingAll("'Best before='", "'column 6='");

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.UsesChange;
+import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductCsv.ShopRow;
 import toystore.productfile.UsesText;
@@ -27,6 +27,8 @@ final class ImportEffects {
     REOPENS,
     /** The store would keep more units than the file has. */
     KEEPS_MORE,
+    /** An event would keep more places in all than the file has. */
+    KEEPS_TOTAL,
     /** A product would get new units whenever it is sold out. */
     REFILLS,
     /** The file's quantity would come on top of the sold units. */
@@ -41,15 +43,20 @@ final class ImportEffects {
   private final Map<String, StoredProduct> before;
   private final Map<String, StoredProduct> after;
   private final ImportPlan.Mode mode;
+  private final ProductCsv.Content file;
   private final long nowMs = System.currentTimeMillis();
   private final List<String> consequences = new ArrayList<>();
   private final List<Objection> objections = new ArrayList<>();
 
   ImportEffects(
-      Map<String, StoredProduct> before, Map<String, StoredProduct> after, ImportPlan.Mode mode) {
+      Map<String, StoredProduct> before,
+      Map<String, StoredProduct> after,
+      ImportPlan.Mode mode,
+      ProductCsv.Content file) {
     this.before = before;
     this.after = after;
     this.mode = mode;
+    this.file = file;
   }
 
   List<String> consequences() {
@@ -64,9 +71,8 @@ final class ImportEffects {
    * Compares one row's product or pool before and after the import.
    *
    * @param isEvent if not, the quantity is a shop's count of its shelves, and needs no consent
-   * @param shopRow null unless the file is another shop's export
    */
-  void add(Item row, int line, boolean isEvent, @Nullable ShopRow shopRow) {
+  void add(Item row, int line, boolean isEvent) {
     StoredProduct will = Objects.requireNonNull(after.get(row.name()));
     StoredProduct was = before.get(row.name());
     if (was == null) {
@@ -83,7 +89,7 @@ final class ImportEffects {
         && (isEvent || was.sold() > 0)) {
       compareUnits(row, line, was, will);
     } else if (isEvent
-        && (mode.quantities() == Quantities.UNSOLD || isFreePlaces(row, will))
+        && mode.quantities() == Quantities.UNSOLD
         && will.isFinite(mode.storeRefills())
         && will.sold() > 0) {
       // A new size of a hall can happen to equal its free places.
@@ -95,7 +101,7 @@ final class ImportEffects {
       compareRules(row, was, will);
     }
     if (mode.quantities() == Quantities.KEPT && !was.retired()) {
-      compareKeptStock(row, line, will, isEvent, shopRow != null && shopRow.isWithheld());
+      compareKeptStock(row, line, will, isEvent);
     }
     // The rule is stored also while the settings let nothing refill.
     if (was.isFinite(true) && !will.isFinite(true)) {
@@ -105,7 +111,7 @@ final class ImportEffects {
           Risk.REFILLS,
           "'%s' would refill itself whenever it is sold out; empty its restock, or else add --allow-oversell"
               .formatted(row.name()));
-    } else if (shopRow == null && refillsUnasked(row, was, will)) {
+    } else if (refillsUnasked(row, was, will)) {
       object(
           line,
           Risk.REFILLS,
@@ -114,40 +120,43 @@ final class ImportEffects {
     }
   }
 
-  private static boolean isFreePlaces(Item row, StoredProduct item) {
-    long free = item.product().quantity();
-    return row.quantity() == free || row.quantity() == free + item.reserved();
-  }
-
+  /** In another shop's export, a row without a rule means that the sale goes on at 0. */
   private boolean refillsUnasked(Item row, StoredProduct was, StoredProduct will) {
     return row.quantity() == 0
         && row.restock() == null
+        && file.shopRows().isEmpty()
         && mode.quantities() != Quantities.IGNORED
         && !was.retired()
         && !will.isFinite(mode.storeRefills());
   }
 
   /**
-   * The quantity of an event may mean all of its places, so it allows less also if it is above the
-   * free ones. Exactly the free units are what an export has, and are no edit.
+   * The author of an event counts all places, so the file allows less even if it has more than the
+   * free ones. An export of this store has exactly the free units, and that is no edit.
    */
-  private void compareKeptStock(
-      Item row, int line, StoredProduct will, boolean isEvent, boolean isWithheld) {
-    boolean countsSold = isEvent && will.isFinite(mode.storeRefills()) && will.sold() > 0;
-    long kept = will.product().quantity() + will.reserved() + (countsSold ? will.sold() : 0);
-    if (row.quantity() < kept && !isFreePlaces(row, will)) {
-      object(
-          line,
-          Risk.KEEPS_MORE,
-          "'%s' has %s, but the file %s; to lower its stock, add %s, or else add --keep-quantities"
-              .formatted(
-                  row.name(),
-                  countsSold ? kept + " in all, " + will.sold() + " of them sold" : kept,
-                  isWithheld ? "does not publish it" : "has only " + row.quantity(),
-                  countsSold
-                      ? "--set-totals (or --set-quantities if the file counts only unsold units)"
-                      : "--set-quantities"));
+  private void compareKeptStock(Item row, int line, StoredProduct will, boolean isEvent) {
+    ShopRow shopRow = file.shopRows().get(line);
+    long free = will.product().quantity();
+    boolean isFree = row.quantity() == free || row.quantity() == free + will.reserved();
+    boolean countsSold =
+        isEvent && shopRow == null && will.isFinite(mode.storeRefills()) && will.sold() > 0;
+    long kept = free + will.reserved() + (countsSold ? will.sold() : 0);
+    if (row.quantity() >= kept || (isFree && (!countsSold || file.hasColumnsOfEventExport()))) {
+      return;
     }
+    object(
+        line,
+        countsSold ? Risk.KEEPS_TOTAL : Risk.KEEPS_MORE,
+        "'%s' has %s, but the file %s; to lower its stock, add %s, or else add --keep-quantities"
+            .formatted(
+                row.name(),
+                countsSold ? kept + " in all, " + will.sold() + " of them sold" : kept,
+                shopRow != null && shopRow.isWithheld()
+                    ? "does not publish it"
+                    : "has only " + row.quantity(),
+                countsSold
+                    ? "--set-totals (--set-quantities would count only the unsold units)"
+                    : "--set-quantities"));
   }
 
   private void compareUnits(Item row, int line, StoredProduct was, StoredProduct will) {

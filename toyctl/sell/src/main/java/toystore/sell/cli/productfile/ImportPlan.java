@@ -205,11 +205,12 @@ final class ImportPlan {
     if (bytes > CatalogSize.MAX_BYTES && bytes > StoredProduct.bytes(store.values())) {
       throw new ConfigException(CatalogSize.refusal(bytes));
     }
-    effects = new ImportEffects(store, after, mode);
+    effects = new ImportEffects(store, after, mode, resolved);
     for (Item row : rows) {
-      int line = requireNonNull(resolved.lines().get(row.name()));
       effects.add(
-          row, line, quantities.isEvent(store.get(row.name())), resolved.shopRows().get(line));
+          row,
+          requireNonNull(resolved.lines().get(row.name())),
+          quantities.isEvent(store.get(row.name())));
     }
     Set<String> listed = rows.stream().map(Item::name).collect(Collectors.toSet());
     unbuyable =

@@ -148,7 +148,7 @@ public final class ProductFileCommands {
       context.interruption().interruptThisThread();
       StoreConfig config = context.settings().load(OWN_PORTS);
       ImportPlan plan = plan(content, config);
-      requireConsent(plan);
+      requireConsent(plan.effects().objections());
       // An import that stops in the middle needs its warnings too.
       plan.warnings().forEach(output::warn);
       plan.offered().forEach(way -> output.hint(again(way) + " --dry-run"));
@@ -168,24 +168,15 @@ public final class ProductFileCommands {
     }
 
     /** A dry run goes on, so that the user can see what the further options would do. */
-    private void requireConsent(ImportPlan plan) {
-      List<Objection> open =
-          plan.effects().objections().stream().filter(o -> !accepts(o.risk())).toList();
+    private void requireConsent(List<Objection> objections) {
+      List<Objection> open = objections.stream().filter(o -> !accepts(o.risk())).toList();
       BadRows rows = new BadRows(file.toString());
       open.forEach(objection -> rows.add(objection.line(), objection.text()));
       try {
         rows.requireNone();
       } catch (ConfigException e) {
         if (!dryRun) {
-          Quantities meant = quantities();
-          for (Objection objection : open) {
-            if (objection.risk() == Risk.SELLS_AGAIN) {
-              meant = Quantities.TOTAL;
-            } else if (objection.risk() == Risk.KEEPS_MORE && !plan.offered().isEmpty()) {
-              meant = plan.offered().getLast();
-            }
-          }
-          String remedy = again(meant) + " --dry-run";
+          String remedy = again(meant(open)) + " --dry-run";
           throw ProductFileReader.invalid("nothing was changed", remedy, e);
         }
         String.valueOf(e.getMessage())
@@ -194,10 +185,19 @@ public final class ProductFileCommands {
       }
     }
 
+    /** What the quantities of a refused file most likely mean. */
+    private Quantities meant(List<Objection> objections) {
+      List<Risk> risks = objections.stream().map(Objection::risk).toList();
+      if (risks.contains(Risk.SELLS_AGAIN) || risks.contains(Risk.KEEPS_TOTAL)) {
+        return Quantities.TOTAL;
+      }
+      return risks.contains(Risk.KEEPS_MORE) ? Quantities.UNSOLD : quantities();
+    }
+
     private boolean accepts(Risk risk) {
       return switch (risk) {
         case REOPENS -> reopen;
-        case KEEPS_MORE -> keepQuantities;
+        case KEEPS_MORE, KEEPS_TOTAL -> keepQuantities;
         case SELLS_AGAIN, REFILLS, PASSES_POOL -> allowOversell;
       };
     }

@@ -20,6 +20,7 @@ import toystore.internal.codec.Json;
 import toystore.protocol.api.CallOff;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.api.Seller;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -95,6 +96,7 @@ class CallOffCommandTest {
             null,
             null);
     return switch (request.path()) {
+      case "/seller" -> Reply.data(new Seller("EUR", "UTC"));
       case "/pools" -> Reply.data(List.of(pool));
       case "/pools/Friday" -> Reply.data(pool);
       case "/pools/Friday/call-off" -> {

@@ -231,10 +231,11 @@ class EditedEventTest {
   }
 
   @ParameterizedTest
-  @DisplayName("A smaller hall is refused without an option, also if it is above the free places")
-  @ValueSource(ints = {0, 1, 5, 9})
+  @DisplayName(
+      "A smaller hall is refused without an option, also if it has room for the free places")
+  @ValueSource(ints = {0, 1, 2, 5, 9})
   void smallerHallNeedsAnOption(int places) throws IOException {
-    String rows = "Barn,yes,,%d/Seat,no,22,500".formatted(places);
+    String rows = "Barn,yes,,%d,,2020-06-01T10:00Z,,,yes/Seat,no,22,500,Barn".formatted(places);
     assertRefused(
         imports(rows, ""),
         "'Barn' has 10 in all, 8 of them sold, but the file has only " + places,
@@ -430,7 +431,6 @@ class EditedEventTest {
     assertThat(imports("Barn,yes,,2", "--set-quantities").out())
         .contains("'Barn' keeps 10 places in all, 8 of them sold");
     assertThat(sent).isEmpty();
-    assertThat(imports("Barn,yes,,2", "").succeeded().out()).contains("'Barn' keeps 10 places");
   }
 
   @Test

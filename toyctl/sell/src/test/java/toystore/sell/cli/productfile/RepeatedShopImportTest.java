@@ -146,12 +146,13 @@ class RepeatedShopImportTest {
     String second = NAMES + "cap-1,\"" + title + "\",2,2,active\n";
     has(second + first + "active");
 
-    for (String other : List.of(first + "active", first + "draft", "")) {
-      assertThat(sent(plan(second + other, Quantities.UNSOLD)))
-          .as("only the draft loses its unit")
-          .hasSize(other.endsWith("draft") ? 1 : 0)
-          .allMatch(change -> change.endsWith("quantity=-1, reason=import}"));
+    for (String other : List.of(first + "active", "")) {
+      assertThat(sent(plan(second + other, Quantities.UNSOLD))).isEmpty();
     }
+    assertThat(sent(plan(second + first + "draft", Quantities.UNSOLD)))
+        .as("only the draft is sold out")
+        .isNotEmpty()
+        .allMatch(change -> change.contains("name=" + title + ", "));
   }
 
   @Test
