@@ -2,6 +2,7 @@ package toystore.productfile;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -45,7 +46,25 @@ final class FutureDate {
           .map(date -> Pattern.compile(WEEKDAY + date + TIME))
           .toList();
 
+  /** A spreadsheet that loses the format of a date saves the days since {@link #DAY_ZERO}. */
+  private static final Pattern DAY_NUMBER = Pattern.compile("(\\d{5})([.,]\\d+)?");
+
+  private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
+
+  private static final Pattern TITLE_OF_DATE =
+      Pattern.compile("(?i)(?<![a-z])(date|start|launch|releas|live|on.?sale)");
+
   private FutureDate() {}
+
+  /** Whether a cell is the number of a future day. Only its title tells it from other numbers. */
+  static boolean isDayNumber(String title, String cell, Instant now) {
+    Matcher number = DAY_NUMBER.matcher(cell);
+    return number.matches()
+        && TITLE_OF_DATE.matcher(title).find()
+        && DAY_ZERO
+            .plusDays(Integer.parseInt(number.group(1)))
+            .isAfter(LocalDate.ofInstant(now, ZoneOffset.UTC));
+  }
 
   /**
    * Whether a cell can mean a moment after {@code now}. A date without a time means its midnight.

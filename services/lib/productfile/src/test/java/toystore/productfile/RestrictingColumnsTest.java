@@ -105,6 +105,17 @@ class RestrictingColumnsTest {
   }
 
   @Test
+  @DisplayName("A spreadsheet's number of a day counts as a date if the title speaks of one")
+  void numberOfADay() throws IOException {
+    String text = "name,price,quantity,%s\nCap,1,1,%s";
+
+    assertThatThrownBy(() -> read(text.formatted("Start Sale Date", "72816.375"), Map.of()))
+        .hasMessageContaining("'72816.375' looks like a future date");
+    assertThat(read(text.formatted("Start Sale Date", "43831"), Map.of())).hasSize(1);
+    assertThat(read(text.formatted("Updated by", "72816"), Map.of())).hasSize(1);
+  }
+
+  @Test
   @DisplayName("Each column with future dates is read or passed over, and opens_at stays read")
   void waysOutOfFutureDates() throws IOException {
     String text =
