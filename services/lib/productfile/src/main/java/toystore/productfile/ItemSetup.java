@@ -47,13 +47,27 @@ public final class ItemSetup {
 
   /** The fields of a setup that differ from another one. The order of the pools does not count. */
   public static SetupChange changed(SetupChange from, SetupChange to) {
+    // The store would give such an evening a close of its own.
+    Long startsAtMs = to.described().startsAtMs();
+    boolean movesEvening = startsAtMs != null && !startsAtMs.equals(from.described().startsAtMs());
     return new SetupChange(
         Set.copyOf(uses(from)).equals(Set.copyOf(uses(to))) ? null : to.uses(),
         Objects.equals(from.opensAtMs(), to.opensAtMs()) ? null : to.opensAtMs(),
-        Objects.equals(from.closesAtMs(), to.closesAtMs()) ? null : to.closesAtMs(),
+        Objects.equals(from.closesAtMs(), to.closesAtMs()) && !movesEvening
+            ? null
+            : to.closesAtMs(),
         Objects.equals(from.queue(), to.queue()) ? null : to.queue(),
         Objects.equals(from.pace(), to.pace()) ? null : to.pace(),
         from.described().changeTo(to.described()));
+  }
+
+  /** A row with the close that it implies; see {@link SetupChange#withDefaultClose}. */
+  public static Item withDefaultClose(Item row, @Nullable Item stored) {
+    SetupChange now = after(stored);
+    Long closes = Objects.equals(now.closesAtMs(), SetupChange.NO_TIME) ? null : now.closesAtMs();
+    return row.setup() == null
+        ? row
+        : row.withSetup(row.setup().withDefaultClose(now.described().startsAtMs(), closes));
   }
 
   public static List<PoolUse> uses(SetupChange setup) {

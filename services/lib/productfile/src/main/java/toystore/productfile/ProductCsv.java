@@ -22,6 +22,7 @@ import toystore.db.log.files.BoundedInput;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.text.FailureText;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
@@ -154,8 +155,9 @@ public final class ProductCsv {
         throw BadRows.refusal(
             fileName, 1, "there are no products; --empty starts a store without any");
       }
-      ItemSetup.check(fileName, items, lines, Map.of(), Set.of());
-      return items.stream()
+      List<Item> rows = items.stream().map(item -> ItemSetup.withDefaultClose(item, null)).toList();
+      ItemSetup.check(fileName, rows, lines, Map.of(), Set.of());
+      return rows.stream()
           .sorted(Comparator.comparing(item -> !item.pool()))
           .map(item -> item.withSetup(ItemSetup.changed(ItemSetup.PLAIN, ItemSetup.after(item))))
           .toList();
@@ -250,7 +252,7 @@ public final class ProductCsv {
           List.of(
               !item.pool() && totals.needsMark(item) ? "'" + name : name,
               item.pool() ? "" : item.price().amount(),
-              item.quantity(),
+              Unlimited.shown(item.quantity()),
               Objects.toString(item.restock(), ""),
               item.limit() == null ? "" : item.limit());
       rows.add(

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.InputLimits;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.text.ProductName;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.Price;
@@ -347,7 +348,13 @@ final class ProductRows {
         cells.value(
             PRICE,
             text -> pool && text.isEmpty() ? new Price(0) : Price.of(numbers.read(PRICE, text)));
-    Long quantity = cells.value(QUANTITY, text -> whole(QUANTITY, text, maxQuantity));
+    Long quantity =
+        cells.value(
+            QUANTITY,
+            text ->
+                text.equalsIgnoreCase(Unlimited.WORD)
+                    ? Unlimited.UNITS
+                    : whole(QUANTITY, text, maxQuantity));
     boolean isMarked =
         !pool
             && price != null
@@ -361,7 +368,8 @@ final class ProductRows {
     RestockPolicy restock =
         cells.optional(RESTOCK, text -> InputLimits.restockPolicy(text.toLowerCase(Locale.ROOT)));
     Long limit = cells.optional(LIMIT, text -> whole(LIMIT, text, ProductCsv.MAX_QUANTITY));
-    long room = maxQuantity - (quantity == null ? 0 : quantity);
+    boolean isUnlimited = quantity != null && Unlimited.is(quantity);
+    long room = maxQuantity - (quantity == null || isUnlimited ? 0 : quantity);
     Long reserved = cells.optional(ProductCsv.RESERVED, text -> whole(QUANTITY, text, room));
     SetupChange change =
         setup.read(cells, pool, text -> whole(SetupColumns.PACE, text, SetupChange.MAX_PACE));
@@ -383,7 +391,7 @@ final class ProductRows {
     return new Item(
         name,
         price,
-        quantity + (reserved == null ? 0 : reserved),
+        quantity + (reserved == null || isUnlimited ? 0 : reserved),
         pool ? null : restock,
         limit,
         pool,

@@ -34,7 +34,9 @@ class DescribedFileTest {
                 null,
                 null,
                 true,
-                SetupChange.NONE.with(new Description(null, text, null, 5_000L, null, false))),
+                SetupChange.NONE
+                    .withClose(6_000)
+                    .with(new Description(null, text, null, 5_000L, null, false))),
             new Item(
                 "Share",
                 new Price(0),

@@ -30,7 +30,8 @@ class FirstProductsTest extends FakeNodesFixture {
   @CsvSource({
     "'Cap,USD 19,5,', not in the store's currency JPY",
     "'Cap,19.90,5,', has a fraction",
-    "'Cap,19,5,2099-05-11', future date"
+    "'Cap,19,5,2099-05-11', future date",
+    "'Cap,19,unlimited,', needs a pool that counts"
   })
   @DisplayName("A file that a new store refuses lets an existing store start, which ignores it")
   void existingStoreStarts(String row, String why) throws IOException {

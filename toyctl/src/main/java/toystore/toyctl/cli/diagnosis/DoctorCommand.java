@@ -3,11 +3,19 @@ package toystore.toyctl.cli.diagnosis;
 import static toystore.toyctl.cli.context.SettingsCheck.CERTIFICATE;
 import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import toystore.internal.call.Call;
+import toystore.internal.call.CatalogCalls;
+import toystore.internal.codec.Json;
+import toystore.internal.http.SetupRisk;
+import toystore.internal.time.Deadline;
 import toystore.settings.ConfigException;
 import toystore.settings.EngineChange;
 import toystore.settings.ReplicationSettings.Engine;
@@ -24,6 +32,7 @@ import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.process.AotCaches;
 import toystore.toyctl.cluster.status.BackupStatus;
 import toystore.toyctl.cluster.status.StatusReader;
+import toystore.toyctl.cluster.verify.StockReader;
 
 /** {@code toyctl doctor} */
 @Command(
@@ -31,13 +40,16 @@ import toystore.toyctl.cluster.status.StatusReader;
     description = {
       "Checks whether this host and the settings are suitable for the store.",
       "Checks Java, ports, disk space, the time of a sync, limits, time zones, clocks,"
-          + " certificates, the proxy's socket, start-up caches, backups, and settings that work against each other. The exit code is 1 if there is a problem."
+          + " certificates, the proxy's socket, start-up caches, backups, set-ups of products that can oversell, and settings that work against each other. The exit code is 1 if there is a problem."
     })
 public final class DoctorCommand extends ToyctlCommand {
   private static final String CACHES = "start-up caches";
+  private static final Duration CATALOG_WAIT = Duration.ofSeconds(2);
+
+  record Risks(List<SetupRisk> data) {}
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     StoreConfig config = context.settings().load(CERTIFICATE);
     List<Finding> findings = new ArrayList<>(new HostChecks(config, context.dataDirectory()).run());
     StatusReader.Inspection inspection =
@@ -55,6 +67,7 @@ public final class DoctorCommand extends ToyctlCommand {
               ProxyChecks.obstacles(config.security()),
               "the user " + config.security().proxyUser() + " may use the socket"));
     }
+    setups(config).ifPresent(findings::add);
     findings.add(caches(config));
     findings.add(backups(inspection.report().backup()));
     inspection
@@ -72,6 +85,21 @@ public final class DoctorCommand extends ToyctlCommand {
     return findings.stream().anyMatch(finding -> finding.result() == Finding.Result.PROBLEM)
         ? ExitCode.FAILED
         : ExitCode.OK;
+  }
+
+  /** Only a running catalog can judge the products and pools. */
+  private Optional<Finding> setups(StoreConfig config) throws IOException, InterruptedException {
+    var answer =
+        new StockReader(config, context.clients().nodes(config))
+            .ask(CatalogCalls.SETUP_RISKS.with(Call.NOTHING), Deadline.in(CATALOG_WAIT));
+    if (answer == null) {
+      return Optional.empty();
+    }
+    List<String> messages =
+        Json.fromJson(answer.bytes(), Risks.class).data().stream()
+            .map(risk -> TextTable.printable(risk.message()))
+            .toList();
+    return Optional.of(finding("products", messages, "no set-up can oversell or admit twice"));
   }
 
   private static Finding backups(@Nullable BackupStatus status) {

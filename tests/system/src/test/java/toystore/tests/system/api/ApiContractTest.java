@@ -270,6 +270,9 @@ class ApiContractTest {
       GET /pools 200 | /pools?after=Zoo
       GET /pools 200 | /pools?search=zo&limit=1
       GET /products 200 | /products?search=e&pool=Zoo&limit=1&view=full
+      GET /setup-risks 200 | /setup-risks
+      GET /setup-risks 304 | /setup-risks | If-None-Match: *
+      GET /setup-risks 400 | /setup-risks?limit=1
       GET /pools 304 | /pools | If-None-Match: *
       GET /pools 400 | /pools?limit=0
       GET /pools 404 | /pools?after=none

@@ -15,6 +15,7 @@ import toystore.client.Sales;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.protocol.api.Pool;
 import toystore.sell.cli.calloff.CallOffCommand;
 import toystore.sell.cli.product.ProductChangeCommands;
@@ -22,6 +23,7 @@ import toystore.sell.cli.product.ProductChangeCommands.ChangeCommand;
 import toystore.sell.cli.product.StockCommands;
 import toystore.sell.cli.setup.DescriptionOptions;
 import toystore.sell.cli.setup.PoolReader;
+import toystore.sell.cli.setup.QuantityConverter;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.sell.cli.setup.TimeOptions;
 import toystore.toyctl.cli.context.ToyctlCommand;
@@ -74,7 +76,7 @@ public final class PoolCommand {
       @Nullable Object[] cells = {
         p.name(),
         p.calledOff() == null ? p.state() : p.state() + " (call-off " + p.calledOff() + ")",
-        p.quantity(),
+        Unlimited.shown(p.quantity()),
         p.reserved(),
         p.sold(),
         p.limit() == 0 ? null : p.limit(),
@@ -150,8 +152,14 @@ public final class PoolCommand {
         description = "The most turns in a minute, or 0 for any number.")
     private @Nullable Integer pace;
 
-    Map<String, Object> withLimit(Map<String, Object> fields) {
-      return with(fields, "limit", limit);
+    @Option(
+        names = "--allow-oversell",
+        description =
+            "Accept the risk for which the store has refused this set-up, such as the old tickets of a retired pool.")
+    private @Nullable Boolean allowOversell;
+
+    Map<String, Object> withOptions(Map<String, Object> fields) {
+      return with(with(fields, "limit", limit), "allow_oversell", allowOversell);
     }
 
     @Override
@@ -177,9 +185,11 @@ public final class PoolCommand {
     @Option(
         names = "--quantity",
         required = true,
-        paramLabel = "N",
-        description = "Free units of the pool.")
-    private long quantity;
+        paramLabel = "N|unlimited",
+        converter = QuantityConverter.class,
+        description =
+            "Free units of the pool. An unlimited pool only has a limit, times and a queue.")
+    private Object quantity = 0L;
 
     AddCommand() {
       subject = Subject.NEW_POOL;
@@ -187,7 +197,7 @@ public final class PoolCommand {
 
     @Override
     protected Map<String, Object> fields() {
-      return withLimit(Map.of("action", "add-pool", "quantity", quantity));
+      return withOptions(Map.of("action", "add-pool", "quantity", quantity));
     }
 
     @Override
@@ -207,10 +217,10 @@ public final class PoolCommand {
 
     @Override
     protected Map<String, Object> fields() {
-      if (withLimit(Map.of()).isEmpty() && setup().equals(SetupChange.NONE)) {
+      if (!withOptions(Map.of()).containsKey("limit") && setup().equals(SetupChange.NONE)) {
         throw usage("pool set", "no option says what to set");
       }
-      return withLimit(Map.of("action", "set"));
+      return withOptions(Map.of("action", "set"));
     }
   }
 

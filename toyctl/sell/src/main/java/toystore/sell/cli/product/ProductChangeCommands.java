@@ -17,8 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import toystore.client.ToyStore;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.text.ProductName;
 import toystore.productfile.ItemSetup;
 import toystore.productfile.NameAppearance;
@@ -31,6 +33,7 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.sell.cli.productfile.ImportedNames;
 import toystore.sell.cli.productfile.Unbuyable;
 import toystore.sell.cli.setup.PoolReader;
+import toystore.sell.cli.setup.QuantityConverter;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.ToyctlCommand;
@@ -75,7 +78,7 @@ public final class ProductChangeCommands {
     }
 
     /** What may surprise the user about the changed product. */
-    protected List<String> warnings(ProductChanges.State product) {
+    protected List<String> warnings(ProductChanges.State product) throws InterruptedException {
       return List.of();
     }
 
@@ -92,7 +95,9 @@ public final class ProductChangeCommands {
       ProductChanges.State product = send(store, fields);
       output.outcome(product, () -> text(product));
       if (!setup.equals(SetupChange.NONE)) {
-        output.progress(String.join(", ", SetupWords.words(setup, context.clients().shownZone())));
+        output.progress(
+            String.join(
+                ", ", SetupWords.words(withClose(store, setup), context.clients().shownZone())));
       }
       warnings(product).forEach(output::warn);
       unbuyable(store, product, fields).forEach(output::warn);
@@ -108,6 +113,16 @@ public final class ProductChangeCommands {
         output.say(StockCommands.Rules.inWords(full, fields.get("restock") == RestockPolicy.AUTO));
       }
       return ExitCode.OK;
+    }
+
+    /** Adds the close that the store has chosen for a new or moved evening. */
+    private SetupChange withClose(ThrowingStoreClient store, SetupChange setup)
+        throws InterruptedException {
+      Pool evening =
+          setup.closesAtMs() == null && setup.described().startsAtMs() != null
+              ? store.ifKnown(context.timeout(), shop -> shop.sales().pool(name))
+              : null;
+      return evening == null ? setup : setup.withClose(SetupWords.ms(evening.closesAt()));
     }
 
     private static boolean moves(Pool pool, @Nullable Long startsAtMs) {
@@ -173,7 +188,9 @@ public final class ProductChangeCommands {
       if (product.pool()) {
         return "pool "
             + product.name()
-            + (product.retired() ? " is retired" : ": " + product.quantity() + " free")
+            + (product.retired()
+                ? " is retired"
+                : ": " + Unlimited.shown(product.quantity()) + " free")
             + ", version "
             + product.version();
       }
@@ -183,7 +200,7 @@ public final class ProductChangeCommands {
                 product.name(),
                 product.price(),
                 product.quantity(),
-                product.ownQuantity(),
+                Unlimited.shown(product.ownQuantity()),
                 product.ownVersion());
       }
       return product.name()
@@ -201,8 +218,13 @@ public final class ProductChangeCommands {
     @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price.")
     private String price = "";
 
-    @Option(names = "--quantity", paramLabel = "N", description = "Units to offer (default: 0).")
-    private long quantity;
+    @Option(
+        names = "--quantity",
+        paramLabel = "N|unlimited",
+        converter = QuantityConverter.class,
+        description =
+            "Units to offer (default: 0). An unlimited product sells what its pools have.")
+    private Object quantity = 0L;
 
     @Mixin private final StockCommands.Rules rules = new StockCommands.Rules();
 
@@ -249,6 +271,38 @@ public final class ProductChangeCommands {
     @Override
     protected Map<String, Object> fields() {
       return Map.of("action", "restock", QUANTITY, quantity);
+    }
+
+    /** Names the pools that keep all new units from being sold. */
+    @Override
+    protected List<String> warnings(ProductChanges.State product) throws InterruptedException {
+      Long own = product.ownQuantity();
+      if (own == null || product.quantity() > own - quantity) {
+        return List.of();
+      }
+      List<String> warnings =
+          context
+              .clients()
+              .store()
+              .ifKnown(context.timeout(), shop -> limitingPools(shop, product));
+      return requireNonNullElse(warnings, List.of());
+    }
+
+    private static List<String> limitingPools(ToyStore shop, ProductChanges.State product)
+        throws InterruptedException {
+      List<String> warnings = new ArrayList<>();
+      for (PoolUse use : SetupWords.uses(ThrowingStoreClient.fullProduct(shop, product.name()))) {
+        long free = shop.sales().pool(use.name()).quantity();
+        if (free / use.quantity() <= product.quantity()) {
+          warnings.add(
+              "the restock frees nothing, because the pool '%s' %s; add units to it with 'toyctl pool restock %s N'"
+                  .formatted(
+                      use.name(),
+                      free == 0 ? "is empty" : "has only " + free + " free",
+                      ShellWord.quoted(use.name())));
+        }
+      }
+      return warnings;
     }
   }
 
@@ -345,7 +399,7 @@ public final class ProductChangeCommands {
             change.path("action").asText(),
             change.path("name").asText(),
             change.has(PRICE) ? change.get(PRICE).decimalValue().setScale(2) : null,
-            change.has(QUANTITY) ? change.get(QUANTITY).longValue() : null,
+            change.has(QUANTITY) ? Unlimited.shown(change.get(QUANTITY).longValue()) : null,
             change.path("version").longValue(),
             Stream.of(
                     "restock",

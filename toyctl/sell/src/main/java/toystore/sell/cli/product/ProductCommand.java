@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 import toystore.client.ToyStore;
 import toystore.internal.http.ShortProduct;
 import toystore.internal.stored.catalog.Description;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
@@ -117,7 +118,7 @@ public final class ProductCommand {
         p.restock(),
         p.limit() == 0 ? null : p.limit(),
         p.version(),
-        p.ownQuantity(),
+        p.ownQuantity() == null ? null : Unlimited.shown(p.ownQuantity()),
         p.ownVersion(),
         p.state(),
         uses(p),
@@ -147,13 +148,15 @@ public final class ProductCommand {
     }
 
     private int list() throws InterruptedException {
+      // Only the full view has the products that are not listed.
+      List<Product> all = withStore("products", null, ToyStore::products);
       if (full || output.isWide()) {
-        List<Product> all = withStore("product", null, ToyStore::products);
         output.rows(Product.class, all, () -> wide(all, context.clients().shownZone()));
         return ExitCode.OK;
       }
-      List<ShortProduct> products = context.clients().store().products(context.timeout());
-      List<Product> details = forPeople(context, ToyStore::products);
+      List<ShortProduct> products =
+          all.stream().map(p -> new ShortProduct(p.name(), p.price(), p.quantity())).toList();
+      List<Product> details = output.isVerbose() ? all : null;
       output.rows(ShortProduct.class, products, () -> table(products, details));
       return ExitCode.OK;
     }

@@ -18,6 +18,7 @@ import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.sell.cli.setup.DescriptionOptions;
+import toystore.sell.cli.setup.QuantityConverter;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.sell.cli.setup.TimeOptions;
 import toystore.toyctl.cluster.ExitCode;
@@ -52,7 +53,7 @@ public final class StockCommands {
     @Option(
         names = "--allow-oversell",
         description =
-            "Let the product leave a pool, take less of one, or join one that does not count its earlier sales.")
+            "Accept the risk for which the store has refused this set-up, such as a pool that does not count earlier sales.")
     private @Nullable Boolean allowOversell;
 
     @Mixin private final TimeOptions times = new TimeOptions();
@@ -157,8 +158,10 @@ public final class StockCommands {
     @Parameters(
         index = "1",
         paramLabel = "N",
-        description = "Units on hand, without the reserved ones, and whatever pools allow.")
-    private long quantity;
+        converter = QuantityConverter.class,
+        description =
+            "Units on hand, without the reserved ones, and whatever pools allow. A product can also be unlimited.")
+    private Object quantity = 0L;
 
     @Option(
         names = "--if-version",

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import toystore.internal.stored.catalog.UsesChange;
+import toystore.internal.stored.catalog.SetupRisks;
+import toystore.internal.stored.catalog.Unlimited;
+import toystore.productfile.BadRows;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductCsv.ShopRow;
@@ -33,7 +35,7 @@ final class ImportEffects {
     REFILLS,
     /** The file's quantity would come on top of the sold units. */
     SELLS_AGAIN,
-    /** A pool would not count all units of a product. */
+    /** The set-up has one of the {@link SetupRisks}. */
     PASSES_POOL
   }
 
@@ -141,7 +143,9 @@ final class ImportEffects {
     boolean countsSold =
         isEvent && shopRow == null && will.isFinite(mode.storeRefills()) && will.sold() > 0;
     long kept = free + will.reserved() + (countsSold ? will.sold() : 0);
-    if (row.quantity() >= kept || (isFree && (!countsSold || file.hasColumnsOfEventExport()))) {
+    if (row.quantity() >= kept
+        || Unlimited.is(row.quantity())
+        || (isFree && (!countsSold || file.hasColumnsOfEventExport()))) {
       return;
     }
     object(
@@ -150,7 +154,9 @@ final class ImportEffects {
         "'%s' has %s, but the file %s; to lower its stock, add %s, or else add --keep-quantities"
             .formatted(
                 row.name(),
-                countsSold ? kept + " in all, " + will.sold() + " of them sold" : kept,
+                countsSold
+                    ? Unlimited.shown(kept) + " in all, " + will.sold() + " of them sold"
+                    : Unlimited.shown(kept),
                 shopRow != null && shopRow.isWithheld()
                     ? "does not publish it"
                     : "has only " + row.quantity(),
@@ -167,14 +173,15 @@ final class ImportEffects {
         "gets %s (so far %s): %s sold, %s%s free"
             .formatted(
                 inAll(will),
-                was.total(),
+                Unlimited.shown(was.total()),
                 will.sold(),
                 reserved == 0 ? "" : reserved + " reserved, ",
-                free));
+                Unlimited.shown(free)));
     if ((was.hasPlaces() || will.hasPlaces())
         && mode.quantities() != Quantities.TOTAL
         && will.sold() > 0
-        && free > 0) {
+        && free > 0
+        && !Unlimited.is(free)) {
       object(
           line,
           Risk.SELLS_AGAIN,
@@ -232,14 +239,36 @@ final class ImportEffects {
         row,
         "takes %s from now on (so far %s)%s"
             .formatted(uses(will), uses(was), leavesQueue ? EXPIRE : ""));
-    // The catalog decides. Its rule is applied here too, so that no import stops in the middle.
-    String risk = new UsesChange(from, will.uses(), was.taken()).risk();
-    if (risk != null) {
-      object(
-          line,
-          Risk.PASSES_POOL,
-          "'%s' %s; empty its uses, or else add --allow-oversell".formatted(row.name(), risk));
+  }
+
+  /**
+   * Applies the catalog's rules to the whole store, so that no import stops in the middle.
+   *
+   * @throws toystore.settings.ConfigException for a set-up that the catalog never accepts
+   */
+  void judgeSetup(String fileName, List<String> changed) {
+    // The option --reopen has already accepted the old tickets of a retired pool.
+    List<StoredProduct> earlier =
+        before.values().stream()
+            .filter(row ->
+                !(row.retired()
+                    && row.product().pool()
+                    && !row.equals(after.get(row.product().name()))))
+            .toList();
+    BadRows bad = new BadRows(fileName);
+    for (SetupRisks.Risk risk :
+        StoredProduct.risks(after.values()).since(StoredProduct.risks(earlier), changed)) {
+      int line = file.lines().getOrDefault(risk.name(), 1);
+      if (risk.acceptable()) {
+        object(
+            line,
+            Risk.PASSES_POOL,
+            risk.message() + "; correct the file, or else add --allow-oversell");
+      } else {
+        bad.add(line, risk.message());
+      }
     }
+    bad.requireNone();
   }
 
   private void compareRules(Item row, StoredProduct was, StoredProduct will) {
@@ -279,7 +308,9 @@ final class ImportEffects {
 
   private static String inAll(StoredProduct item) {
     String noun = item.product().pool() ? "place" : "unit";
-    return Plural.of(item.total(), noun, noun + "s") + " in all";
+    return Unlimited.is(item.total())
+        ? "unlimited " + noun + "s"
+        : Plural.of(item.total(), noun, noun + "s") + " in all";
   }
 
   private static String orNone(long number) {

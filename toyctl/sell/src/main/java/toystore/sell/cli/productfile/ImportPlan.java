@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.Json;
 import toystore.internal.stored.catalog.CatalogSize;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.productfile.BadRows;
 import toystore.productfile.ItemSetup;
 import toystore.productfile.ProductCsv;
@@ -41,13 +42,14 @@ final class ImportPlan {
   private static final int ENVELOPE_BYTES = 500;
   private static final String QUANTITY = "quantity";
   private static final String PRICE = "price";
+  private static final String ALLOW_OVERSELL = "allow_oversell";
 
   /**
    * What decides the changes, apart from the file and the products.
    *
    * @param storeRefills whether the store restocks sold-out products at all
    * @param reopens whether the rows of retired products and pools count
-   * @param mayOversell whether the user accepts new pools although one could then oversell
+   * @param mayOversell whether the user accepts a set-up that can oversell
    */
   record Mode(
       Quantities quantities,
@@ -160,7 +162,10 @@ final class ImportPlan {
       if (retired.contains(row.name()) && !mode.reopens()) {
         warnings.add("these stay retired, unless you add --reopen", row.name());
       } else {
-        rows.add(quantities.withoutInvented(row, resolved, store.get(row.name())));
+        rows.add(
+            ItemSetup.withDefaultClose(
+                quantities.withoutInvented(row, resolved, store.get(row.name())),
+                stored.get(row.name())));
       }
     }
     ItemSetup.check(file, rows, resolved.lines(), stored, retired);
@@ -213,6 +218,7 @@ final class ImportPlan {
           quantities.isEvent(store.get(row.name())));
     }
     Set<String> listed = rows.stream().map(Item::name).collect(Collectors.toSet());
+    effects.judgeSetup(file, rows.stream().map(Item::name).toList());
     unbuyable =
         Unbuyable.warnings(
             after, listed, name -> !store.containsKey(name) || retired.contains(name), mode.zone());
@@ -299,7 +305,7 @@ final class ImportPlan {
 
   private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
     long wanted = quantities.wantedOnHand(item, retired);
-    long first = Math.min(wanted, ProductCsv.MAX_QUANTITY);
+    long first = Unlimited.is(wanted) ? wanted : Math.min(wanted, ProductCsv.MAX_QUANTITY);
     SetupChange setup = newSetup(item, retired == null ? null : retired.product());
     after.put(
         item.name(),
@@ -312,7 +318,12 @@ final class ImportPlan {
             retired == null ? null : offer(retired.product().quantity(), retired.product()),
             offer(wanted, item) + (rules.isEmpty() ? "" : ", " + rules)));
     List<Map<String, Object>> needed = new ArrayList<>();
-    Map<String, Object> fields = change(item.pool() ? "add-pool" : "add", item, QUANTITY, first);
+    Map<String, Object> fields =
+        change(item.pool() ? "add-pool" : "add", item, QUANTITY, Unlimited.shown(first));
+    if (retired != null && item.pool()) {
+      // With --reopen, the seller means the same pool, with its old tickets.
+      fields = with(fields, ALLOW_OVERSELL, true);
+    }
     needed.add(
         withRules(item, setup, with(fields, PRICE, item.pool() ? null : item.price().amount())));
     changeStock(item, wanted - first, needed);
@@ -337,10 +348,23 @@ final class ImportPlan {
     boolean keeps = !mode.quantities().setStock();
     long wanted = keeps ? now.quantity() : quantities.wantedOnHand(item, known);
     if (wanted != now.quantity()) {
-      differ(item, Kind.QUANTITY, now.quantity(), wanted);
-      changeStock(item, ImportedQuantities.missing(known, wanted), needed);
+      differ(item, Kind.QUANTITY, Unlimited.shown(now.quantity()), Unlimited.shown(wanted));
+      if (Unlimited.is(wanted) || Unlimited.is(now.quantity())) {
+        // The count comes first, because the other changes raise the version.
+        needed.addFirst(
+            with(
+                change("count", item, QUANTITY, Unlimited.shown(wanted)),
+                "if_version",
+                known.version()));
+      } else {
+        changeStock(item, ImportedQuantities.missing(known, wanted), needed);
+      }
     } else if (keeps && quantities.ignores(item, known)) {
-      differ(item, Kind.IGNORED, now.quantity() + known.reserved(), item.quantity());
+      differ(
+          item,
+          Kind.IGNORED,
+          Unlimited.shown(now.quantity() + known.reserved()),
+          Unlimited.shown(item.quantity()));
     }
     after.put(item.name(), known.changed(item, setup, wanted));
     return needed;
@@ -364,7 +388,9 @@ final class ImportPlan {
   }
 
   private void warnOfSetup(Item item, Item now, Set<String> columns) {
-    SetupChange kept = ItemSetup.changed(ItemSetup.after(item), ItemSetup.after(now, item));
+    SetupChange kept =
+        ItemSetup.changed(
+            ItemSetup.after(ItemSetup.withDefaultClose(item, null)), ItemSetup.after(now, item));
     for (String words : SetupWords.words(kept, mode.zone())) {
       if (columns.contains(words.split(" ", 2)[0])) {
         warnings.add(
@@ -394,8 +420,8 @@ final class ImportPlan {
   private Map<String, Object> withRules(Item item, SetupChange setup, Map<String, Object> fields) {
     Map<String, Object> all = with(with(fields, "restock", item.restock()), "limit", item.limit());
     all.putAll(SetupWords.fields(setup));
-    if (mode.mayOversell() && setup.uses() != null) {
-      all.put("allow_oversell", true);
+    if (mode.mayOversell()) {
+      all.put(ALLOW_OVERSELL, true);
     }
     if (lateQueues.contains(item.name())) {
       all.put("queue", false);
@@ -408,7 +434,7 @@ final class ImportPlan {
   }
 
   private static String offer(long onHand, Item item) {
-    return onHand + (item.pool() ? " units" : " at " + item.price());
+    return Unlimited.shown(onHand) + (item.pool() ? " units" : " at " + item.price());
   }
 
   /** The item's values of those rules that the row of the file names. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.productfile.ItemSetup;
 import toystore.productfile.NameAppearance;
 import toystore.productfile.ProductCsv;
@@ -111,10 +112,11 @@ final class ImportedQuantities {
    * for it. An export has the unsold units, and the file of an event has all. Neither is an edit.
    */
   boolean ignores(Item item, StoredProduct known) {
-    if (uncounted.contains(item.name())) {
+    long onHand = known.product().quantity();
+    if (uncounted.contains(item.name())
+        || (Unlimited.is(onHand) && Unlimited.is(item.quantity()))) {
       return false;
     }
-    long onHand = known.product().quantity();
     boolean hasSold = finiteSold(item, known) > 0;
     couldOversell |= hasSold && known.hasPlaces() && item.quantity() != onHand + known.reserved();
     if (item.quantity() == onHand + known.reserved()
@@ -130,18 +132,19 @@ final class ImportedQuantities {
     }
     String has =
         hasSold && item.quantity() != known.total()
-            ? known.total() + " in all, " + known.sold() + " of them sold"
-            : onHand + (known.reserved() == 0 ? "" : " and " + known.reserved() + " reserved");
+            ? Unlimited.shown(known.total()) + " in all, " + known.sold() + " of them sold"
+            : Unlimited.shown(onHand)
+                + (known.reserved() == 0 ? "" : " and " + known.reserved() + " reserved");
     warnings.add(
         "products on sale keep their stock",
         item.name(),
-        "has " + has + ", not the file's " + item.quantity());
+        "has " + has + ", not the file's " + Unlimited.shown(item.quantity()));
     return true;
   }
 
   /** Reserved and held units may come back, so the quantity of the file includes them. */
   long wantedOnHand(Item item, @Nullable StoredProduct known) {
-    if (uncounted.contains(item.name())) {
+    if (uncounted.contains(item.name()) || Unlimited.is(item.quantity())) {
       return item.quantity();
     }
     long reserved = known == null ? 0 : known.reserved();

@@ -19,6 +19,7 @@ import toystore.client.ToyStore;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.productfile.BadRows;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
@@ -100,8 +101,8 @@ public final class ProductFileCommands {
     @Option(
         names = "--allow-oversell",
         description =
-            "Let an event's quantities come on top of its sold units, and let products leave a"
-                + " pool, take less of one, or join one that does not count their earlier sales."
+            "Let an event's quantities come on top of its sold units, and accept a set-up that"
+                + " can oversell, such as a pool that does not count earlier sales."
                 + " Let the file turn on the refills of a product that the store has.")
     private boolean allowOversell;
 
@@ -383,7 +384,7 @@ public final class ProductFileCommands {
       for (Item item : items) {
         long units = reserved.getOrDefault(item.name(), 0L);
         data.add(Exported.of(item, withReserved ? units : null));
-        if (units > 0 && !withReserved) {
+        if (units > 0 && !withReserved && !Unlimited.is(item.quantity())) {
           warnings.add(
               "the quantities lack the reserved units, so an import with --set-quantities would"
                   + " remove as many units from the stock, unless they are sold by then",

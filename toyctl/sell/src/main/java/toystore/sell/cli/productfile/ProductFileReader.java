@@ -8,7 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import toystore.internal.stored.catalog.CatalogSize;
+import toystore.internal.stored.catalog.SetupRisks;
 import toystore.internal.text.ProductName;
+import toystore.productfile.BadRows;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductWarnings;
 import toystore.settings.ConfigException;
@@ -47,11 +49,30 @@ public final class ProductFileReader {
       content = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
       warnings.lines().forEach(output::warn);
       List<ProductCsv.Item> items = requireRoom(file, content.firstProducts(file.toString()));
+      requireSafe(file, items, content.lines());
       Unbuyable.inNewStore(items, shownZone).forEach(output::warn);
       return items;
     } catch (ConfigException e) {
       throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
     }
+  }
+
+  /** The first file has no option for consent. A seller who accepts a risk imports the file. */
+  private static void requireSafe(
+      Path file, List<ProductCsv.Item> items, Map<String, Integer> lines) {
+    SetupRisks risks = StoredProduct.risks(items.stream().map(StoredProduct::unsold).toList());
+    BadRows bad = new BadRows(file.toString());
+    for (ProductCsv.Item item : items) {
+      for (SetupRisks.Risk risk : risks.of(item.name())) {
+        bad.add(
+            lines.getOrDefault(item.name(), 1),
+            risk.message()
+                + (risk.acceptable()
+                    ? "; correct the file, or else start with --empty and import it with --allow-oversell"
+                    : ""));
+      }
+    }
+    bad.requireNone();
   }
 
   private static List<ProductCsv.Item> requireRoom(Path file, List<ProductCsv.Item> items) {

@@ -17,7 +17,9 @@ import toystore.internal.stored.catalog.CatalogSize;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupRisks;
 import toystore.internal.stored.catalog.Stock;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.time.Deadline;
 import toystore.productfile.ItemSetup;
 import toystore.productfile.NameAppearance;
@@ -46,9 +48,16 @@ import toystore.toyctl.cluster.verify.StockReader;
  * @param held the units of purchases in progress, which may come back too
  * @param sold the units of orders, less those that cancellations have returned
  * @param shortfall the units that the catalog takes from the next ones that are added
+ * @param version the own version
  */
 record StoredProduct(
-    Item product, boolean retired, long reserved, long held, long sold, long shortfall) {
+    Item product,
+    boolean retired,
+    long reserved,
+    long held,
+    long sold,
+    long shortfall,
+    long version) {
   /** An import does not wait long for the catalog if the front end's answer is nearly as good. */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(4);
 
@@ -115,27 +124,77 @@ record StoredProduct(
             row.limit() == null ? product.limit() : row.limit(),
             row.pool(),
             ItemSetup.after(product, row.withSetup(setup)));
-    return new StoredProduct(item, false, reserved, held, sold, shortfall);
+    return new StoredProduct(item, false, reserved, held, sold, shortfall, version);
   }
 
   /** A product or pool of which nothing is sold yet. */
   static StoredProduct unsold(Item item) {
-    return new StoredProduct(item, false, 0, 0, 0, 0);
+    return new StoredProduct(item, false, 0, 0, 0, 0, 0);
   }
 
   static StoredProduct shown(Product p) {
-    return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0);
+    return new StoredProduct(
+        item(p),
+        false,
+        p.reserved(),
+        0,
+        p.sold(),
+        0,
+        requireNonNullElse(p.ownVersion(), p.version()));
   }
 
   static StoredProduct shown(Pool p) {
-    return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0);
+    return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0, p.version());
+  }
+
+  /** An unlimited stock equals the word in a file, however much of it is sold. */
+  private static long asInFile(long onHand) {
+    return Unlimited.is(onHand) ? Unlimited.UNITS : onHand;
+  }
+
+  /** Judges the set-up of these rows. The API does not say which pools an earlier release added. */
+  static SetupRisks risks(Collection<StoredProduct> rows) {
+    return SetupRisks.among(rows.stream().map(StoredProduct::stock).toList());
+  }
+
+  /** The row as far as {@link SetupRisks} looks at it. */
+  Stock stock() {
+    var setup =
+        new SaleSetup(
+            product.pool(),
+            uses(),
+            null,
+            null,
+            true,
+            false,
+            false,
+            0,
+            0,
+            null,
+            setup().description(),
+            null,
+            true);
+    return new Stock(
+        product.name(),
+        product.price().cents(),
+        total(),
+        product.quantity(),
+        held,
+        sold,
+        version,
+        retired,
+        reserved,
+        null,
+        null,
+        null,
+        setup);
   }
 
   static Item item(Product p) {
     return new Item(
         p.name(),
         p.price(),
-        requireNonNullElse(p.ownQuantity(), p.quantity()),
+        asInFile(requireNonNullElse(p.ownQuantity(), p.quantity())),
         p.restock(),
         p.limit(),
         false,
@@ -152,7 +211,7 @@ record StoredProduct(
     return new Item(
         p.name(),
         new Price(0),
-        p.quantity(),
+        asInFile(p.quantity()),
         null,
         p.limit(),
         true,
@@ -209,7 +268,7 @@ record StoredProduct(
             && store.call(
                 "product import", null, context.timeout(), shop -> isRetired(shop, item))) {
           Item bare = new Item(item.name(), item.price(), 0, null, null, item.pool(), null);
-          all.put(item.name(), new StoredProduct(bare, true, 0, 0, 0, 0));
+          all.put(item.name(), new StoredProduct(bare, true, 0, 0, 0, 0, 0));
         }
       }
     }
@@ -263,7 +322,7 @@ record StoredProduct(
         new Item(
             s.name(),
             new Price(s.priceCents()),
-            s.onHand(),
+            asInFile(s.onHand()),
             setup.pool() ? null : shown == null ? own : shown.product().restock(),
             requireNonNullElse(s.limit(), 0L),
             setup.pool(),
@@ -278,6 +337,7 @@ record StoredProduct(
         s.reservedUnits(),
         s.held(),
         s.sold(),
-        requireNonNullElse(s.shortfall(), 0L));
+        requireNonNullElse(s.shortfall(), 0L),
+        s.version());
   }
 }

@@ -55,11 +55,6 @@ public final class Unbuyable {
     if (isPool || store.values().stream().anyMatch(product -> !product.uses().isEmpty())) {
       shop.sales().pools().forEach(pool -> store.put(pool.name(), StoredProduct.shown(pool)));
     }
-    if (!isPool
-        && store.values().stream().anyMatch(item -> item.setup().described().partOf() != null)) {
-      // The tickets for guests tell which share is the public's.
-      shop.products().forEach(other -> store.putIfAbsent(other.name(), StoredProduct.shown(other)));
-    }
     return warnings(store, Set.of(name), other -> isNew && other.equals(name), zone);
   }
 
@@ -107,7 +102,7 @@ public final class Unbuyable {
       return "is new, but closed at " + TimeText.format(window.closesMs(), zone);
     }
     return !item.uses().isEmpty() && item.total() == 0
-        ? "has no units of its own, which are a second cap besides its pools, so restock it"
+        ? "has no units of its own, which are a second cap besides its pools, so restock it or make it unlimited"
         : null;
   }
 }

@@ -38,7 +38,8 @@ public abstract sealed class DescriptionOptions {
     @Option(
         names = "--starts-at",
         paramLabel = "TIME|now|none",
-        description = "Makes the pool an evening that begins then. It opens and closes no sale.")
+        description =
+            "Makes the pool an evening that begins then. Without --closes-at, its sale closes 24 hours later.")
     private @Nullable String startsAt;
 
     @Option(
@@ -50,7 +51,8 @@ public abstract sealed class DescriptionOptions {
     @Option(
         names = "--door",
         negatable = true,
-        description = "Whether people are admitted here. By default, only a share has no door.")
+        description =
+            "Whether people are admitted here. By default, a ticket with an evening gets in only at evenings, and nobody at a share.")
     private @Nullable Boolean door;
 
     public Description change(Supplier<ZoneId> zone) {

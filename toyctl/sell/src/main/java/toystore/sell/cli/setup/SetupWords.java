@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 import toystore.productfile.TimeText;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.Pool;
@@ -75,7 +76,7 @@ public final class SetupWords {
    * it.
    */
   public static Description description(Pool pool) {
-    Boolean usual = pool.partOf() == null;
+    Boolean usual = pool.partOf() == null && !Unlimited.is(pool.quantity());
     return Description.NONE.after(
         new Description(
             pool.title(),
@@ -83,7 +84,7 @@ public final class SetupWords {
             null,
             ms(pool.startsAt()),
             pool.partOf(),
-            usual.equals(pool.door()) ? null : pool.door()));
+            usual.equals(pool.door()) && pool.doorForAll() == null ? null : pool.door()));
   }
 
   /** A description in one cell of a table, or null if it is empty. */

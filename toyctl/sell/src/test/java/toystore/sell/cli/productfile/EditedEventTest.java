@@ -384,6 +384,18 @@ class EditedEventTest {
     assertThat(sent).containsExactly("set Barn 2098-06-01T10:00:00Z");
   }
 
+  @Test
+  @DisplayName("A product with sales takes more of its pool only with consent")
+  void takingMoreNeedsConsent() throws IOException {
+    String row = "Seat,no,20,500,Barn=2";
+
+    assertThat(imports(row, "").exitedWith(ExitCode.USAGE).err())
+        .contains("does not count the further 8");
+    assertThat(sent).isEmpty();
+    assertThat(imports(row, "--allow-oversell").out())
+        .contains("'Seat' takes Barn=2 from now on (so far Barn=1)");
+  }
+
   @ParameterizedTest(name = "{1}")
   @DisplayName("An import names what it does to a sale")
   @CsvSource(
@@ -397,7 +409,6 @@ class EditedEventTest {
           Barn,yes,,10,,,2021-06-01T10:00Z | 'Barn' closes at once, and its waiting checkouts expire
           Barn,yes,,10,,,,,no              | 'Barn' loses its queue, and its waiting checkouts expire
           Barn,yes,,10,,,,4                | 'Barn' gets a limit of 4 for each customer (so far none)
-          Seat,no,20,500,Barn=2            | 'Seat' takes Barn=2 from now on (so far Barn=1)
           """)
   void consequencesAreNamed(String rows, String words) throws IOException {
     assertThat(imports(rows, "").out()).contains(words);

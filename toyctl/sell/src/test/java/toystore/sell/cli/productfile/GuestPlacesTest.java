@@ -12,11 +12,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupRisks;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 
-/** The warnings that changes and imports give about the places of guests. */
+/** The refusals and warnings that changes and imports give about the places of guests. */
 class GuestPlacesTest {
   private static final PoolUse FRIDAY = new PoolUse("Friday", 1);
 
@@ -36,6 +37,10 @@ class GuestPlacesTest {
         name, StoredProduct.unsold(new Item(name, new Price(cents), 5, null, null, false, setup)));
   }
 
+  private List<SetupRisks.Risk> risks(String product) {
+    return StoredProduct.risks(store.values()).of(product);
+  }
+
   private String warnings(String changed) {
     return String.join("\n", Unbuyable.warnings(store, Set.of(changed), _ -> false, UTC));
   }
@@ -49,8 +54,11 @@ class GuestPlacesTest {
     product("Adult", 2000, FRIDAY, new PoolUse("Open", 1));
     product("Season", 8000, FRIDAY);
     product("Family", 6000, new PoolUse("Friday", 4), new PoolUse("Open", 1));
-    assertThat(warnings("Season")).endsWith("for guests: 'Season' unless it also uses 'Open=1'");
-    assertThat(warnings("Open")).contains("'Season'", "'Family' unless it also uses 'Open=4'");
+    assertThat(risks("Season"))
+        .singleElement()
+        .asString()
+        .contains("for guests, unless it also uses 'Open=1'");
+    assertThat(warnings("Open")).contains("'Season'", "'Family'", "unless it also uses 'Open=4'");
     assertThat(warnings("Guest") + warnings("Adult") + warnings("Friday")).isEmpty();
   }
 
@@ -61,9 +69,9 @@ class GuestPlacesTest {
     pool("Balcony", 10, null, "Friday");
     product("Guest", 0, FRIDAY);
     product("Season", 8000, FRIDAY);
-    assertThat(warnings("Season")).isEmpty();
+    assertThat(risks("Season")).isEmpty();
     pool("Sale", 25, null, "Friday");
-    assertThat(warnings("Season")).contains("'Sale=1'");
+    assertThat(risks("Season")).singleElement().asString().contains("'Sale=1'");
   }
 
   @Test

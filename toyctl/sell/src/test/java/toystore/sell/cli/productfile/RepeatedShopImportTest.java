@@ -55,8 +55,8 @@ class RepeatedShopImportTest {
   @EnumSource(Quantities.class)
   void finiteGoodsStayFinite(Quantities quantities) throws IOException {
     has("name,price,quantity,restock\nMug,1,3,never\nPin,1,0,never\nOld,1,2,never");
-    store.computeIfPresent("Mug", (_, p) -> new StoredProduct(p.product(), false, 1, 1, 4, 0));
-    store.computeIfPresent("Old", (_, p) -> new StoredProduct(p.product(), true, 0, 0, 0, 0));
+    store.computeIfPresent("Mug", (_, p) -> new StoredProduct(p.product(), false, 1, 1, 4, 0, 1));
+    store.computeIfPresent("Old", (_, p) -> new StoredProduct(p.product(), true, 0, 0, 0, 0, 1));
     has("name,price,quantity,is_pool,uses\nHall,,5,yes,\nSeat,1,5,,Hall");
     String rows = "s,Seat,1,,,\nm,Mug,2,,0,deny\np,Pin,1,,0,continue\no,Old,1,,,\nn,New,1,,0,deny";
 

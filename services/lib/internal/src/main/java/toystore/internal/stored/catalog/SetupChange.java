@@ -77,8 +77,10 @@ public record SetupChange(
             && (storedStartMs == null
                 || (storedCloseMs != storedStartMs + EVENING_MS
                     && storedCloseMs <= startMs + EVENING_MS));
-    return keepsClose
-        ? this
-        : new SetupChange(uses, opensAtMs, startMs + EVENING_MS, queue, pace, description);
+    return keepsClose ? this : withClose(startMs + EVENING_MS);
+  }
+
+  public SetupChange withClose(long closeMs) {
+    return new SetupChange(uses, opensAtMs, closeMs, queue, pace, description);
   }
 }

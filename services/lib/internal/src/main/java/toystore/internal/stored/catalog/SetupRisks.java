@@ -125,6 +125,11 @@ public final class SetupRisks {
     return row.saleSetup().pool() ? ofPool(row) : ofProduct(row);
   }
 
+  /** The risks of the products on sale that use a pool. */
+  public List<Risk> ofUsers(String pool) {
+    return rows.users(pool).flatMap(user -> ofProduct(user).stream()).toList();
+  }
+
   private static List<Risk> ofPool(Stock pool) {
     Description described = pool.saleSetup().described();
     return door(pool) == Door.UNLIMITED
