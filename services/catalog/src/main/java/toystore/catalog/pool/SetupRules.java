@@ -12,11 +12,11 @@ import toystore.catalog.product.EffectiveProduct;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.times.Setups;
 import toystore.internal.http.ApiProblem;
-import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.internal.stored.catalog.SetupRisks;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.catalog.UsesChange;
@@ -66,27 +66,27 @@ public final class SetupRules {
   /** Why a change has a field that does not fit a pool, or a product, or null. */
   public static @Nullable ApiProblem misfit(boolean pool, ProductChanges.Change change) {
     SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
-    Description described = setup.described();
+    String misplaced =
+        SetupField.givenIn(setup).keySet().stream()
+            .filter(field -> !field.fits(pool))
+            .map(SetupField::toString)
+            .findFirst()
+            .orElse(null);
     if (pool) {
       String field =
           change.action() == ProductChanges.Action.PRICE
               ? "price"
-              : change.restock() != null
-                  ? "restock"
-                  : setup.uses() != null ? "uses" : described.listed() != null ? "listed" : null;
+              : change.restock() != null ? "restock" : misplaced;
       return field == null
           ? null
           : invalid(change.name(), "is a pool, and only a product has the field " + field);
     }
-    if (setup.queue() != null || setup.pace() != null) {
+    if (misplaced != null) {
       return invalid(
           change.name(),
-          "is a product, and only a pool has a queue and a pace; set them for a pool that it uses");
-    }
-    if (described.startsAtMs() != null || described.partOf() != null || described.door() != null) {
-      return invalid(
-          change.name(),
-          "is a product, and only a pool has starts_at, part_of and door; set them for a pool that it uses");
+          "is a product, and only a pool has the field "
+              + misplaced
+              + "; set it for a pool that the product uses");
     }
     List<PoolUse> uses = requireNonNullElse(setup.uses(), List.of());
     return uses.size() > PoolUse.MAX_POOLS

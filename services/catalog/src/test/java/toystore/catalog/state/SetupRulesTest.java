@@ -65,8 +65,8 @@ set Tux uses=Bar:0                     | 400 'Tux' can use up to 32 pools
 price Hall                             | 400 only a product has the field price
 set Hall restock=never                 | 400 only a product has the field restock
 set Hall uses=                         | 400 only a product has the field uses
-set Tux queue=false                    | 400 only a pool has a queue
-set Tux pace=1                         | 400 only a pool has a queue
+set Tux queue=false                    | 400 only a pool has the field queue
+set Tux pace=1                         | 400 only a pool has the field pace
 set Adult restock=auto                 | 400 restock must be never
 add New 1 uses=Bar:1 restock=auto      | 400 restock must be never
 set Hall closes=2000                   | 400 closes_at must be after opens_at
@@ -79,8 +79,8 @@ retire Adult, set Bar queue=true, add Adult 1 | 400 'Adult' would use the queues
 retire Bar                             | 409 'Bar' is used by 'Adult'
 retire Adult, set Tux uses=Bar:1, retire Bar | 409 'Bar' is used by 'Tux'
 set Hall listed=false                  | 400 only a product has the field listed
-set Tux starts=5                       | 400 only a pool has starts_at
-set Tux door=false                     | 400 only a pool has starts_at
+set Tux starts=5                       | 400 only a pool has the field starts_at
+set Tux door=false                     | 400 only a pool has the field door
 set Bar part=Hall                      | 400 'Hall', which is no evening
 set Bar part=Yard                      | 400 'Yard', which is no evening
 set Bar starts=5 part=Bar              | 400 would be an evening and a share

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.ParsedBody;
@@ -14,6 +16,7 @@ import toystore.internal.http.InputLimits;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.ProductChanges.Action;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.text.ProductName;
 import toystore.protocol.api.Price;
@@ -88,61 +91,12 @@ final class ProductChangesBody {
     Action action = action(node.path("action"));
     String[] known =
         switch (action) {
-          case ADD ->
-              new String[] {
-                "action",
-                "name",
-                "price",
-                "quantity",
-                "restock",
-                "limit",
-                "uses",
-                ALLOW_OVERSELL,
-                "opens_at",
-                "closes_at",
-                "title",
-                "group",
-                "listed"
-              };
-          case ADD_POOL ->
-              new String[] {
-                "action",
-                "name",
-                "quantity",
-                "limit",
-                ALLOW_OVERSELL,
-                "opens_at",
-                "closes_at",
-                "queue",
-                "pace",
-                "title",
-                "group",
-                "starts_at",
-                "part_of",
-                "door"
-              };
+          case ADD -> withSetup(field -> field.fits(false), "price", "quantity", "restock");
+          case ADD_POOL -> withSetup(field -> field.fits(true), "quantity");
           case PRICE -> new String[] {"action", "name", "price"};
           case RESTOCK -> new String[] {"action", "name", "quantity"};
           case RETIRE -> new String[] {"action", "name"};
-          case SET ->
-              new String[] {
-                "action",
-                "name",
-                "restock",
-                "limit",
-                "uses",
-                ALLOW_OVERSELL,
-                "opens_at",
-                "closes_at",
-                "queue",
-                "pace",
-                "title",
-                "group",
-                "listed",
-                "starts_at",
-                "part_of",
-                "door"
-              };
+          case SET -> withSetup(_ -> true, "restock");
           case ADJUST -> new String[] {"action", "name", "quantity", "reason"};
           case COUNT -> new String[] {"action", "name", "quantity", "if_version", "reason"};
         };
@@ -150,7 +104,9 @@ final class ProductChangesBody {
     SetupChange setup = SetupFields.read(change);
     if (action == Action.SET && setup == null && !change.has("restock") && !change.has("limit")) {
       throw ApiException.badRequest(
-          "a change with the action set needs restock, limit, uses, opens_at, closes_at, queue, pace, title, group, listed, starts_at, part_of or door; null changes nothing, and \"none\" removes a time");
+          "a change with the action set needs one of restock, limit, "
+              + String.join(", ", SetupField.names(_ -> true))
+              + "; null changes nothing, and \"none\" removes a time");
     }
     String name = change.text("name");
     if (change.has(ALLOW_OVERSELL) && change.flag(ALLOW_OVERSELL)) {
@@ -170,6 +126,17 @@ final class ProductChangesBody {
             : null,
         change.optionalText("reason", InputLimits.MAX_REASON),
         setup);
+  }
+
+  /** The fields of a change that can set a product or pool up. */
+  private static String[] withSetup(Predicate<SetupField> wanted, String... own) {
+    return Stream.of(
+            List.of("action", "name"),
+            List.of(own),
+            List.of("limit", ALLOW_OVERSELL),
+            SetupField.names(wanted))
+        .flatMap(List::stream)
+        .toArray(String[]::new);
   }
 
   private static long quantity(Action action, BodyFields change) {

@@ -10,7 +10,7 @@ import toystore.internal.http.InputLimits;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
-import toystore.internal.text.ProductName;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.protocol.api.PoolUse;
 
 /** Reads the fields of a change that concern pools, sale times, queues and descriptions. */
@@ -21,33 +21,20 @@ final class SetupFields {
   /** Returns null if the change has none of these fields. */
   static @Nullable SetupChange read(BodyFields change) {
     SetupChange setup =
-        new SetupChange(
-            change.has("uses") ? uses(change.object().path("uses")) : null,
-            time(change, "opens_at"),
-            time(change, "closes_at"),
-            flag(change, "queue"),
-            change.has("pace") ? (int) change.number("pace", 0, SetupChange.MAX_PACE) : null,
-            new Description(
-                text(change, "title", Description.MAX_TITLE),
-                text(change, "group", Description.MAX_GROUP),
-                flag(change, "listed"),
-                time(change, "starts_at"),
-                text(change, "part_of", ProductName.MAX_LENGTH),
-                flag(change, "door")));
+        SetupField.read(field -> change.has(field.toString()) ? value(change, field) : null);
     return setup.equals(SetupChange.NONE) ? null : setup;
   }
 
-  private static @Nullable Boolean flag(BodyFields change, String field) {
-    return change.has(field) ? change.flag(field) : null;
-  }
-
-  private static @Nullable String text(BodyFields change, String field, int maxLength) {
-    return change.has(field) ? Description.checkText(field, change.text(field), maxLength) : null;
-  }
-
-  private static @Nullable Long time(BodyFields change, String field) {
-    // A value that is no string gets the message with the example, too.
-    return change.has(field) ? SaleTimes.parse(field, change.object().path(field).asText()) : null;
+  private static Object value(BodyFields change, SetupField field) {
+    String name = field.toString();
+    return switch (field.kind()) {
+      case USES -> uses(change.object().path(name));
+      // A value that is no string gets the message with the example, too.
+      case TIME -> SaleTimes.parse(name, change.object().path(name).asText());
+      case FLAG -> change.flag(name);
+      case NUMBER -> (int) change.number(name, 0, field.most());
+      case TEXT -> Description.checkText(name, change.text(name), field.most());
+    };
   }
 
   private static List<PoolUse> uses(JsonNode items) {

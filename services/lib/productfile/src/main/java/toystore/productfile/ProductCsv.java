@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 import toystore.db.log.files.BoundedInput;
-import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.Unlimited;
@@ -61,7 +60,7 @@ public final class ProductCsv {
       Stream.of(
               List.of("name", "price", "quantity", "restock", "limit", RESERVED),
               SetupColumns.ALL,
-              Description.FIELDS)
+              SetupColumns.DESCRIBING)
           .flatMap(List::stream)
           .toList();
 
@@ -244,7 +243,7 @@ public final class ProductCsv {
         row(
             COLUMNS.subList(0, hasRules ? 5 : 3),
             hasSetup ? SetupColumns.ALL : List.of(),
-            described ? Description.FIELDS : List.of(),
+            described ? SetupColumns.DESCRIBING : List.of(),
             reserved == null ? null : RESERVED));
     for (Item item : items) {
       String name = SpreadsheetText.escape(item.name(), form);
@@ -259,9 +258,7 @@ public final class ProductCsv {
           row(
               cells.subList(0, hasRules ? 5 : 3),
               hasSetup ? SetupColumns.cells(item, form) : List.of(),
-              described
-                  ? DescriptionColumns.cells(ItemSetup.after(item).described(), form)
-                  : List.of(),
+              described ? SetupColumns.describingCells(item, form) : List.of(),
               reserved == null ? null : reserved.getOrDefault(item.name(), 0L)));
     }
     return form.text(rows);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.InputLimits;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.text.ProductName;
 import toystore.productfile.ProductCsv.Item;
@@ -34,6 +35,7 @@ final class ProductRows {
   private static final String QUANTITY = "quantity";
   private static final String RESTOCK = "restock";
   private static final String LIMIT = "limit";
+  private static final String PACE = SetupField.PACE.toString();
   private static final List<String> REQUIRED = List.of(NAME, PRICE, QUANTITY);
 
   private static final int MAX_QUOTED = 200;
@@ -107,13 +109,13 @@ final class ProductRows {
               ? advice
               : "no column is called " + String.join(" or ", missing) + remedy());
     }
-    boolean described = has(SetupColumns.IS_POOL) && has(DescriptionColumns.PART_OF);
+    boolean described = has(SetupColumns.IS_POOL) && has(SetupField.PART_OF.toString());
     List<String> known =
         ProductCsv.COLUMNS.stream()
             .filter(column ->
                 described
                     || chosen.containsKey(column)
-                    || !DescriptionColumns.OFTEN_FOREIGN.contains(column))
+                    || !SetupColumns.OFTEN_FOREIGN.contains(column))
             .toList();
     for (String column : known) {
       String title = titles.getOrDefault(column, column);
@@ -248,7 +250,7 @@ final class ProductRows {
   }
 
   private void learn(List<String> row, int line) {
-    List.of(PRICE, QUANTITY, LIMIT, SetupColumns.PACE)
+    List.of(PRICE, QUANTITY, LIMIT, PACE)
         .forEach(column -> numbers.learn(column, cell(row, column)));
     for (int i = 0; i < row.size(); i++) {
       if (!row.get(i).isBlank()) {
@@ -281,7 +283,7 @@ final class ProductRows {
             .collect(Collectors.joining(", "));
     boolean unreadDescription =
         columns.containsKey(SetupColumns.IS_POOL)
-            && DescriptionColumns.OFTEN_FOREIGN.stream()
+            && SetupColumns.OFTEN_FOREIGN.stream()
                 .anyMatch(column ->
                     !chosen.containsKey(column)
                         && !columns.values().containsAll(table.columns(column)));
@@ -371,8 +373,7 @@ final class ProductRows {
     boolean isUnlimited = quantity != null && Unlimited.is(quantity);
     long room = maxQuantity - (quantity == null || isUnlimited ? 0 : quantity);
     Long reserved = cells.optional(ProductCsv.RESERVED, text -> whole(QUANTITY, text, room));
-    SetupChange change =
-        setup.read(cells, pool, text -> whole(SetupColumns.PACE, text, SetupChange.MAX_PACE));
+    SetupChange change = setup.read(cells, pool, text -> whole(PACE, text, SetupField.PACE.most()));
     if (pool && price != null && price.cents() > 0) {
       cells.refuse(PRICE, "a pool has no price; leave the cell empty");
     }

@@ -1,5 +1,6 @@
 package toystore.productfile;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.ZoneId;
@@ -7,22 +8,33 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.productfile.ProductCsv.Item;
-import toystore.protocol.api.PoolUse;
 
-/** Reads and writes the columns of a product file for pools, sale times and queues. */
+/**
+ * Reads and writes the columns of a product file for pools, sale times, queues and descriptions.
+ */
 final class SetupColumns {
   static final String IS_POOL = "is_pool";
-  static final String USES = "uses";
-  static final String OPENS_AT = "opens_at";
-  static final String CLOSES_AT = "closes_at";
-  static final String QUEUE = "queue";
-  static final String PACE = "pace";
-  static final List<String> ALL = List.of(IS_POOL, USES, OPENS_AT, CLOSES_AT, QUEUE, PACE);
+
+  /** The columns of a file with pools or sale times. */
+  static final List<String> ALL =
+      Stream.concat(Stream.of(IS_POOL), SetupField.names(field -> !field.describes()).stream())
+          .toList();
+
+  /** The further columns of a file with descriptions. */
+  static final List<String> DESCRIBING = SetupField.names(SetupField::describes);
+
+  /** Other files have such columns too, so only one with is_pool and part_of means ours. */
+  static final List<String> OFTEN_FOREIGN = List.of("title", "group", "part_of", "door");
+
+  /** The word none removes a text. An apostrophe before it makes it a text. */
+  private static final Pattern LIKE_NONE = Pattern.compile("(?i)'*" + SaleTimes.NONE);
 
   private static final Pattern YES = Pattern.compile("(?i)yes|y|true|1");
   private static final Pattern NO = Pattern.compile("(?i)no|n|false|0");
@@ -47,28 +59,40 @@ final class SetupColumns {
 
   /** The setup of a row, or null if it has none. */
   @Nullable SetupChange read(RowCells cells, boolean pool, ToLongFunction<String> paceOf) {
-    List<PoolUse> uses =
-        cells.optional(USES, text -> UsesText.parse(SpreadsheetText.unescape(text)));
-    Long opens = cells.optional(OPENS_AT, text -> time(text, cells, "opens at "));
-    Long closes = cells.optional(CLOSES_AT, text -> time(text, cells, "closes at "));
-    Boolean queue = cells.optional(QUEUE, SetupColumns::yesOrNo);
-    Integer pace = cells.optional(PACE, text -> (int) paceOf.applyAsLong(text));
-    if (pool && uses != null && !uses.isEmpty()) {
-      cells.refuse(USES, "a pool cannot use another pool");
-    }
-    if (!pool && Boolean.TRUE.equals(queue)) {
-      cells.refuse(QUEUE, "only a pool can have a queue");
-    }
-    if (!pool && pace != null && pace > 0) {
-      cells.refuse(PACE, "only a pool can have a pace");
-    }
-    Description described =
-        DescriptionColumns.read(cells, pool, text -> time(text, cells, "starts at "));
     SetupChange setup =
-        pool
-            ? new SetupChange(null, opens, closes, queue, pace, described)
-            : new SetupChange(uses, opens, closes, null, null, described);
+        SetupField.read(field -> {
+          Object value =
+              cells.optional(field.toString(), text -> parse(field, text, cells, paceOf));
+          if (value == null || field.fits(pool)) {
+            return value;
+          }
+          // A spreadsheet may fill a whole column with no, none or 0.
+          if (!value.equals(field.in(ItemSetup.PLAIN))) {
+            cells.refuse(
+                field.toString(),
+                "only a " + (pool ? "product" : "pool") + " has this; leave the cell empty");
+          }
+          return null;
+        });
     return setup.equals(SetupChange.NONE) ? null : setup;
+  }
+
+  private Object parse(
+      SetupField field, String text, RowCells cells, ToLongFunction<String> paceOf) {
+    return switch (field.kind()) {
+      case USES -> UsesText.parse(SpreadsheetText.unescape(text));
+      case TIME -> time(text, cells, field.toString().replace('_', ' ') + " ");
+      case FLAG -> yesOrNo(text);
+      case NUMBER -> (int) paceOf.applyAsLong(text);
+      case TEXT -> Description.checkText(field.toString(), unescape(text), field.most());
+    };
+  }
+
+  private static String unescape(String cell) {
+    if (LIKE_NONE.matcher(cell).matches()) {
+      return cell.startsWith("'") ? cell.substring(1) : "";
+    }
+    return SpreadsheetText.unescape(cell);
   }
 
   private long time(String text, RowCells cells, String verb) {
@@ -85,14 +109,32 @@ final class SetupColumns {
   /** The cells for {@link #ALL}. */
   static List<Object> cells(Item item, CsvForm form) {
     SetupChange setup = requireNonNullElse(item.setup(), SetupChange.NONE);
-    return List.of(
-        item.pool() ? "yes" : "no",
-        item.pool() || setup.uses() == null
-            ? ""
-            : SpreadsheetText.escape(UsesText.format(setup.uses()), form),
-        requireNonNullElse(SaleTimes.format(setup.opensAtMs()), ""),
-        requireNonNullElse(SaleTimes.format(setup.closesAtMs()), ""),
-        !item.pool() || setup.queue() == null ? "" : setup.queue() ? "yes" : "no",
-        !item.pool() || setup.pace() == null ? "" : setup.pace());
+    return Stream.concat(
+            Stream.of(item.pool() ? "yes" : "no"),
+            Stream.of(SetupField.values())
+                .filter(field -> !field.describes())
+                .map(field -> field.fits(item.pool()) ? cell(field, setup, form) : ""))
+        .toList();
+  }
+
+  /** The cells for {@link #DESCRIBING}. They are empty for a default. */
+  static List<Object> describingCells(Item item, CsvForm form) {
+    SetupChange setup = ItemSetup.after(item);
+    return Stream.of(SetupField.values())
+        .filter(SetupField::describes)
+        .map(field -> cell(field, setup, form))
+        .toList();
+  }
+
+  private static Object cell(SetupField field, SetupChange setup, CsvForm form) {
+    return switch (field.in(setup)) {
+      case null -> "";
+      case Boolean flag -> flag ? "yes" : "no";
+      case Long timeMs -> requireNonNull(SaleTimes.format(timeMs));
+      case Integer number -> number;
+      case String text ->
+          LIKE_NONE.matcher(text).matches() ? "'" + text : SpreadsheetText.escape(text, form);
+      default -> SpreadsheetText.escape(UsesText.format(ItemSetup.uses(setup)), form);
+    };
   }
 }

@@ -108,12 +108,12 @@ class EventFileTest {
           A,1,5,,,Hall=0,,,,              | from 1 to
           A,1,5,,,Hall +,,,,              | uses must be like
           A,1,5,,,Hall=1.5,,,,            | uses must be like
-          A,1,5,,,,,,yes,                 | only a pool can have a queue
-          A,1,5,,,,,,,5                   | only a pool can have a pace
+          A,1,5,,,,,,yes,                 | (queue): only a pool has this
+          A,1,5,,,,,,,5                   | (pace): only a pool has this
           A,1,5,,Hall,,,,,                | must be yes or no
           A,1,5,,yes,,,,,                 | a pool has no price
           A,,5,auto,yes,,,,,              | never refills
-          A,,5,,yes,Hall,,,,              | cannot use another pool
+          A,,5,,yes,Hall,,,,              | (uses): only a product has this
           A,,5,,yes,,,,yes,1000001        | pace must be from 0
           A,1,5,,,,2030-01-31T10:00+01:00,2030-01-31T09:00Z,, | not after its opening
           """)

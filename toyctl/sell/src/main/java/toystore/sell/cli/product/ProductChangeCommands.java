@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 import toystore.client.ToyStore;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.text.ProductName;
 import toystore.productfile.ItemSetup;
@@ -401,21 +402,8 @@ public final class ProductChangeCommands {
             change.has(PRICE) ? change.get(PRICE).decimalValue().setScale(2) : null,
             change.has(QUANTITY) ? Unlimited.shown(change.get(QUANTITY).longValue()) : null,
             change.path("version").longValue(),
-            Stream.of(
-                    "restock",
-                    "limit",
-                    "uses",
-                    "opens_at",
-                    "closes_at",
-                    "queue",
-                    "pace",
-                    "title",
-                    "group",
-                    "listed",
-                    "starts_at",
-                    "part_of",
-                    "door",
-                    "reason")
+            Stream.of(List.of("restock", "limit"), SetupField.names(_ -> true), List.of("reason"))
+                .flatMap(List::stream)
                 .filter(change::has)
                 .map(field -> field + ": " + note(field, change.get(field)))
                 .collect(Collectors.joining(", ")));

@@ -1,10 +1,10 @@
 package toystore.sell.cli.setup;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.internal.stored.catalog.Unlimited;
+import toystore.productfile.ItemSetup;
 import toystore.productfile.TimeText;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.Pool;
@@ -25,44 +27,29 @@ public final class SetupWords {
 
   /** The fields of a change in the API; only those that the setup sets. */
   public static Map<String, Object> fields(SetupChange setup) {
-    Map<String, Object> fields = setup.described().fields();
-    fields = with(fields, "uses", setup.uses());
-    fields = with(fields, "opens_at", SaleTimes.format(setup.opensAtMs()));
-    fields = with(fields, "closes_at", SaleTimes.format(setup.closesAtMs()));
-    return with(with(fields, "queue", setup.queue()), "pace", setup.pace());
+    Map<String, Object> fields = new HashMap<>();
+    SetupField.givenIn(setup)
+        .forEach((field, value) ->
+            fields.put(
+                field.toString(),
+                value instanceof Long timeMs ? requireNonNull(SaleTimes.format(timeMs)) : value));
+    return fields;
   }
 
   /** What the setup sets, such as {@code opens_at 2030-01-31T10:00:00+01:00} and {@code pace 5}. */
   public static List<String> words(SetupChange setup, ZoneId zone) {
-    List<String> words = new ArrayList<>();
-    if (setup.uses() != null) {
-      words.add("uses " + UsesText.format(setup.uses()));
-    }
-    if (setup.opensAtMs() != null) {
-      words.add("opens_at " + TimeText.format(setup.opensAtMs(), zone));
-    }
-    if (setup.closesAtMs() != null) {
-      words.add("closes_at " + TimeText.format(setup.closesAtMs(), zone));
-    }
-    if (setup.queue() != null) {
-      words.add("queue " + (setup.queue() ? "yes" : "no"));
-    }
-    if (setup.pace() != null) {
-      words.add("pace " + setup.pace());
-    }
-    setup
-        .described()
-        .fields()
-        .forEach((name, value) -> words.add(name + " " + word(name, value, zone)));
-    return words;
+    return SetupField.givenIn(setup).entrySet().stream()
+        .map(given -> given.getKey() + " " + word(given.getValue(), setup, zone))
+        .toList();
   }
 
-  private static String word(String field, Object value, ZoneId zone) {
+  private static String word(Object value, SetupChange setup, ZoneId zone) {
     return switch (value) {
       case Boolean flag -> flag ? "yes" : "no";
-      case String time when field.equals("starts_at") ->
-          TimeText.format(SaleTimes.parse(field, time), zone);
-      default -> value.equals("") ? SaleTimes.NONE : "'" + value + "'";
+      case Long timeMs -> TimeText.format(timeMs, zone);
+      case Integer number -> number.toString();
+      case String text -> text.isEmpty() ? SaleTimes.NONE : "'" + text + "'";
+      default -> UsesText.format(ItemSetup.uses(setup));
     };
   }
 

@@ -3,9 +3,6 @@ package toystore.internal.stored.catalog;
 import static java.util.Objects.requireNonNullElse;
 import static toystore.internal.stored.catalog.CatalogSize.ofText;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +29,6 @@ public record Description(
     @Added @Nullable Boolean door)
     implements CborRecord {
   public static final Description NONE = new Description(null, null, null, null, null, null);
-
-  /** The names of the fields in the API and in product files. */
-  public static final List<String> FIELDS =
-      List.of("title", "group", "listed", "starts_at", "part_of", "door");
 
   public static final int MAX_TITLE = 200;
   public static final int MAX_GROUP = 100;
@@ -131,19 +124,6 @@ public record Description(
             + partOf
             + "', which is no evening; part_of must name a pool with starts_at"
         : null;
-  }
-
-  /** The fields that are not null, as the API has them. */
-  public Map<String, Object> fields() {
-    @Nullable Object[] values = {title, group, listed, SaleTimes.format(startsAtMs), partOf, door};
-    Map<String, Object> fields = new LinkedHashMap<>();
-    for (int i = 0; i < values.length; i++) {
-      Object value = values[i];
-      if (value != null) {
-        fields.put(FIELDS.get(i), value);
-      }
-    }
-    return fields;
   }
 
   /** An upper bound of the length in JSON and in CBOR. */
