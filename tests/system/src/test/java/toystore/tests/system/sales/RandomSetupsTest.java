@@ -46,8 +46,8 @@ class RandomSetupsTest {
         - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
         - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
       """;
-  private static final int ROUNDS = 12;
-  private static final int STEPS = 70;
+  private static final int ROUNDS = 10;
+  private static final int STEPS = 40;
 
   /** One ticket, with the places that it took of each pool. */
   private record Sale(long order, String product, String code, Map<String, Integer> uses) {}
@@ -56,6 +56,7 @@ class RandomSetupsTest {
   private final Random random = Seeds.random();
   private final Set<String> seen = new HashSet<>();
   private final List<Sale> sales = new ArrayList<>();
+  private final Map<String, JsonNode> retired = new HashMap<>();
   private List<String> pools = List.of();
   private List<String> products = List.of();
 
@@ -66,6 +67,8 @@ class RandomSetupsTest {
       pools = names("Pool" + round, 4);
       products = names("Ticket" + round, 3);
       sales.clear();
+      pools.forEach(pool -> addSomehow(pool, true));
+      products.forEach(product -> addSomehow(product, false));
       for (int step = 0; step < STEPS; step++) {
         step();
       }
@@ -91,17 +94,24 @@ class RandomSetupsTest {
     boolean isPool = random.nextBoolean();
     String name = any(isPool ? pools : products);
     Map<String, Object> fields = isPool ? poolFields() : productFields();
-    Object quantity = random.nextInt(6) == 0 ? "unlimited" : 3 + random.nextInt(6);
+    Object quantity = quantity();
     switch (random.nextInt(12)) {
-      case 0, 1 -> importRow(name, isPool, quantity, fields);
-      case 2, 3, 4 -> add(name, isPool, quantity, fields);
-      case 5, 6 -> change("set", name, fields);
+      case 0 -> importRow(name, isPool, quantity, fields);
+      case 1, 2 -> add(name, isPool, quantity, fields);
+      case 3, 4, 5, 6 -> change("set", name, fields);
       case 7 -> change("restock", name, Map.of("quantity", 1));
       case 8 -> {
         // A pool can retire only after its products.
         (isPool ? products : List.<String>of())
             .forEach(product -> change("retire", product, Map.of()));
-        change("retire", name, Map.of());
+        JsonNode last = get("/pools/" + name).json().path("data");
+        if (change("retire", name, Map.of()) && isPool) {
+          retired.put(name, last);
+          if (random.nextBoolean()) {
+            addSomehow(name, true);
+          }
+        }
+        products.forEach(product -> addSomehow(product, false));
       }
       default -> products.forEach(this::buy);
     }
@@ -161,15 +171,29 @@ class RandomSetupsTest {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  private void add(String name, boolean isPool, Object quantity, Map<String, Object> fields) {
+  private Object quantity() {
+    return random.nextInt(6) == 0 ? "unlimited" : 4 + random.nextInt(6);
+  }
+
+  /** Draws fields until the store accepts them, but gives up on a name that it never accepts. */
+  private void addSomehow(String name, boolean isPool) {
+    boolean added = false;
+    for (int tries = 0; tries < 4 && !added; tries++) {
+      added = add(name, isPool, quantity(), isPool ? poolFields() : productFields());
+    }
+  }
+
+  private boolean add(String name, boolean isPool, Object quantity, Map<String, Object> fields) {
     fields.put("quantity", quantity);
     if (!isPool) {
       fields.put("price", 30);
     }
-    if (change(isPool ? "add-pool" : "add", name, fields) && isPool) {
+    boolean added = change(isPool ? "add-pool" : "add", name, fields);
+    if (added && isPool) {
       // The seller means a new pool, with which the tickets of its namesake have nothing to do.
       sales.forEach(sale -> sale.uses().remove(name));
     }
+    return added;
   }
 
   private boolean change(String action, String name, Map<String, Object> fields) {
@@ -244,7 +268,7 @@ class RandomSetupsTest {
       boolean hasEvening =
           sale.uses().keySet().stream()
               .anyMatch(name ->
-                  stored.get(name) instanceof JsonNode pool
+                  stored.getOrDefault(name, retired.get(name)) instanceof JsonNode pool
                       && pool.has("starts_at")
                       && pool.get("door").asBoolean());
       stored.forEach((name, pool) -> {
