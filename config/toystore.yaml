@@ -33,7 +33,8 @@ frontends: 1
 
 # The currency that the pages show with prices and sums, as its three letters of ISO 4217, such as
 # EUR. With an empty value, they show bare numbers. The store converts nothing, and its API, its
-# files and toyctl always have bare numbers with two decimal places.
+# files and toyctl always have bare numbers with two decimal places. It divides a sum into whole
+# amounts if the currency has no cents, so give all hosts the same value.
 currency: ''
 
 # The store's time zone, by its IANA name, such as Europe/Berlin. It decides the days of reports, and

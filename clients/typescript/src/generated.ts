@@ -2,9 +2,9 @@
 
 import type { Money } from './money.js';
 
-export const moneyFields: ReadonlySet<string> = new Set(["amount","by_hand","difference","each","expected_difference","expected_total","free","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","shop_took","staff_took","total","unit_price","value"]);
+export const moneyFields: ReadonlySet<string> = new Set(["amount","by_card","by_hand","difference","each","expected_difference","expected_total","free","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","shop_took","staff_took","total","unit_price","value"]);
 
-export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","allow_oversell","amount","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","counts_under","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","free","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listBookings","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","shop_took","since_ms","sold","staff_took","starts_at","starts_before","starts_from","state","status","still_owed","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
+export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","allow_oversell","amount","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_card","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","counts_under","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","door_for_all","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","free","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listBookings","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listSetupRisks","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","shop_took","since_ms","sold","staff_took","starts_at","starts_before","starts_from","state","status","still_owed","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
 
 export const eventNames: ReadonlySet<string> = new Set(["alive","changes","checkout.confirmed","checkout.expired","checkout.extended","checkout.released","checkout.reserved","checkout.waiting","cluster","end","history","order","order.cancelled","order.placed","order.refunded","orders","pool.drawn","products","restored","start","ticket.admitted","ticket.replaced","ticket.undone","verdict"]);
 
@@ -16,7 +16,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns one page of products, in the order of the catalog. */
+        /**
+         * Returns one page of products, in the order of the catalog.
+         * @description Without `view=full`, the list omits the products that are not `listed`.
+         */
         get: operations["listProducts"];
         put?: never;
         post?: never;
@@ -103,6 +106,26 @@ export interface paths {
          *     Needs the role `operate`.
          */
         post: operations["callOffPool"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/setup-risks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the stored set-ups that the store would refuse today, at most 100.
+         * @description An earlier release has accepted them, or a seller has with `allow_oversell`.
+         */
+        get: operations["listSetupRisks"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -953,9 +976,10 @@ export interface components {
             /**
              * @description The additional units for `restock` and `adjust`, or the own units on hand after `add`,
              *     `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
-             *     `adjust` takes a number below 0.
+             *     `adjust` takes a number below 0. `add`, `add-pool` and `count` also take `unlimited`,
+             *     which the store shows as 1000000000000 units less those that are taken.
              */
-            quantity?: number;
+            quantity?: number | "unlimited";
             /**
              * @description Only for `add` and `set` of a product. Without it, `add` sets `never`. A product that
              *     uses a pool cannot have `auto`.
@@ -966,8 +990,8 @@ export interface components {
             /** @description Only for `add` and `set` of a product. An empty list removes all pools. */
             uses?: components["schemas"]["Uses"];
             /**
-             * @description Only for `add` and `set` of a product. With true, the product may leave a pool, take less
-             *     of one, or join one although it has sold or reserved units.
+             * @description Only for `add`, `add-pool` and `set`. With true, you accept the risk of this product or
+             *     pool for which the request has got the reason `would_oversell`.
              */
             allow_oversell?: boolean;
             /** @description Only for `add`, `add-pool` and `set`. */
@@ -984,7 +1008,10 @@ export interface components {
             group?: components["schemas"]["Group"];
             /** @description Only for `add` and `set` of a product. */
             listed?: components["schemas"]["Listed"];
-            /** @description Only for `add-pool` and `set` of a pool, which it makes an evening. It opens and closes no sale. */
+            /**
+             * @description Only for `add-pool` and `set` of a pool, which it makes an evening. Without `closes_at`, a
+             *     new or moved evening closes 24 hours after its beginning.
+             */
             starts_at?: components["schemas"]["NewSaleTime"];
             /** @description Only for `add-pool` and `set` of a pool that is no evening. An empty text removes it. */
             part_of?: components["schemas"]["PartOf"];
@@ -1084,6 +1111,8 @@ export interface components {
             starts_at?: components["schemas"]["SaleTime"];
             part_of?: components["schemas"]["PartOf"];
             door?: components["schemas"]["Door"];
+            /** @description True if the pool is no evening and the seller has given it a door, so that it also admits tickets that have an evening. Otherwise absent. */
+            door_for_all?: boolean;
             /**
              * @description Absent unless the pool is called off.
              * @enum {string}
@@ -1184,7 +1213,7 @@ export interface components {
         Listed: boolean;
         /** @description The evening of which the pool is a share. */
         PartOf: string;
-        /** @description Whether people are admitted at the pool. By default, only a share has no door. */
+        /** @description Whether people are admitted at the pool. By default, a share and an unlimited pool have no door, and any other pool that is no evening admits only tickets without an evening. */
         Door: boolean;
         /**
          * @description Whether the product can be bought: the first of these values that applies. It can lag by 2
@@ -1342,6 +1371,11 @@ export interface components {
         Remaining: number;
         /** @description How the seller's own staff moved the money, such as `cash` or `card`. Without it, the shop did. */
         PaidBy: string;
+        /**
+         * @description The part of the buyer's money that staff return by card. It becomes a further record under
+         *     `card`, and the answer's `amount` lacks it. It needs `paid_by`, and must leave a rest for that label.
+         */
+        ByCard: Money;
         /** @description The row without `paid_by` has all that the shop has moved. */
         Takings: {
             paid_by?: components["schemas"]["PaidBy"];
@@ -1811,7 +1845,7 @@ export interface components {
          *       finds that nothing is owed.
          *     - `wrong_order`: the order with this `Order-Proof` does not have this number. A restore may
          *       have lost it.
-         *     - `would_oversell`: the new `uses` could let a pool oversell, and need `allow_oversell`.
+         *     - `would_oversell`: the set-up could oversell or admit a ticket twice, and needs `allow_oversell`.
          * @enum {string}
          */
         RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use" | "replaced" | "cancelled" | "wrong_place" | "already_admitted" | "not_admitted" | "too_much" | "already_refunded" | "wrong_order" | "would_oversell";
@@ -2683,6 +2717,41 @@ export interface operations {
             default: components["responses"]["Error"];
         };
     };
+    listSetupRisks: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The risks, in the order of the catalog. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            name: components["schemas"]["Name"];
+                            /** @description What can go wrong with this product or pool, and what helps. */
+                            message: string;
+                        }[];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
     listProductChanges: {
         parameters: {
             query?: {
@@ -3142,6 +3211,7 @@ export interface operations {
                     once?: components["schemas"]["Once"];
                     /** @description Makes `pay_back` false. */
                     paid_by?: components["schemas"]["PaidBy"];
+                    by_card?: components["schemas"]["ByCard"];
                 };
             };
         };
@@ -3230,6 +3300,7 @@ export interface operations {
                 "application/json": {
                     /** @description How the buyer got the money, such as `cash`. */
                     paid_by: string;
+                    by_card?: components["schemas"]["ByCard"];
                 };
             };
         };
@@ -3595,6 +3666,7 @@ export interface operations {
                     expected_difference?: components["schemas"]["Difference"];
                     /** @description Needed for a difference other than 0. Without a difference, the old checkout's label stays. */
                     paid_by?: components["schemas"]["PaidBy"];
+                    by_card?: components["schemas"]["ByCard"];
                     /**
                      * @description Refuses if one of the tickets was ever admitted. With `false`, the new ticket gets in again.
                      * @default true

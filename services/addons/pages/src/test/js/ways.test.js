@@ -35,10 +35,10 @@ test('No amount is proposed in a way that has taken less', () => {
   assert.equal(wayBack(waysOf(undefined), 100n), null);
 });
 
-test('A refund goes to the card first, and has one label if one way is enough', () => {
+test('A refund goes to the card first, and its request has the parts of its instruction', () => {
   const refund = (amount) => wishIn({units: '0', amount, payment: BOTH}, [], {...account({paid_by: 'card'}), ways: {card: 850n, cash: 3000n}});
-  assert.deepEqual(['8.50', '38.50'].map(refund).map((wish) => [wish.body.paid_by, refundInstruction(wish)]),
-    [['card', 'Return 8.50 by card.'], [BOTH, 'Return 8.50 by card and 30.00 in cash.']]);
+  assert.deepEqual(['8.50', '38.50'].map(refund).map((wish) => [wish.body.paid_by, wish.body.by_card, refundInstruction(wish)]),
+    [['card', undefined, 'Return 8.50 by card.'], ['cash', '8.50', 'Return 8.50 by card and 30.00 in cash.']]);
 });
 
 test('What has gone back, or into another exchange, is not proposed again', async () => {
@@ -48,6 +48,11 @@ test('What has gone back, or into another exchange, is not proposed again', asyn
   assert.deepEqual(await left(2), {card: 0n, cash: 5200n});
   store([at(1, {amount: '2.00', paid_by: 'owed'}), at(3, {amount: '38.50', exchanged_for: '3'})], [at(2, {amount: '2.00', paid_by: 'card'})]);
   assert.deepEqual([await left(2), await left(3)], [{card: 0n, cash: 3650n}, {card: 1500n, cash: 3350n}]);
+});
+
+test('What an exchange has returned by card stays with neither order', async () => {
+  store([at(1, {number: 1, amount: '21.50', exchanged_for: '3'}), at(1, {number: 2, part_of: 1, amount: '17.00', paid_by: 'card'})]);
+  assert.deepEqual([await left(2), await left(3)], [{card: 0n, cash: 3850n}, {card: 0n, cash: 4850n}]);
 });
 
 test('The orders of one exchange share its payments to the cent', () => {

@@ -743,6 +743,7 @@ paths:
                 paid_by:
                   description: Makes `pay_back` false.
                   $ref: "#/components/schemas/PaidBy"
+                by_card: {$ref: "#/components/schemas/ByCard"}
       responses:
         "200":
           description: The cancellation is stored, and every front end shows the restocked units.
@@ -828,6 +829,7 @@ paths:
               required: [paid_by]
               properties:
                 paid_by: {description: "How the buyer got the money, such as `cash`.", type: string, minLength: 1, maxLength: 32}
+                by_card: {$ref: "#/components/schemas/ByCard"}
       responses:
         "200":
           description: The payout is stored.
@@ -1221,6 +1223,7 @@ paths:
                 paid_by:
                   description: Needed for a difference other than 0. Without a difference, the old checkout's label stays.
                   $ref: "#/components/schemas/PaidBy"
+                by_card: {$ref: "#/components/schemas/ByCard"}
                 if_unused:
                   description: Refuses if one of the tickets was ever admitted. With `false`, the new ticket gets in again.
                   type: boolean
@@ -2795,6 +2798,13 @@ components:
       type: string
       minLength: 1
       maxLength: 32
+    ByCard:
+      description: |
+        The part of the buyer's money that staff return by card. It becomes a further record under
+        `card`, and the answer's `amount` lacks it. It needs `paid_by`, and must leave a rest for that label.
+      type: number
+      minimum: 0
+      x-money: true
     Takings:
       description: The row without `paid_by` has all that the shop has moved.
       type: object

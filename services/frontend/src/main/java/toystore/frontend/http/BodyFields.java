@@ -99,6 +99,15 @@ public record BodyFields(JsonNode object) {
     return label;
   }
 
+  /** The cents that go back by card, beside the rest under {@link #paidBy}. Null for none. */
+  public @Nullable Long byCard() {
+    if (has("by_card") && !has("paid_by")) {
+      throw ApiException.badRequest(
+          "by_card needs paid_by, which says how the buyer gets the rest, such as cash");
+    }
+    return has("by_card") && cents("by_card") > 0 ? cents("by_card") : null;
+  }
+
   public long number(String field, long least, long most) {
     JsonNode node = object.path(field);
     if (!node.isIntegralNumber()

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param frontends the requested number of front ends; if the settings list more front ends, {@code
  *     topology} contains all of them
- * @param currency the code of ISO 4217 with which the pages show money, or an empty text
+ * @param currency the code of ISO 4217 of all amounts, or an empty text
  * @param zone the name of the seller's IANA time zone, or an empty text
  * @param warnings a sentence for each given setting that has lost its effect
  */
@@ -80,6 +80,18 @@ public record StoreConfig(
   /** Whether the setting {@code zone} takes this name. */
   public static boolean isZone(String name) {
     return ZoneId.getAvailableZoneIds().contains(name) && !name.startsWith("SystemV/");
+  }
+
+  /**
+   * The smallest amount of a currency that the store can name, in cents: 100 for the yen, and 1 for
+   * the euro.
+   *
+   * @param currency a value of the setting {@code currency}
+   */
+  public static int unitCents(String currency) {
+    return !currency.isEmpty() && Currency.getInstance(currency).getDefaultFractionDigits() == 0
+        ? 100
+        : 1;
   }
 
   private static boolean isCurrency(String code) {

@@ -68,7 +68,7 @@ public final class FullOrders {
     List<PoolUse> uses =
         PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()));
     return new BoughtOrder(
-        order.sale(), checkout.customer(), uses.isEmpty() ? null : uses, null, null);
+        order.sale(), checkout.customer(), uses.isEmpty() ? null : uses, null, null, null);
   }
 
   /** Whether an order has taken units of a pool. */

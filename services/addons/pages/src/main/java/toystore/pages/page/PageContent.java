@@ -26,6 +26,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.Sha256;
+import toystore.settings.StoreConfig;
 
 /**
  * All files of the page, in memory and compressed.
@@ -137,6 +138,7 @@ final class PageContent {
   private static String document(String name, String currency, String zone) throws IOException {
     return new String(resource("/" + OWN + name), UTF_8)
         .replace("{currency}", currency)
+        .replace("{unit-cents}", Integer.toString(StoreConfig.unitCents(currency)))
         .replace("{zone}", zone);
   }
 

@@ -18,7 +18,7 @@ import {ask} from './requests.js';
  * @typedef {{day?: string, name: string, sold: number, cancelled: number, revenue: string, refunded: string, net: string}} Row
  * @typedef {{quantity: number, remaining: number, restock: boolean, amount: string, pay_back: boolean, units?: number[], reason?: string,
  *     once?: string, time?: string, by?: string, paid_by?: string, called_off?: string, exchanged_for?: string,
- *     counts_under?: string}} Refund
+ *     counts_under?: string, number?: number, part_of?: number}} Refund
  * @typedef {{code: string, order_number: number, unit: number, name: string, state: string, value?: string, paid_by?: string,
  *     shop_took?: string, staff_took?: string, admissions: {at: string, time: string, by?: string}[]}} Ticket
  * @typedef {{message?: string, reason?: string, remaining?: number, remaining_amount?: string, total?: string, ticket?: Ticket, requested?: string,
@@ -28,7 +28,7 @@ import {ask} from './requests.js';
 
 /** Inside a JSON text, a quote has a backslash before it. So this finds only the store's own fields. */
 const MONEY = /"(price|unit_price|total|revenue|refunded|net|amount|remaining_amount|refunded_amount|value|difference|owed|by_hand|free|each|shop_took|staff_took)":(-?[\d.]+)/g;
-const SENT_MONEY = /"(amount|expected_total|expected_difference)":"(-?[\d.]+)"/g;
+const SENT_MONEY = /"(amount|by_card|expected_total|expected_difference)":"(-?[\d.]+)"/g;
 const LONGEST_PAGE = 1000;
 /** A browser has six connections to a front end, and the page needs some of them. */
 const AT_ONCE = 4;

@@ -31,11 +31,19 @@ export function exchangeOf({exchange_of: order, reference = ''}) {
  */
 export const readRefunds = (number) => readAll(`/orders/${number}/cancellations`);
 
+/** @type {(refunds: Refund[], checkout: string) => {given: bigint, byCard: bigint}} what the old tickets gave to an exchange, and what it returned by card beside its own label */
+export function handedIn(refunds, checkout) {
+  const first = refunds.find((refund) => refund.exchanged_for === checkout);
+  const part = first && refunds.find((refund) => refund.part_of === first.number && refund.paid_by === 'card');
+  return {given: cents(first?.amount ?? '0'), byCard: cents(part?.amount ?? '0')};
+}
+
 /** @type {(number: number, refunds: Refund[], taken: Ways, exchange?: string) => Promise<Ways>} what is left now, or just before that exchange */
 async function readWaysLeft(number, refunds, taken, exchange) {
   /** @type {Refund[]} */
   const payouts = refunds.some((refund) => refund.paid_by === 'owed') ? (await read(`/orders/${number}/payouts`)).payouts : [];
-  const all = [...refunds, ...payouts].sort((a, b) => Date.parse(a.time ?? '') - Date.parse(b.time ?? ''));
+  // What an exchange has returned by card comes before the exchange itself, which passes on only the rest.
+  const all = [...refunds, ...payouts].sort((a, b) => Date.parse(a.time ?? '') - Date.parse(b.time ?? '') || (b.part_of ?? 0) - (a.part_of ?? 0));
   return all.slice(0, exchange ? all.findIndex((refund) => refund.exchanged_for === exchange) : undefined)
     .reduce((ways, refund) => afterPayment(ways, refund.exchanged_for ? BOTH : refund.counts_under ?? refund.paid_by, -cents(refund.amount)), taken);
 }
@@ -60,10 +68,10 @@ async function readPayments(checkout, number, credit = 0n) {
     return {payments: [{label, amount: credit}], ways: waysOfOrder(afterPayment(NEITHER, label, cents(checkout.total)), checkout, number)};
   }
   const [[order], refunds] = [await readOrders(`/orders/${old}`), await readRefunds(old)];
-  const given = sum(refunds.filter((refund) => refund.exchanged_for === checkout.id).map(({amount}) => cents(amount)));
-  const earlier = order.checkout ? await readPayments(await read(`/checkouts/${order.checkout}`), old, given) : {payments: [{label: '', amount: given}], ways: NEITHER};
+  const {given, byCard} = handedIn(refunds, checkout.id);
+  const earlier = order.checkout ? await readPayments(await read(`/checkouts/${order.checkout}`), old, given + byCard) : {payments: [{label: '', amount: given + byCard}], ways: NEITHER};
   const [carried, amount] = [partsOf(await readWaysLeft(old, refunds, earlier.ways, checkout.id), given), cents(checkout.total) - given];
-  return {payments: [...earlier.payments, {label, amount}], ways: waysOfOrder(afterPayment(carried, label, amount), checkout, number)};
+  return {payments: [...earlier.payments, {label: 'card', amount: -byCard}, {label, amount}], ways: waysOfOrder(afterPayment(carried, label, amount), checkout, number)};
 }
 
 /**

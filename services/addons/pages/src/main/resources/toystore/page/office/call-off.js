@@ -75,7 +75,8 @@ async function saveRefunds(pool, form) {
     ['order', 'product', 'customer', 'reference', 'cancelled', 'refunded', 'paid_by', 'day', 'paid_out'],
     ...orders.flatMap(({number, name, customer, reference, made, payouts}) => made.map((/** @type {Refund} */ part) => {
       const paid = isOwed(part) ? payouts.find((/** @type {{time: string}} */ {time}) => Date.parse(time) >= Date.parse(part.time ?? '')) : undefined;
-      return [number, label(name), customer, reference, part.quantity, cents(part.amount), paid?.paid_by ?? (part.counts_under || part.paid_by), dayOf(Date.parse(part.time ?? '')), paid && dayOf(Date.parse(paid.time))];
+      const ways = payouts.filter((/** @type {{time: string}} */ {time}) => time === paid?.time).map((/** @type {{paid_by: string}} */ each) => each.paid_by).join(' and ');
+      return [number, label(name), customer, reference, part.quantity, cents(part.amount), ways || part.counts_under || part.paid_by, dayOf(Date.parse(part.time ?? '')), paid && dayOf(Date.parse(paid.time))];
     })),
   ], form);
 }

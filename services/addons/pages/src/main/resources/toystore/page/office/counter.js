@@ -18,8 +18,8 @@ export const readable = (text) => (/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i
 /** @param {import('./account.js').Account} account gives the label of its order, unless the shop has taken a part of the money */
 export const sellerOf = ({order, tickets}) => (takenFor(tickets, 'shop_took') > 0n ? undefined : order.paid_by);
 
-/** @param {string} payer of a refund: a label, or the empty text, with which the store lets the shop pay back what it took */
-export const payerFields = (payer) => (payer ? {pay_back: false, paid_by: payer} : {});
+/** @param {import('./ways.js').Labels} labels of a refund. With the empty label, the store lets the shop pay back what it took */
+export const payerFields = (labels) => (labels.paid_by ? {pay_back: false, ...labels} : {});
 
 /** @param {import('./account.js').Account} account is tested for an interrupted free sale, whose refund would pay back what nobody has paid */
 export const isUnsettled = (account) => account.order.paid_by === 'free' && !account.exchanged && amountLeft(account) > 0n;

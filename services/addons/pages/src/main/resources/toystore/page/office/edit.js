@@ -11,7 +11,7 @@ import {whyMissing} from './item.js';
 import {readItem} from './items.js';
 import {eveningLabel, productLabel} from './labels.js';
 import {live, liveAt, ONCE} from './live.js';
-import {AMOUNT} from './money.js';
+import {EXAMPLE, priceField, typable} from './money.js';
 import {Choice, empty, Field, loaded, REASON, Submit, Title} from './parts.js';
 import {saving} from './save.js';
 import {differing, settingsOf, valuesOf, WORDS} from './settings.js';
@@ -99,7 +99,7 @@ function form(props, item) {
       !isProduct && h(Choice, {label: 'No door admits here', name: 'doorless', defaultChecked: Boolean(first.doorless)}),
       isProduct && h(Field, {
         label: CURRENCY ? `Price in ${CURRENCY}` : 'Price', name: 'price', required: true, defaultValue: first.price,
-        ...AMOUNT, title: 'A price such as 39.50', hint: item ? 'Reservations keep their price.' : 'Such as 39.50',
+        ...priceField(item && typable(settings.price)), hint: item ? 'Reservations keep their price.' : `Such as ${EXAMPLE}`,
       })),
     group('Stock', item ? `${item.uses?.length ? 'Apart from its pools, it' : 'It'} has ${quantity(item.own_quantity ?? item.quantity)} free. Sales go on while you type, and no change takes sold or reserved units.` : '',
       item ? [

@@ -15,7 +15,7 @@ import {asking} from './question.js';
 import {usedChoice} from './refund.js';
 import {unitsNamed, unpacked} from './units.js';
 import {linkTo} from './view.js';
-import {labelFor} from './ways.js';
+import {labelsFor} from './ways.js';
 import {isWriting, write} from './writes.js';
 
 /**
@@ -26,10 +26,10 @@ function Terms({account, units, value, paid, contents: {lines, total}, user}) {
   const {order} = account;
   const difference = total < value ? least(0n, total - paid) : total - value;
   const [chosen, payments] = difference < 0n ? chooseRepayment('Return it by', account, paid) : choosePayment('Payment', ['cash', 'card'], order.paid_by);
-  const payment = labelFor(waysOf(account), chosen, -difference);
+  const labels = labelsFor(waysOf(account), chosen, -difference);
   const [noun, newNoun] = [nounOf([order.name]), nounOf((lines.length > 0 ? lines : [order]).map(({name}) => name))];
   const old = `${unitsNamed(units, noun)} of order ${order.number}`;
-  const told = instruction(difference, payment, waysOf(account));
+  const told = instruction(difference, labels);
   /** @param {import('./parts.js').Values} values */
   const review = ({used}) => asking('exchange').ask({
     title: `Exchange ${old}?`, yes: 'Exchange now',
@@ -39,7 +39,7 @@ function Terms({account, units, value, paid, contents: {lines, total}, user}) {
       h('strong', {}, told), 'This cannot be undone.',
     ],
     onYes: () => write({
-      path: `/orders/${order.number}/exchanges`, body: {units, lines, expected_difference: decimal(difference), paid_by: difference === 0n ? undefined : payment, if_unused: !used},
+      path: `/orders/${order.number}/exchanges`, body: {units, lines, expected_difference: decimal(difference), ...difference !== 0n && labels, if_unused: !used},
       proof: order.proof, opens: 'sale', tickets: ticketsIn(lines), order: {number: order.number, placedAt: order.placed_at}, what: `the exchange of ${old}`, done: `The exchange is recorded. ${told}`,
     }, user),
   });

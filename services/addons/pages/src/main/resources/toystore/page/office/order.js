@@ -9,7 +9,7 @@ import {moment} from './dates.js';
 import {instruction} from './instructions.js';
 import {capital, eveningLabel, nounOf, productLabel} from './labels.js';
 import {live} from './live.js';
-import {cents, decimal, money, sum, worth} from './money.js';
+import {cents, money, sum, worth} from './money.js';
 import {empty, facts, loaded, paged, Submit, table, tiles, Title, userText} from './parts.js';
 import {chooseRepayment, paymentName, paymentNote, UNRECORDED} from './payment.js';
 import {asking} from './question.js';
@@ -17,7 +17,7 @@ import {Refund} from './refund.js';
 import {Tickets} from './tickets.js';
 import {inWords, packed} from './units.js';
 import {linkTo} from './view.js';
-import {BOTH, labelFor} from './ways.js';
+import {BOTH, labelsFor} from './ways.js';
 import {isWriting, write} from './writes.js';
 
 const PAGE = 20;
@@ -36,19 +36,19 @@ function Owed({number, account, user}) {
   /** @type {import('./live.js').Live<Debt>} */
   const debt = live(`payouts ${number}`, () => read(`/orders/${number}/payouts`));
   const {ask, question} = asking('payout');
-  /** @type {(owed: bigint, payment: string, proof?: string) => unknown} */
-  const pay = (owed, payment, proof) => ask({
-    title: `Pay back order ${number}?`, yes: 'Record the payment', effects: [instruction(-owed, payment, waysOf(account)), 'This cannot be undone.'],
+  /** @type {(owed: bigint, labels: import('./ways.js').Labels, proof?: string) => unknown} */
+  const pay = (owed, labels, proof) => ask({
+    title: `Pay back order ${number}?`, yes: 'Record the payment', effects: [instruction(-owed, labels), 'This cannot be undone.'],
     onYes: () => write({
-      path: `/orders/${number}/payouts`, body: {paid_by: payment}, proof, order: order && {number, placedAt: order.placed_at},
-      what: `the payment for order ${number}`, done: `The payment for order ${number} is recorded.`, onCard: decimal(waysOf(account).card),
+      path: `/orders/${number}/payouts`, body: labels, proof, order: order && {number, placedAt: order.placed_at},
+      what: `the payment for order ${number}`, done: `The payment for order ${number} is recorded.`,
     }, user),
   });
   /** @type {(owed: bigint, proof?: string) => unknown} */
   const form = (owed, proof) => {
     const [chosen, payments] = chooseRepayment(`Return ${money(owed)} by`, account, owed);
     return h('form', {class: 'caution task owed'}, h('h2', {}, `The counter owes this buyer ${money(owed)}`), paymentNote(account), payments,
-      h(Submit, {onValues: () => pay(owed, labelFor(waysOf(account), chosen, owed), proof), terms: owed, disabled: isWriting()}, `Pay back ${money(owed)}`));
+      h(Submit, {onValues: () => pay(owed, labelsFor(waysOf(account), chosen, owed), proof), terms: owed, disabled: isWriting()}, `Pay back ${money(owed)}`));
   };
   return loaded(debt, ({owed, proof, payouts}) => [
     cents(owed) > 0n && form(cents(owed), order?.proof ?? proof),

@@ -4,7 +4,7 @@ import {amountLeft, paidFor, priceOf, takenFor, ticketsLeft, usualAmount, valueO
 import {payerFields} from './counter.js';
 import {cents, decimal, money} from './money.js';
 import {Mistake} from './settings.js';
-import {labelFor} from './ways.js';
+import {labelsFor} from './ways.js';
 
 /**
  * @typedef {object} Wish
@@ -15,8 +15,7 @@ import {labelFor} from './ways.js';
  * @property {bigint} [value] what was paid for the cancelled tickets, if the amount is more
  * @property {bigint} [owed] the part of the amount that staff took, if it is known
  * @property {boolean} restock
- * @property {string} payer a label, or the empty text for the shop
- * @property {import('./ways.js').Ways} ways
+ * @property {import('./ways.js').Labels} labels the empty label stands for the shop
  * @property {number} seen the number of refunds that the order had
  * @property {object} body
  */
@@ -57,15 +56,15 @@ export function wishIn(values, units, account, noun = 'ticket') {
   if (quantity === 0 && amount === 0n) {
     throw new Mistake('amount', `A refund of no ${noun}s needs an amount above 0.`);
   }
-  const [restock, ways, seen] = [quantity > 0 && values.restock === 'yes', waysOf(account), account.refunds.length];
-  const payer = labelFor(ways, values.payment ?? '', amount);
+  const [restock, seen] = [quantity > 0 && values.restock === 'yes', account.refunds.length];
+  const labels = labelsFor(waysOf(account), values.payment ?? '', amount);
   const body = {
     quantity, restock, reason: values.reason || undefined,
     // Two colleagues who refund what they both see send the same label, and the store accepts only one.
     units: named.length ? named : undefined, if_unused: quantity > 0 && !values.used, once: `office:${seen}`,
-    amount: decimal(amount), ...payerFields(payer),
+    amount: decimal(amount), ...payerFields(labels),
   };
   const value = quantity > 0 && amount > (tickets.value ?? amount) ? tickets.value : undefined;
   const owed = takenFor(account.tickets, 'staff_took') === 0n ? 0n : amount === tickets.value ? tickets.owed : undefined;
-  return {quantity, units, named, amount, value, owed, restock, payer, ways, seen, body};
+  return {quantity, units, named, amount, value, owed, restock, labels, seen, body};
 }

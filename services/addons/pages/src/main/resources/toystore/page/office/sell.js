@@ -3,7 +3,7 @@
 import {h} from '../common/elements.js';
 import {counted, quantity} from '../common/format.js';
 import {newKey} from '../common/purchase.js';
-import {exchangeOf, paymentOf, readRefunds} from './account.js';
+import {exchangeOf, handedIn, paymentOf, readRefunds} from './account.js';
 import {readOrders} from '../common/api.js';
 import {basket, sumLine} from './basket.js';
 import {saleOf} from './counter.js';
@@ -11,7 +11,7 @@ import {moment} from './dates.js';
 import {instruction} from './instructions.js';
 import {nounOf, productLabel, ticketsIn} from './labels.js';
 import {live} from './live.js';
-import {cents, money, worth} from './money.js';
+import {cents, decimal, money, worth} from './money.js';
 import {paperTickets} from './paper.js';
 import {actionLink, empty, loaded, orderLink, Submit, table, tiles, Title, userText} from './parts.js';
 import {choosePayment, paymentName} from './payment.js';
@@ -48,7 +48,7 @@ function Till({contents, user}) {
   const [button, what] = payment === 'free' ? ['Give for free', `the sale of ${tickets} for free`] : [`Sell for ${money(total)}`, `the sale of ${tickets} for ${money(total)}`];
   const sell = () => write({
     ...saleOf(contents, payment, `counter-${newKey().slice(0, 12)}`), opens: 'sale', what, tickets: ticketsIn(lines),
-    done: `The sale of ${tickets} is recorded. ${instruction(payment === 'free' ? 0n : total, payment)}`,
+    done: `The sale of ${tickets} is recorded. ${instruction(payment === 'free' ? 0n : total, {paid_by: payment})}`,
   }, user);
   return [
     sumLine('Total', total),
@@ -70,7 +70,9 @@ export const Sell = ({user}) => [
 export function Sale({query: {id = ''}, user}) {
   const task = live(`task ${id}`, () => readTask(id));
   const old = task.data && exchangeOf(task.data.checkout);
-  const credit = old !== undefined && live(`refunds ${old}`, () => readRefunds(old)).data?.find((refund) => refund.exchanged_for === id)?.amount;
+  const refunds = old === undefined ? undefined : live(`refunds ${old}`, () => readRefunds(old)).data;
+  const {given, byCard} = handedIn(refunds ?? [], id);
+  const credit = refunds?.some((refund) => refund.exchanged_for === id) && decimal(given + byCard);
   return [
     h(Title, {title: old === undefined ? 'Sale' : 'Exchange', note: old !== undefined && ['For what was given back of order ', orderLink(old)]}, actionLink(nextSale, 'Next sale')),
     loaded(task, ({checkout, writeOffs}) => [
@@ -79,7 +81,7 @@ export function Sale({query: {id = ''}, user}) {
         tiles([
           credit ? ['Difference', money(cents(checkout.total) - cents(credit)), `${money(checkout.total)} new, ${money(credit)} old`]
             : [old === undefined ? 'Total' : `New ${nounOf(checkout.lines.map(({name}) => name))}s`, money(paymentOf(checkout) === 'free' ? 0n : checkout.total)],
-          ['Payment', userText(paymentName(paymentOf(checkout)))],
+          ['Payment', byCard > 0n ? 'Card and cash' : userText(paymentName(paymentOf(checkout)))],
           [checkout.lines.length === 1 ? 'Order' : 'Orders', checkout.lines.map((line, i) => [i > 0 && ', ', orderLink(Number(line.order_number))])],
         ]),
         paperTickets(`/checkouts/${id}`, checkout),

@@ -2,7 +2,7 @@
 
 import {listed, quantity, saleTime} from '../common/format.js';
 import {isZoneInDoubt, momentsAt, wallClock} from '../common/zone.js';
-import {cents, decimal, money} from './money.js';
+import {cents, decimal, money, typable} from './money.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -54,7 +54,7 @@ export function timeValues(field, time = 'none') {
  * @return {Values} what the form has at first
  */
 export const valuesOf = ({price, limit, pace, queue, restock, opens_at: opens, closes_at: closes, starts_at: starts, uses, title, group, door}) => ({
-  price, title, group,
+  price: typable(price), title, group,
   doorless: door ? '' : 'on',
   ...timeValues('starts_at', starts),
   limit: limit ? String(limit) : '',

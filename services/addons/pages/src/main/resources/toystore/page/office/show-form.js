@@ -9,7 +9,7 @@ import {now} from './dates.js';
 import {cancelLink, drafting} from './draft.js';
 import {group, NOT_ALLOWED, text, TimeField} from './edit.js';
 import {live, ONCE} from './live.js';
-import {AMOUNT} from './money.js';
+import {priceField} from './money.js';
 import {Choice, empty, Field, loaded, Submit, Title} from './parts.js';
 import {admittedAt, pastOf} from './review.js';
 import {reviewing} from './save.js';
@@ -110,7 +110,7 @@ function Form({user, evening, show}) {
     group('Kinds of ticket', 'Each kind, such as Adult, is sold for each evening above. A family ticket can take several places.',
       rows('kind', 'kind', (i, required) => [
         field(`Kind ${i + 1}`, `kind-${i}`, {...text(200), required}),
-        field(CURRENCY ? `Price in ${CURRENCY}` : 'Price', `price-${i}`, {...AMOUNT, required}),
+        field(CURRENCY ? `Price in ${CURRENCY}` : 'Price', `price-${i}`, {...priceField(first[`price-${i}`]), required}),
         field('Places it takes', `takes-${i}`, {...PLACES, placeholder: '1', readOnly: Boolean(first[`kind-${i}`])}),
         first[`kind-${i}`] && h('div', {class: 'whole'}, h(Choice, {label: 'Stop selling it', name: `stop-${i}`, defaultChecked: Boolean(opened[`stop-${i}`])})),
         notes(differs(`price-${i}`) && `The price is ${differs(`price-${i}`)}. Leave it empty to keep these, or type one for all evenings above.`,
@@ -118,7 +118,7 @@ function Form({user, evening, show}) {
           first[`kind-${i}-lacking`] && `It is not sold for ${first[`kind-${i}-lacking`]}.`),
       ])),
     group('Pass', first['pass-price'] ? '' : 'A pass takes one place of every evening. Leave its price empty for no pass.',
-      field('Price of a pass', 'pass-price', AMOUNT),
+      field('Price of a pass', 'pass-price', priceField(first['pass-price'])),
       field('Most passes', 'passes', {...wholeNumber(0, UNCAPPED), hint: 'Leave it empty to sell them while places are free.'}),
       notes(otherPasses.length > 0 && `These fields ${show.pass ? `are those of ${namesOf([show.pass], show.pools)}, and ` : ''}do not change ${namesOf(otherPasses, show.pools)}.`)),
     group('Sale', 'These rules hold for all evenings together.',

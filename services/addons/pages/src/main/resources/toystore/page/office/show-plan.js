@@ -6,7 +6,7 @@ import {startOf} from '../common/season.js';
 import {overselling} from './changes.js';
 import {DAY_MS, localTime} from './dates.js';
 import {changed, lastingEffects} from './effects.js';
-import {cents, decimal, money} from './money.js';
+import {cents, decimal, money, typable} from './money.js';
 import {Mistake, nameIn, settingsOf, timeIn, timeValues, WORDS} from './settings.js';
 import {bottlenecks, countOf, heldBack, isComing, isUnplanned, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, takes, titleOf, UNCAPPED} from './show.js';
 
@@ -60,7 +60,7 @@ const kindValues = (evenings) => [...kindsOf(evenings)].map(([title, latest], i)
   const lacking = evenings.filter((evening) => !offers.some((offer) => offer.evening === evening));
   return {
     [`kind-${i}`]: title, ...lacking.length > 0 && {[`kind-${i}-lacking`]: daysOf(lacking)},
-    ...oneOrAll(`price-${i}`, String(latest.ticket.price), variantsOf(offers, costOf)), ...oneOrAll(`takes-${i}`, placesOf(latest), variantsOf(offers, placesOf)),
+    ...oneOrAll(`price-${i}`, typable(String(latest.ticket.price)), variantsOf(offers, costOf)), ...oneOrAll(`takes-${i}`, placesOf(latest), variantsOf(offers, placesOf)),
   };
 });
 
@@ -77,7 +77,7 @@ export function formOf({evenings, queue, pass}, chosen, nowMs) {
   const rows = evenings.filter((evening) => isComing(evening, nowMs) || (evening.hall.name === chosen && !evening.hall.called_off));
   return Object.assign(
     {title: evenings[0]?.hall.group ?? '', limit: String(queue?.limit || ''), queue: queue?.queue ? 'on' : ''}, timeValues('opens_at', queue?.opens_at),
-    pass && {'pass-price': pass.price, passes: ownSize(pass) < UNCAPPED ? String(ownSize(pass)) : ''},
+    pass && {'pass-price': typable(String(pass.price)), passes: ownSize(pass) < UNCAPPED ? String(ownSize(pass)) : ''},
     ...rows.flatMap(({hall, shares}, i) => [
       {[`hall-${i}`]: hall.name, [`note-${i}`]: hall.title ?? '', [`places-${i}`]: String(ownSize(hall))}, guestValues(rows[i], `guests-${i}`),
       timeValues(`starts-${i}`, hall.starts_at), timeValues(`closes-${i}`, hall.closes_at),

@@ -1,8 +1,8 @@
 // How money goes back to a buyer who has paid both by card and in cash: first to the card, as far as the card was charged.
 
-import {least} from './money.js';
+import {decimal, least, UNIT} from './money.js';
 
-/** The store records one label for each refund or payout. This one stands for cash, card or both. */
+/** The choice of the card first, and then cash. The pages of earlier releases also recorded such a refund under this label. */
 export const BOTH = 'counter';
 
 /** @typedef {{card: bigint, cash: bigint}} Ways what staff have taken in each way, less what they have paid back in it */
@@ -25,17 +25,26 @@ export function afterPayment(ways, label, amount) {
   return label === 'card' || label === 'cash' ? {...ways, [label]: ways[label] + amount} : ways;
 }
 
-/** @type {(ways: Ways, from: bigint, to: bigint, total: bigint) => Ways} the share of one line of a sale. The shares of all lines lose no cent */
+/** @type {(ways: Ways, from: bigint, to: bigint, total: bigint) => Ways} the share of one line of a sale. The shares of all lines lose no cent, and whole yen stay whole */
 export function shareOf({card, cash}, from, to, total) {
-  const share = (/** @type {bigint} */ amount) => (total === 0n ? 0n : amount * to / total - amount * from / total);
+  const unit = [card, cash].every((amount) => amount % UNIT === 0n) ? UNIT : 1n;
+  const share = (/** @type {bigint} */ amount) => (total === 0n ? 0n : (amount / unit * to / total - amount / unit * from / total) * unit);
   return {card: share(card), cash: share(card + cash) - share(card)};
 }
 
-/** @type {(ways: Ways, amount: bigint) => string | null} the label for paying it back, or null if staff took too little by card and in cash */
+/** @type {(ways: Ways, amount: bigint) => string | null} the choice for paying it back, or null if staff took too little by card and in cash */
 export function wayBack(ways, amount) {
   const {card, cash} = partsOf(ways, amount);
   return card + cash < amount ? null : card === 0n ? 'cash' : cash === 0n ? 'card' : BOTH;
 }
 
-/** @type {(ways: Ways, chosen: string, amount: bigint) => string} the takings can count an amount exactly if it needs only one way */
-export const labelFor = (ways, chosen, amount) => (chosen === BOTH ? wayBack(ways, amount) ?? BOTH : chosen);
+/** @typedef {{paid_by: string, by_card?: string}} Labels the fields of a request. The cashier's instruction follows from them, so the takings agree with it */
+
+/** @type {(ways: Ways, chosen: string, amount: bigint) => Labels} */
+export function labelsFor(ways, chosen, amount) {
+  const {card} = partsOf(ways, amount);
+  if (chosen !== BOTH) {
+    return {paid_by: chosen};
+  }
+  return card === 0n ? {paid_by: 'cash'} : card === amount ? {paid_by: 'card'} : {paid_by: 'cash', by_card: decimal(card)};
+}

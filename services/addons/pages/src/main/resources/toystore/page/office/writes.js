@@ -42,7 +42,6 @@ const REASONS = {
  * @property {string} done the sentences after a success
  * @property {{number: number, placedAt: string}} [order] the order that it concerns
  * @property {string} [checkout] the id of the checkout that it concerns
- * @property {string} [onCard] the most of a payout that goes back to a card
  * @property {string} [then] the view after a success
  * @property {import('./show.js').Size[]} [sizes] those that its counts rely on
  * @property {{label: string, names: string[]}[]} [tickets] what it buys, with the names that a refusal can have
@@ -173,9 +172,12 @@ async function postCounts({path, body, key}, sizes) {
  * @param {any} [answer]
  */
 async function proceed(write, answer) {
-  // Another call-off can have raised what is owed since the cashier looked.
-  let task = write.path.endsWith('/payouts')
-    ? {...write, done: `${write.done} ${instruction(-cents(answer.amount), answer.paid_by, {card: cents(write.onCard ?? '0'), cash: 0n})}`} : write;
+  let task = write;
+  if (write.path.endsWith('/payouts')) {
+    // Another call-off can have raised what is owed since the cashier looked. The answer has all of it but the part by card.
+    const labels = /** @type {import('./ways.js').Labels} */ (write.body);
+    task = {...write, done: `${write.done} ${instruction(-cents(answer.amount) - cents(labels.by_card ?? '0'), labels)}`};
+  }
   if (write.opens && answer) {
     const {checkout = answer} = answer;
     task = {...write, opens: undefined, checkout: checkout.id, then: linkTo('sale', {id: checkout.id}), rest: writeOffs(checkout)};

@@ -46,12 +46,14 @@ import toystore.sales.order.scan.ScanRoutes;
 import toystore.sales.order.ticket.ReplicaTicketRoutes;
 import toystore.sales.order.ticket.TicketRepetition;
 import toystore.sales.order.ticket.TicketService;
+import toystore.settings.StoreConfig;
 
 /** The services and routes of the add-on in one order replica. */
 final class OrderSales implements OrderAddOn.Sales {
   private final Replica<OrderLog> replica;
   private final OrderLeader leader;
   private final Duration timeout;
+  private final int unitCents;
   private final CheckoutBook book;
   private final WaitingRoom room;
   private final TicketService tickets;
@@ -64,6 +66,7 @@ final class OrderSales implements OrderAddOn.Sales {
     this.replica = replica;
     this.leader = leader;
     timeout = node.config().http().requestDeadline();
+    unitCents = StoreConfig.unitCents(node.config().currency());
     OrderLog log = replica.state();
     OrderProposer proposer = leader.proposer();
     book = log.feature(CheckoutFeature.class).book();
@@ -84,11 +87,12 @@ final class OrderSales implements OrderAddOn.Sales {
             node.directory().resolveSibling(DroppedTicket.FILE),
             () -> leader.upgrade().reaches(FeatureLevel.SAFE_RESCUES));
     repetition.start(leader.tasks());
-    checkouts = new CheckoutService(log, proposer, baskets, queues);
+    checkouts = new CheckoutService(log, proposer, baskets, queues, unitCents);
     CheckoutMaintenance maintenance = new CheckoutMaintenance(leader.tasks(), log, proposer);
     maintenance.start(baskets);
     ReplicaCheckoutMetrics.bind(node.metrics(), log, maintenance);
-    callOffs = new CallOffService(log, proposer, rows::changes, baskets::update, room::length);
+    callOffs =
+        new CallOffService(log, proposer, rows::changes, baskets::update, room::length, unitCents);
     gaps = node.onStop("feed gaps", new FeedGaps(log.journal()));
     gaps.start();
   }
@@ -101,7 +105,8 @@ final class OrderSales implements OrderAddOn.Sales {
     Payouts payouts = new Payouts(log, leader.proposer(), timeout);
     new LeaderCheckoutRoutes(replica, sales, room, proofs, reads, timeout).addTo(routes);
     new CancellationRoutes(log, reads).addTo(routes);
-    new ReplicaTicketRoutes(replica, this::changeTickets, book::checkout, proofs, timeout)
+    new ReplicaTicketRoutes(
+            replica, this::changeTickets, book::checkout, proofs, unitCents, timeout)
         .addTo(routes);
     new ReplicaCallOffRoutes(callOffs, payouts, proofs, leader.comparison(), reads).addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads).addTo(routes);

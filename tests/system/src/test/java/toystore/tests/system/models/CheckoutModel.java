@@ -215,6 +215,7 @@ final class CheckoutModel extends SaleModel<CheckoutModel> {
               "ann",
               first.shares().isEmpty() ? null : PoolShare.usesOf(first.shares(), 0),
               null,
+              null,
               null);
       CheckoutStep cancel =
           new CheckoutStep(

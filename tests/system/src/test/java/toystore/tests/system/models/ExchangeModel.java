@@ -69,6 +69,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
           "ann",
           List.of(new PoolUse(ModelStock.POOL, 1)),
           null,
+          null,
           null);
 
   private final Setup setup;
@@ -106,7 +107,15 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
     return kind == 'A' || kind == 'B'
         ? new CheckoutRequest.Create(key, lines, kind == 'A' ? "ann" : "bob", null, 1, null, true)
         : new CheckoutRequest.Swap(
-            key, 0, kind == 'F' ? List.of(1, 2) : List.of(1), lines, null, "cash", true, null);
+            key,
+            0,
+            kind == 'F' ? List.of(1, 2) : List.of(1),
+            lines,
+            null,
+            "cash",
+            true,
+            null,
+            null);
   }
 
   @Override

@@ -177,6 +177,7 @@ final class QueueModel extends SaleModel<QueueModel> {
           "t",
           List.of(new PoolUse(ModelStock.POOL, 1)),
           null,
+          null,
           null);
 
   private final Setup setup;
@@ -369,7 +370,8 @@ final class QueueModel extends SaleModel<QueueModel> {
   private void exchange(RoundPlanner plan, List<Planned> steps) {
     var lines = List.of(new Basket.Line("Whale", 1));
     var swap =
-        new CheckoutRequest.Swap(new UUID(8, 'x'), 0, List.of(1), lines, null, "cash", true, null);
+        new CheckoutRequest.Swap(
+            new UUID(8, 'x'), 0, List.of(1), lines, null, "cash", true, null, null);
     CheckoutAttempt attempt = new CheckoutAttempt(swap);
     attempt.want(
         wanted(steps.size(), swap.keyId(), lines).bringing(TICKET.unitsOf(1)), TICKET.customer());

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.NumberFormat;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -85,7 +86,8 @@ class TicketOfficeTest {
       """;
 
   private static final Pattern INSTRUCTION =
-      Pattern.compile("(Collect|Return) \u20ac([0-9,]+\\.[0-9]{2})(?: (?:in|by) (cash|card))?\\.");
+      Pattern.compile(
+          "(Collect|Return|(?<=card )and) \u20ac([0-9,]+\\.[0-9]{2})(?: (?:in|by) (cash|card))?(?=\\.| and)");
   private static final Pattern JARGON =
       Pattern.compile("(?i)\\b(units?|pools?)\\b|[0-9a-f]{12}|counter:|show-\\d");
   private static final DateTimeFormatter BEGINNING =
@@ -191,7 +193,7 @@ class TicketOfficeTest {
     Locator told = page.locator(".outcome[data-kind=done]");
     assertThat(told).containsText(outcome);
     Matcher instruction = INSTRUCTION.matcher(told.textContent());
-    if (instruction.find()) {
+    while (instruction.find()) {
       BigDecimal amount = new BigDecimal(instruction.group(2).replace(",", ""));
       String label = instruction.group(3) == null ? "counter" : instruction.group(3);
       shown.merge(
@@ -568,8 +570,44 @@ class TicketOfficeTest {
     assertThat(page.locator("dialog")).containsText(split);
     button(page, "Record the payment").click();
     obey(page, split);
-    shown.merge("counter", new BigDecimal("-38.50"), BigDecimal::add);
-    assertThat(page.locator(".payout")).containsText("38.50 was paid back (card and cash)");
+    assertThat(page.locator(".payout"))
+        .containsText(new String[] {"18.50 was paid back (cash)", "20.00 was paid back (card)"});
+  }
+
+  @Test
+  @DisplayName(
+      "After an exchange and a refund in both ways, Takings shows what the cashier was told")
+  void tillCloses() throws IOException {
+    addShow(270, "Lear");
+    String lear = "Lear \u00b7 " + BEGINNING.format(tonight.plusDays(270)) + " \u00b7 ";
+    Page page = open(manager, "sell");
+    long order = sell(page, lear + "Child", 1, "Cash");
+    beginExchange(page, order, 1, lear + "Adult");
+    field(page, "Card").check();
+    exchange(page);
+    obey(page, "Collect \u20ac21.50 by card");
+
+    beginExchange(page, Long.parseLong(tile(page, "Order").textContent()), 1, "Short tour");
+    exchange(page);
+    obey(page, "Return \u20ac21.50 by card and \u20ac8.50 in cash");
+    assertThat(tile(page, "Difference")).hasText("-\u20ac30.00");
+
+    beginExchange(page, Long.parseLong(tile(page, "Order").textContent()), 1, "Long tour");
+    field(page, "Card").check();
+    exchange(page);
+    obey(page, "Collect \u20ac15.00 by card");
+    go(page, "order?number=" + tile(page, "Order").textContent());
+    assertThat(field(page, "Card first, then cash")).isChecked();
+    button(page, "Review the refund").click();
+    button(page, "Refund \u20ac25.00").click();
+    obey(page, "Return \u20ac15.00 by card and \u20ac10.00 in cash");
+
+    go(page, "takings");
+    for (String way : List.of("Cash", "Card")) {
+      BigDecimal told = shown.get(way.toLowerCase(Locale.ROOT));
+      assertThat(tile(page, way))
+          .hasText(NumberFormat.getCurrencyInstance(Locale.of("en", "IE")).format(told));
+    }
   }
 
   @Test

@@ -87,7 +87,7 @@ public record CallOffRoutes(CallOffSender leader, JournalQueries journal, HttpSe
   }
 
   public void payOut(ServerRequest request, ServerResponse response) throws InterruptedException {
-    BodyFields body = BodyFields.read(request, http.maxBodyBytes(), "paid_by");
+    BodyFields body = BodyFields.read(request, http.maxBodyBytes(), "paid_by", "by_card");
     long order = RequestParameters.orderNumber(request);
     String paidBy = body.paidBy();
     if (paidBy == null) {
@@ -99,7 +99,8 @@ public record CallOffRoutes(CallOffSender leader, JournalQueries journal, HttpSe
             IdempotencyKey.requiredId(request, order + ApiPaths.PAYOUTS),
             order,
             paidBy,
-            IdentifiedClient.currentName());
+            IdentifiedClient.currentName(),
+            body.byCard());
     PayoutMessage.Answer answer =
         leader.payOut(message, ProofHeader.of(request), Deadline.in(http.requestDeadline()));
     var _ = IdempotencyKey.reportReplay(request, response, answer.replayed());

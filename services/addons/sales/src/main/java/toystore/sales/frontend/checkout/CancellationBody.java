@@ -19,7 +19,7 @@ import toystore.protocol.api.Refund;
 /** Reads a request to cancel units of an order, or to give money back. */
 final class CancellationBody {
   private static final List<String> DETAILS =
-      List.of("units", "if_unused", "amount", "pay_back", "once", "paid_by");
+      List.of("units", "if_unused", "amount", "pay_back", "once", "paid_by", "by_card");
   private static final String[] FIELDS =
       Stream.concat(Stream.of("quantity", "restock", "reason"), DETAILS.stream())
           .toArray(String[]::new);
@@ -55,7 +55,8 @@ final class CancellationBody {
                 payBack,
                 body.optionalText("once", Refund.MAX_ONCE),
                 body.paidBy(),
-                !body.has("pay_back") && !body.has("paid_by"))
+                !body.has("pay_back") && !body.has("paid_by"),
+                body.byCard())
             : null,
         IdentifiedClient.currentName(),
         body.has("if_unused") && !body.flag("if_unused"));

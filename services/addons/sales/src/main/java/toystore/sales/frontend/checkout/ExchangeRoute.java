@@ -1,11 +1,13 @@
 package toystore.sales.frontend.checkout;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.math.BigDecimal;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.http.ProofHeader;
@@ -25,23 +27,25 @@ public record ExchangeRoute(CheckoutRoutes sales) implements Handler {
   @Override
   public void handle(ServerRequest request, ServerResponse response) throws Exception {
     byte[] body = BodyFields.receive(request, CheckoutRoutes.MAX_BASKET_BYTES);
-    CheckoutRequest swap = sales.baskets().inTurn(body, 1, () -> read(request, body));
+    CheckoutRequest.Swap swap = sales.baskets().inTurn(body, 1, () -> read(request, body));
     CheckoutAnswer answer = sales.leader().decide(swap, ProofHeader.of(request));
     if (!(answer instanceof CheckoutAnswer.Done done)) {
       throw sales.refusals().error(answer);
     }
     Refund old = requireNonNull(done.exchanged()).view();
     Checkout now = done.view();
+    BigDecimal byCard = BigDecimal.valueOf(requireNonNullElse(swap.byCard(), 0L), 2);
     CheckoutRoutes.send(
         request,
         response,
-        new Exchange(old, now, now.total().subtract(old.amount())),
+        new Exchange(old, now, now.total().subtract(old.amount()).subtract(byCard)),
         done.replayed());
   }
 
-  private static CheckoutRequest read(ServerRequest request, byte[] bytes) {
+  private static CheckoutRequest.Swap read(ServerRequest request, byte[] bytes) {
     BodyFields body =
-        BodyFields.parse(bytes, "units", "lines", "expected_difference", "paid_by", "if_unused");
+        BodyFields.parse(
+            bytes, "units", "lines", "expected_difference", "paid_by", "by_card", "if_unused");
     long order = RequestParameters.orderNumber(request);
     JsonNode units = body.list("units", Refund.MAX_UNITS);
     return new CheckoutRequest.Swap(
@@ -52,6 +56,7 @@ public record ExchangeRoute(CheckoutRoutes sales) implements Handler {
         body.has("expected_difference") ? body.cents("expected_difference", true) : null,
         body.paidBy(),
         !body.has("if_unused") || body.flag("if_unused"),
-        IdentifiedClient.currentName());
+        IdentifiedClient.currentName(),
+        body.byCard());
   }
 }

@@ -1,11 +1,14 @@
 package toystore.sales.order.calloff;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.checkout.CheckoutIds;
+import toystore.internal.stored.checkout.PaidBy;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.OrderCancelled;
 import toystore.internal.stored.journal.PaidOut;
@@ -62,11 +65,17 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
 
   private boolean payOut(PayoutMessage request, JournalWriter writer) {
     long owed = journal.value(PaidOut.of(request.order()));
-    if (owed == 0 || journal.byKey(request.keyId()) != null) {
+    long byCard = requireNonNullElse(request.byCard(), 0L);
+    if (owed <= byCard || journal.byKey(request.keyId()) != null) {
       return false;
     }
     writer.append(
-        new PaidOut(request.key(), request.order(), owed, request.paidBy(), request.by()));
+        new PaidOut(request.key(), request.order(), owed - byCard, request.paidBy(), request.by()));
+    if (byCard > 0) {
+      writer.append(
+          new PaidOut(
+              request.key().ofNextPart(), request.order(), byCard, PaidBy.CARD, request.by()));
+    }
     return true;
   }
 

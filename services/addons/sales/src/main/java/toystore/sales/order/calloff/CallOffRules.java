@@ -81,13 +81,14 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
 
   private RefundDetails details(PoolOrder order, long cents, String once) {
     if (order.bought().paid() != null) {
-      return new RefundDetails(null, false, cents, true, once, null, true);
+      return new RefundDetails(null, false, cents, true, once, null, true, null);
     }
     // Without its payment, all of an order goes by its label. Stored entries depend on this.
     boolean free = PaidBy.FREE.equals(order.paidBy());
     boolean payBack = callOff.start().amounts() ? order.paidBy() == null : cents == 0 || !free;
     boolean owed = callOff.start().amounts() && cents > 0 && !payBack && !free;
-    return new RefundDetails(null, false, cents, payBack, once, owed ? PaidBy.OWED : null, false);
+    return new RefundDetails(
+        null, false, cents, payBack, once, owed ? PaidBy.OWED : null, false, null);
   }
 
   /** Null if the order gets nothing. */
@@ -109,13 +110,17 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     }
     Paid left = Payments.left(order.bought(), journal, Long.MAX_VALUE);
     Paid all = Payments.ofValid(order.bought(), left, valid, values.sum());
+    int unit = order.bought().unit();
     return new Due(
-        valid, choice.fairShare() ? all.share(cents) : all.moneyFirst(cents), each == null);
+        valid,
+        choice.fairShare() ? all.share(cents, unit) : all.moneyFirst(cents, unit),
+        each == null);
   }
 
   /** The cents for each ticket, or null if it has no evening left. */
   private @Nullable Long fairShare(PoolOrder order) {
-    long part = order.bought().order().unitPriceCents() / order.evenings().size();
+    int unit = order.bought().unit();
+    long part = order.bought().order().unitPriceCents() / order.evenings().size() / unit * unit;
     long share = part;
     boolean staysValid = false;
     for (PoolOrder.Evening evening : order.evenings()) {
@@ -130,7 +135,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
         staysValid |= !evening.calledOff() && refundFor(order, evening.name()) == null;
       }
     }
-    return staysValid ? Math.max(0, share) : null;
+    return staysValid ? Math.max(0, share) / unit * unit : null;
   }
 
   /** What a refund has given for each ticket that was valid then. */

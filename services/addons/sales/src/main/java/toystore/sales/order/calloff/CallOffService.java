@@ -108,6 +108,7 @@ public final class CallOffService {
   private final Rows catalog;
   private final CatalogUpdate catalogUpdate;
   private final ToIntFunction<String> queueLength;
+  private final int unitCents;
   private final Map<String, Progress> pools = new HashMap<>();
 
   public CallOffService(
@@ -115,12 +116,14 @@ public final class CallOffService {
       OrderProposer proposer,
       Rows catalog,
       CatalogUpdate catalogUpdate,
-      ToIntFunction<String> queueLength) {
+      ToIntFunction<String> queueLength,
+      int unitCents) {
     this.log = log;
     this.proposer = proposer;
     this.catalog = catalog;
     this.catalogUpdate = catalogUpdate;
     this.queueLength = queueLength;
+    this.unitCents = unitCents;
   }
 
   /** Makes steps for a short while. A request that fails can be repeated. */
@@ -280,6 +283,7 @@ public final class CallOffService {
     CheckoutRow checkout = ((CheckoutEntry) placing.entry()).checkout();
     BoughtOrder bought =
         FullOrders.bought(placing.order(new RunningHash(), number, RunningHash.START), checkout);
+    bought = Payments.inUnit(bought, log.journal(), unitCents);
     return new PoolOrder(
         plan.next().start().amounts() ? Payments.addTo(bought, log.journal()) : bought,
         PaidBy.of(checkout),

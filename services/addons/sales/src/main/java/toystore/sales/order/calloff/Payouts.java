@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.calloff.PayoutMessage;
+import toystore.internal.stored.checkout.PaidBy;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.PaidOut;
 import toystore.internal.stored.journal.WentBack;
@@ -37,6 +39,9 @@ public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
     if (proposer.stopsSales() && log.journal().byKey(request.keyId()) == null) {
       throw new ApiException(WentBack.LEADER_REFUSAL);
     }
+    if (request.byCard() != null && log.journal().level() < FeatureLevel.SAFE_RESCUES) {
+      throw ApiException.unavailable("this request needs all replicas upgraded");
+    }
     boolean isNew =
         proposer.attempt(
             new OrderLogCommand.PayOut(proposer.timeMs(), System.currentTimeMillis(), request),
@@ -44,6 +49,9 @@ public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
     JournalRecord made = log.journal().byKey(request.keyId());
     if (made == null) {
       requireOrder(request.order());
+      if (request.byCard() != null && log.journal().value(PaidOut.of(request.order())) > 0) {
+        throw ApiException.badRequest(PaidBy.TOO_MUCH_BY_CARD);
+      }
       throw ApiException.refused(
           new ApiProblem(409, "nothing is owed for this order, so pay nothing"),
           Refusal.of(Refusal.Reason.ALREADY_REFUNDED));

@@ -62,12 +62,13 @@ public final class CheckoutService {
   private final OrderProposer proposer;
   private final BasketClient catalog;
   private final Queues queues;
+  private final int unitCents;
 
   /** The keys for which a batch asks the catalog. Two attempts could get different answers. */
   private final Set<UUID> inProgress = ConcurrentHashMap.newKeySet();
 
   public CheckoutService(
-      OrderLog log, OrderProposer proposer, BasketClient catalog, Queues queues) {
+      OrderLog log, OrderProposer proposer, BasketClient catalog, Queues queues, int unitCents) {
     this.queues = queues;
     this.log = log;
     this.journal = log.journal();
@@ -75,6 +76,7 @@ public final class CheckoutService {
     this.bookForLog = log.feature(CheckoutFeature.class).bookForLog();
     this.proposer = proposer;
     this.catalog = catalog;
+    this.unitCents = unitCents;
   }
 
   /** Returns one answer for each request. If this method throws, all are undecided. */
@@ -235,7 +237,13 @@ public final class CheckoutService {
     } else if (attempt.request() instanceof CheckoutRequest.Swap swap) {
       prepareExchange(attempt, swap, order, deadline);
     } else {
-      attempt.takeFrom(Payments.addTo(new FullOrders(journal).bought(order), journal));
+      BoughtOrder bought =
+          Payments.inUnit(new FullOrders(journal).bought(order), journal, unitCents);
+      // A refund in parts needs the payment, even if the shop has taken all of it.
+      attempt.takeFrom(
+          attempt.request() instanceof CheckoutRequest.Cancel cancel && cancel.hasPartByCard()
+              ? Payments.withPayment(bought, journal)
+              : Payments.addTo(bought, journal));
       attempt.leaveToLog();
     }
   }
@@ -245,8 +253,8 @@ public final class CheckoutService {
       CheckoutAttempt attempt, CheckoutRequest.Swap swap, LoggedOrder order, Deadline deadline)
       throws IOException {
     FullOrders views = new FullOrders(journal);
-    BoughtOrder bought =
-        Payments.addTo(views.bought(order).withLabel(views.paidBy(order.sale())), journal);
+    BoughtOrder labelled = views.bought(order).withLabel(views.paidBy(order.sale()));
+    BoughtOrder bought = Payments.addTo(Payments.inUnit(labelled, journal, unitCents), journal);
     attempt.takeFrom(bought);
     if (book.refunds().atValue(journal, swap.cancel(), bought) instanceof CheckoutAnswer.Refunded) {
       var hold =

@@ -1,5 +1,7 @@
 package toystore.sales.order.checkout;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +27,8 @@ import toystore.protocol.api.Refusal;
 
 /**
  * Decides an exchange in the order log (docs/internals/design/tickets.md). It checks everything
- * first, and then adds three records: the cancellation, the reservation and its confirm. A fourth
- * one writes off a difference that nobody had paid.
+ * first, and then adds three records: the cancellation, the reservation and its confirm. Further
+ * ones return a part of the difference by card, and write off a difference that nobody had paid.
  */
 record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sales) {
 
@@ -59,8 +61,7 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
     // Cheaper tickets first use up what nobody has paid.
     long writtenOff =
         parts == null ? 0 : Math.clamp(worth.cents() - wanted.totalCents(), 0, parts.free());
-    RefundRow credit = worth.with(worth.cents() - writtenOff, false, null, parts);
-    long difference = wanted.totalCents() - credit.cents();
+    long difference = wanted.totalCents() - (worth.cents() - writtenOff);
     CheckoutAnswer refusal = objection(swap, wanted, difference);
     if (refusal != null) {
       return refusal;
@@ -71,18 +72,26 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
       return new CheckoutAnswer.OverLimit(over);
     }
 
+    // What goes back by card is a refund of its own, so it does not pass to the new tickets.
+    long byCard = requireNonNullElse(swap.byCard(), 0L);
+    Paid passed = parts == null ? null : parts.after(PaidBy.CARD, byCard);
+    RefundRow credit = worth.with(worth.cents() - writtenOff - byCard, false, null, passed);
     String paidBy = difference == 0 ? bought.paidBy() : swap.paidBy();
     var link = new ExchangeLink(swap.order(), wanted.id(), kept(brought, wanted));
     CheckoutRow checkout = wanted.in(link, paidBy);
-    var handedIn =
+    var last =
         new OrderCancelled(
             swap.cancel().key(), bought, old.cancellation(), credit.in(link, paidBy));
-    writer.append(handedIn);
+    writer.append(last);
     writer.append(new CheckoutEntry.Reserved(swap.key(), checkout));
     CheckoutRow confirmed = sales.confirmed(checkout);
     writer.append(new CheckoutEntry.Confirmed(confirmed));
+    if (byCard > 0) {
+      last = last.rest(PaidBy.CARD, byCard);
+      writer.append(last);
+    }
     if (writtenOff > 0) {
-      writer.append(handedIn.rest(PaidBy.FREE, writtenOff));
+      writer.append(last.rest(PaidBy.FREE, writtenOff));
     }
     return new CheckoutAnswer.Done(confirmed, writer.timeMs(), false, null, book.exchangedBy(swap));
   }
@@ -91,6 +100,9 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
       CheckoutRequest.Swap swap, CheckoutRow wanted, long difference) {
     if (swap.expectedCents() != null && swap.expectedCents() != difference) {
       return new CheckoutAnswer.PriceChanged(wanted.totalCents(), difference);
+    }
+    if (swap.byCard() != null && swap.byCard() >= -difference) {
+      return new CheckoutAnswer.Failed(new ApiProblem(400, PaidBy.TOO_MUCH_BY_CARD));
     }
     if (difference != 0 && swap.paidBy() == null) {
       return new CheckoutAnswer.Failed(

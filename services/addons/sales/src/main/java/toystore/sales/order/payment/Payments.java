@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.BoughtOrder;
 import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.CheckoutRow;
@@ -23,6 +24,14 @@ import toystore.order.journal.JournalBook;
  */
 public final class Payments {
   private Payments() {}
+
+  /**
+   * Adds the smallest unit of this host's currency, once all replicas can read it. The hosts can
+   * have different settings, so the rules take the unit only from the log.
+   */
+  public static BoughtOrder inUnit(BoughtOrder bought, JournalBook journal, int unitCents) {
+    return journal.level() >= FeatureLevel.SAFE_RESCUES ? bought.inUnit(unitCents) : bought;
+  }
 
   /** Adds how an order was paid, which never changes. An order of the shop stays as it is. */
   public static BoughtOrder addTo(BoughtOrder bought, Journal.View journal) {
@@ -59,10 +68,11 @@ public final class Payments {
     }
     for (Exchanged next : later.reversed()) {
       Paid paid = ofExchange(order, next.checkout(), journal);
+      int unit = handedIn(next.checkout(), journal).from().unit();
       Paid line = Paid.NOTHING;
       for (int i = 0; i <= next.order().order().number() - next.checkout().firstOrder(); i++) {
         CheckoutRow.Line each = next.checkout().lines().get(i);
-        line = paid.share(each.unitPriceCents() * each.quantity());
+        line = paid.share(each.unitPriceCents() * each.quantity(), unit);
         paid = paid.minus(line);
       }
       order = next.order().paidWith(PaidBy.of(next.checkout()), line);
@@ -97,10 +107,12 @@ public final class Payments {
    */
   public static Paid ofValid(BoughtOrder bought, Paid left, int tickets, long value) {
     long atFirst =
-        requireNonNull(bought.paid()).share(bought.order().unitPriceCents() * tickets).free();
+        requireNonNull(bought.paid())
+            .share(bought.order().unitPriceCents() * tickets, bought.unit())
+            .free();
     long free =
         Math.clamp(atFirst, Math.max(0, value - left.money()), Math.min(left.free(), value));
-    return left.moneyFirst(value - free).plus(new Paid(0, 0, free));
+    return left.moneyFirst(value - free, bought.unit()).plus(new Paid(0, 0, free));
   }
 
   /** The money of the old tickets passes to the new ones, with what has moved as the difference. */
@@ -115,7 +127,7 @@ public final class Payments {
 
   /** What the cancellation of an exchange takes from the payment of its order. */
   private static Paid credit(RefundRow row, Paid left) {
-    Paid parts = requireNonNullElse(row.parts(), left.share(row.cents()));
+    Paid parts = requireNonNullElse(row.parts(), left.share(row.cents(), 1));
     return new Paid(parts.shop(), parts.staff(), row.cents() - parts.money());
   }
 

@@ -107,7 +107,8 @@ public final class RefundRules {
             false,
             asked.once(),
             PaidBy.COUNTER,
-            false)
+            false,
+            null)
         : asked;
   }
 
@@ -181,7 +182,7 @@ public final class RefundRules {
    */
   private Paid divide(long cents) {
     Paid left = Payments.left(bought, journal, Long.MAX_VALUE);
-    Paid worth = cancel.quantity() == 0 ? left.moneyFirst(cents) : ofTaken(left);
+    Paid worth = cancel.quantity() == 0 ? left.moneyFirst(cents, bought.unit()) : ofTaken(left);
     boolean named = !details.divides();
     String payer = PaidBy.of(row(cents, null), bought::paidBy);
     if (named && PaidBy.isFree(payer)) {
@@ -193,7 +194,7 @@ public final class RefundRules {
     Paid paid =
         named
             ? Paid.under(payer, money)
-            : (money == worth.money() ? worth : left).moneyFirst(money);
+            : (money == worth.money() ? worth : left).moneyFirst(money, bought.unit());
     return paid.plus(new Paid(0, 0, free));
   }
 
@@ -205,11 +206,16 @@ public final class RefundRules {
 
   /** Each part gets a record, so a reader of the feed finds one payer for each amount. */
   private CheckoutAnswer pay(JournalWriter writer, Paid parts) {
+    Long byCard = details.byCard();
+    if (byCard != null && byCard >= parts.money()) {
+      return new CheckoutAnswer.Failed(new ApiProblem(400, PaidBy.TOO_MUCH_BY_CARD));
+    }
     RefundRow first = firstPart(parts);
     CheckoutAnswer answer = append(writer, first);
     var last = new OrderCancelled(cancel.key(), bought, made(), first);
     if (first.cents() < parts.money()) {
-      last = last.rest(PaidBy.OWED, parts.staff());
+      last =
+          byCard != null ? last.rest(PaidBy.CARD, byCard) : last.rest(PaidBy.OWED, parts.staff());
       writer.append(last);
     }
     if (Math.max(first.cents(), parts.money()) < parts.total()) {
@@ -225,7 +231,8 @@ public final class RefundRules {
       boolean asOrder = asked.paidBy() == null && PaidBy.isFree(bought.paidBy());
       return asked.with(parts.free(), false, asOrder ? null : PaidBy.FREE, parts);
     } else if (!details.divides()) {
-      return asked.with(parts.money(), asked.payBack(), asked.paidBy(), parts);
+      long cents = parts.money() - requireNonNullElse(details.byCard(), 0L);
+      return asked.with(cents, asked.payBack(), asked.paidBy(), parts);
     } else if (parts.shop() == 0 && parts.staff() > 0) {
       return asked.with(parts.staff(), false, PaidBy.OWED, parts);
     }

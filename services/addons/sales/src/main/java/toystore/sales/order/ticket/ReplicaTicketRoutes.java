@@ -38,6 +38,7 @@ public final class ReplicaTicketRoutes {
   private final BatchDecider<TicketRequest, TicketAnswer> service;
   private final Function<UUID, @Nullable CheckoutRow> checkouts;
   private final ProofCheck proofs;
+  private final int unitCents;
   private final JournalReads lists;
   private final JournalReads door;
   private final RecentRefusals<TicketRequest, TicketAnswer> refusals =
@@ -54,11 +55,13 @@ public final class ReplicaTicketRoutes {
       BatchDecider<TicketRequest, TicketAnswer> service,
       Function<UUID, @Nullable CheckoutRow> checkouts,
       ProofCheck proofs,
+      int unitCents,
       Duration timeout) {
     this.log = replica.state();
     this.service = service;
     this.checkouts = checkouts;
     this.proofs = proofs;
+    this.unitCents = unitCents;
     // Each has limits of its own, so that the door waits for no buyer's list.
     this.lists = new JournalReads(replica, timeout);
     this.door = new JournalReads(replica, timeout);
@@ -138,7 +141,7 @@ public final class ReplicaTicketRoutes {
     }
     long units = checkout.lines().stream().mapToLong(CheckoutRow.Line::quantity).sum();
     call.requireCheap(() -> bytesOfTickets(units, page.limit()));
-    return new TicketReader(log).ofCheckout(checkout, page.after(), page.limit());
+    return new TicketReader(log, unitCents).ofCheckout(checkout, page.after(), page.limit());
   }
 
   private Found<List<Ticket>> ofOrder(SalesCalls.TicketsOfOrder page, CallContext call) {
@@ -150,7 +153,7 @@ public final class ReplicaTicketRoutes {
         proof == null || proofs.showsCodes(number, proof.equals(OrderProof.NONE) ? null : proof);
     LoggedOrder order = log.lookup().kept(number);
     call.requireCheap(() -> bytesOfTickets(order == null ? 0 : order.quantity(), page.limit()));
-    return new TicketReader(log).ofOrder(number, page.after(), page.limit(), withCodes);
+    return new TicketReader(log, unitCents).ofOrder(number, page.after(), page.limit(), withCodes);
   }
 
   private static int bytesOfTickets(long units, int limit) {
@@ -158,7 +161,7 @@ public final class ReplicaTicketRoutes {
   }
 
   private Found<Ticket> ticket(String code) {
-    return new Found<>(new TicketReader(log).ticket(TicketCode.parse(code)), null);
+    return new Found<>(new TicketReader(log, unitCents).ticket(TicketCode.parse(code)), null);
   }
 
   private Found<AdmissionCount> count(String at) {

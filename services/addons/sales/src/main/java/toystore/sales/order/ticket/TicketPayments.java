@@ -13,6 +13,8 @@ final class TicketPayments {
   /** For each unit, the value of all tickets up to it. Only a mixed payment needs it. */
   private final long[] upTo;
 
+  private final int unitCents;
+
   TicketPayments(BoughtOrder bought, Paid left, int remaining, TicketValues values) {
     int quantity = bought.order().quantity();
     this.values = values;
@@ -24,11 +26,12 @@ final class TicketPayments {
     for (int unit = 1; unit < upTo.length; unit++) {
       upTo[unit] += upTo[unit - 1];
     }
+    this.unitCents = Paid.unitOf(bought.unit(), upTo);
   }
 
   Paid of(int unit) {
     return all.hasSeveralParts()
-        ? all.share(upTo[unit]).minus(all.share(upTo[unit - 1]))
-        : all.share(values.of(unit));
+        ? all.share(upTo[unit], unitCents).minus(all.share(upTo[unit - 1], unitCents))
+        : all.share(values.of(unit), unitCents);
   }
 }

@@ -28,9 +28,11 @@ final class TicketReader {
   private final OrderLog log;
   private final TicketCodes codes;
   private final long end;
+  private final int unitCents;
 
-  TicketReader(OrderLog log) {
+  TicketReader(OrderLog log, int unitCents) {
     this.log = log;
+    this.unitCents = unitCents;
     this.end = log.counts().records();
     this.codes = log.feature(TicketFeature.class).codes();
   }
@@ -102,7 +104,8 @@ final class TicketReader {
       }
       OrderTickets tickets = ticketsOf(order);
       TicketValues values = new TicketValues(log.journal(), order.sale(), end);
-      BoughtOrder sale = new BoughtOrder(order.sale(), null);
+      BoughtOrder sale =
+          Payments.inUnit(new BoughtOrder(order.sale(), null), log.journal(), unitCents);
       BoughtOrder bought =
           checkout == null
               ? Payments.withPayment(sale, log.journal())

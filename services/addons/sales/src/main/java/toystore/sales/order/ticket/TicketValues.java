@@ -25,6 +25,9 @@ public final class TicketValues {
   /** What each unit has lost, or nothing while none has. A price fits into an int. */
   private int[] lost = {};
 
+  /** The smallest unit of the currency, according to the last cancellation that was read. */
+  private int unitCents = 1;
+
   /** Reads an order while the log applies no other entry. */
   public TicketValues(JournalBook journal, OrdersSince.Sale order) {
     this(journal, order, Long.MAX_VALUE);
@@ -54,6 +57,7 @@ public final class TicketValues {
     OrderCancelled made = (OrderCancelled) journal.entry(number);
     RefundRow row = made.row(() -> 0);
     List<Integer> units = row.units();
+    unitCents = made.from().unit();
     if (row.partOf() != null) {
       return row.cents();
     } else if (units == null) {
@@ -69,13 +73,15 @@ public final class TicketValues {
     return row.cents();
   }
 
-  /** Takes an equal part from each valid ticket, and the odd cents from the lowest units. */
+  /** Takes an equal part from each valid ticket, and the odd cents or yen from the first ones. */
   private void lower(long cents) {
     lost = lost.length > 0 ? lost : new int[order.quantity() + 1];
     int count = valid.cardinality();
+    long each = cents / Math.max(1, count) / unitCents * unitCents;
     for (int i = 0, unit = 0; i < count; i++) {
       unit = valid.nextSetBit(unit + 1);
-      lost[unit] += (int) Math.min(of(unit), cents / count + (i < cents % count ? 1 : 0));
+      long odd = Math.clamp(cents - each * count - (long) i * unitCents, 0, unitCents);
+      lost[unit] += (int) Math.min(of(unit), each + odd);
     }
   }
 

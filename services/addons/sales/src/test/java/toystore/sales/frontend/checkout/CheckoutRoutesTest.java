@@ -281,6 +281,7 @@ class CheckoutRoutesTest {
           /checkouts              | "lines":[{"name":"Tux","quantity":1}],"paid_by":"cash"     | role sell
           /orders/1/cancellations | "quantity":0,"amount":1,"paid_by":"cash","pay_back":true   | cannot be true
           /orders/1/cancellations | "quantity":0,"amount":1,"paid_by":"owed"                   | cannot be owed
+          /orders/1/cancellations | "quantity":0,"amount":2,"by_card":1                        | needs paid_by
           /orders/1/cancellations | "quantity":0,"amount":1,"paid_by":""                       | 1 to 32
           """)
   @DisplayName("A label that the request may not have never reaches the leader")

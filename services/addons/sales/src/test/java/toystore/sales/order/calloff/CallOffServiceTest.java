@@ -90,8 +90,8 @@ class CallOffServiceTest {
       season.confirm(season.reserve("Adult", 1, 3_000, "counter:cash"));
     }
     season.callOff("Fri fair");
-    var paid = new PayoutMessage(Uuids.fresh(), 2, "cash", null);
-    var waiting = new PayoutMessage(Uuids.fresh(), 3, "cash", null);
+    var paid = new PayoutMessage(Uuids.fresh(), 2, "cash", null, null);
+    var waiting = new PayoutMessage(Uuids.fresh(), 3, "cash", null, null);
     var _ = payouts().pay(paid);
     String history = season.journal().goingBack().history();
     season.log.proposer().noteLoss(new WentBack.Report(history, new WentBack(4, false)));
@@ -331,6 +331,7 @@ class CallOffServiceTest {
             null,
             null,
             true,
+            null,
             null);
     var closed = new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Fri", null);
     season.step("Fri Adult=0 cancel");
@@ -387,7 +388,7 @@ class CallOffServiceTest {
         .endsWith("true null", "false owed", "false null");
     assertThat(payouts().account(2).owed()).isEqualTo("60.00");
 
-    var request = new PayoutMessage(Uuids.fresh(), 2, "card", "bo");
+    var request = new PayoutMessage(Uuids.fresh(), 2, "card", "bo", null);
     PayoutMessage.Answer paid = payouts().pay(request);
     season.failOver();
     assertThat(paid.replayed()).isFalse();
@@ -396,7 +397,8 @@ class CallOffServiceTest {
     assertThat(payouts().account(2))
         .isEqualTo(new Payout.Account(2, new BigDecimal("0.00"), List.of(paid.payout()), proof));
     for (long order : List.of(1L, 2L, 3L)) {
-      assertThatThrownBy(() -> payouts().pay(new PayoutMessage(Uuids.fresh(), order, "cash", null)))
+      assertThatThrownBy(
+              () -> payouts().pay(new PayoutMessage(Uuids.fresh(), order, "cash", null, null)))
           .hasMessageContaining("nothing is owed");
     }
   }
@@ -405,7 +407,7 @@ class CallOffServiceTest {
   @DisplayName("A repeated payout does not settle what a later call-off has added")
   void repeatedPayout() throws Exception {
     season.confirm(season.reserve("Pass", 1, 9_000, "counter:card"));
-    var request = new PayoutMessage(Uuids.fresh(), 2, "card", null);
+    var request = new PayoutMessage(Uuids.fresh(), 2, "card", null, null);
     season.callOff("Sat fair");
     payouts().pay(request);
     season.callOff("Sun cancel");

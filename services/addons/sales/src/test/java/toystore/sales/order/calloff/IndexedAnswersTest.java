@@ -112,7 +112,7 @@ class IndexedAnswersTest {
   private void payOut(long order) throws Exception {
     var payouts = new Payouts(season.log.state(), season.log.proposer(), PlayedSeason.TIMEOUT);
     if (payouts.account(order).owed().signum() > 0) {
-      var _ = payouts.pay(new PayoutMessage(Uuids.fresh(), order, "card", null));
+      var _ = payouts.pay(new PayoutMessage(Uuids.fresh(), order, "card", null, null));
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.id.Uuids;
 import toystore.internal.message.checkout.CheckoutAnswer;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.checkout.CheckoutRow;
 import toystore.internal.stored.checkout.RefundDetails;
@@ -56,11 +57,17 @@ final class MoneyLedger {
 
   private final PlayedSeason season;
   private final Random random;
+  private final int unitCents;
   private final List<Order> orders = new ArrayList<>();
   private final Map<String, Long> drawers = new TreeMap<>();
   private long followed;
 
-  MoneyLedger(PlayedSeason season, long seed) {
+  /**
+   * @param unitCents all prices and requested amounts are whole in this unit, and so must be all
+   *     amounts of the store
+   */
+  MoneyLedger(PlayedSeason season, long seed, int unitCents) {
+    this.unitCents = unitCents;
     this.season = season;
     this.random = new Random(seed);
   }
@@ -75,7 +82,8 @@ final class MoneyLedger {
       payOut(number);
     } else if (!orders.get(number).valid.isEmpty()) {
       switch (kind) {
-        case 3 -> season.cancel(number, 0, details(null, 1L + random.nextInt(1_500), null));
+        case 3 ->
+            season.cancel(number, 0, details(null, (1L + random.nextInt(1_500)) * unitCents, null));
         case 4 -> season.cancel(number, 1, null);
         case 5 -> {
           List<Integer> units = someTickets(number);
@@ -104,7 +112,10 @@ final class MoneyLedger {
   /** Calls all evenings off, and pays all that is owed. Nobody may have money left. */
   void callEverythingOff() throws Exception {
     for (String request :
-        List.of(requireNonNull(any("Sat fair", "Sat Pass=700")), "Fri fair", "Sun fair")) {
+        List.of(
+            requireNonNull(any("Sat fair", "Sat Pass=" + 700 * unitCents)),
+            "Fri fair",
+            "Sun fair")) {
       season.callOff(request);
       follow();
     }
@@ -131,7 +142,7 @@ final class MoneyLedger {
         .limit(1 + random.nextInt(2))
         .map(name ->
             new CheckoutRow.Line(
-                name, 1 + random.nextInt(3), PRICES[random.nextInt(PRICES.length)], 1))
+                name, 1 + random.nextInt(3), PRICES[random.nextInt(PRICES.length)] * unitCents, 1))
         .toList();
   }
 
@@ -141,9 +152,24 @@ final class MoneyLedger {
     return valid.stream().limit(1 + random.nextInt(valid.size())).sorted().toList();
   }
 
-  private static RefundDetails details(
+  /** A part by card, or none. It can be too large, and the store then refuses the request. */
+  private @Nullable Long byCard() {
+    return season.journal().level() >= FeatureLevel.SAFE_RESCUES && random.nextInt(3) == 0
+        ? (1L + random.nextInt(1_500)) * unitCents
+        : null;
+  }
+
+  private RefundDetails details(
       @Nullable List<Integer> units, @Nullable Long cents, @Nullable String label) {
-    return new RefundDetails(units, false, cents, label == null, null, label, label == null);
+    return new RefundDetails(
+        units,
+        false,
+        cents,
+        label == null,
+        null,
+        label,
+        label == null,
+        label == null ? null : byCard());
   }
 
   private void sell() throws Exception {
@@ -156,7 +182,7 @@ final class MoneyLedger {
 
   private void exchange(int number, List<CheckoutRow.Line> lines) throws Exception {
     String label = any("cash", "card", "free");
-    if (season.exchange(number, someTickets(number), lines, label)
+    if (season.exchange(number, someTickets(number), lines, label, byCard())
         instanceof CheckoutAnswer.Done done) {
       Buyer buyer = orders.get(number).buyer;
       lines.forEach(line -> orders.add(new Order(buyer, line)));
@@ -187,8 +213,12 @@ final class MoneyLedger {
     var payouts = new Payouts(season.log.state(), season.log.proposer(), PlayedSeason.TIMEOUT);
     assertThat(cents(payouts.account(number).owed())).isEqualTo(order.owed);
     if (order.owed > 0) {
-      var paid = payouts.pay(new PayoutMessage(Uuids.fresh(), number, "cash", null)).payout();
+      Long wanted = byCard();
+      Long byCard = wanted != null && wanted < order.owed ? wanted : null;
+      var paid =
+          payouts.pay(new PayoutMessage(Uuids.fresh(), number, "cash", null, byCard)).payout();
       move(order.buyer, "cash", -cents(paid.amount()));
+      move(order.buyer, "card", byCard == null ? 0 : -byCard);
       order.owed = 0;
     }
   }
@@ -215,6 +245,7 @@ final class MoneyLedger {
   private void pay(Refund made) {
     Order order = orders.get((int) made.orderNumber());
     long cents = cents(made.amount());
+    assertThat(cents % unitCents).as("the fraction of a unit in %s", made).isZero();
     order.valid.removeAll(requireNonNull(made.units()));
     if (made.payBack()) {
       order.buyer.atShop -= cents;

@@ -49,7 +49,7 @@ class NetSalesInSqlTest {
 
   /** Sells, cancels, refunds amounts, exchanges and calls off. Returns the report. */
   private Map<String, Long> play() throws Exception {
-    MoneyLedger ledger = new MoneyLedger(season, Seeds.printed());
+    MoneyLedger ledger = new MoneyLedger(season, Seeds.printed(), 1);
     for (int i = 0; i < 60; i++) {
       ledger.step();
     }

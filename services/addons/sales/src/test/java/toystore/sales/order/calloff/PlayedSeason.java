@@ -58,6 +58,7 @@ final class PlayedSeason implements AutoCloseable {
   long held;
   @Nullable Long number;
 
+  private int unitCents = 1;
   private CallOffService leader;
   private long followed;
 
@@ -75,6 +76,12 @@ final class PlayedSeason implements AutoCloseable {
     submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.NEWEST));
   }
 
+  /** Continues with a leader whose setting {@code currency} has this smallest unit. */
+  void leadWithUnit(int cents) {
+    unitCents = cents;
+    leader = newLeader();
+  }
+
   long nowMs() {
     return log.state().nowMs();
   }
@@ -88,7 +95,8 @@ final class PlayedSeason implements AutoCloseable {
   }
 
   CallOffService newLeader() {
-    return new CallOffService(log.state(), log.proposer(), (_, _) -> rows(), _ -> follow(), _ -> 3);
+    return new CallOffService(
+        log.state(), log.proposer(), (_, _) -> rows(), _ -> follow(), _ -> 3, unitCents);
   }
 
   /** Continues with only what the file has. */
@@ -200,9 +208,19 @@ final class PlayedSeason implements AutoCloseable {
   CheckoutAnswer exchange(
       long order, List<Integer> units, List<CheckoutRow.Line> lines, @Nullable String label)
       throws Exception {
+    return exchange(order, units, lines, label, null);
+  }
+
+  CheckoutAnswer exchange(
+      long order,
+      List<Integer> units,
+      List<CheckoutRow.Line> lines,
+      @Nullable String label,
+      @Nullable Long byCard)
+      throws Exception {
     var swap =
         new CheckoutRequest.Swap(
-            Uuids.fresh(), order, units, basket(lines), null, label, true, null);
+            Uuids.fresh(), order, units, basket(lines), null, label, true, null, byCard);
     BoughtOrder old = bought(order);
     old = old.withLabel(new FullOrders(journal()).paidBy(old.order()));
     return decide(new CheckoutStep(swap, hold(lines), withPayment(old)));
@@ -211,12 +229,19 @@ final class PlayedSeason implements AutoCloseable {
   CheckoutAnswer cancel(long order, int tickets, @Nullable RefundDetails setup) throws Exception {
     var cancel =
         new CheckoutRequest.Cancel(Uuids.fresh(), order, tickets, false, null, setup, null, null);
-    return decide(new CheckoutStep(cancel, null, withPayment(bought(order))));
+    BoughtOrder bought = withPayment(bought(order));
+    return decide(
+        new CheckoutStep(
+            cancel,
+            null,
+            cancel.hasPartByCard() ? Payments.withPayment(bought, journal()) : bought));
   }
 
   /** A leader of release 1.3.0 logged no payment. */
   private BoughtOrder withPayment(BoughtOrder bought) {
-    return journal().level() < FeatureLevel.PAYMENTS ? bought : Payments.addTo(bought, journal());
+    return journal().level() < FeatureLevel.PAYMENTS
+        ? bought
+        : Payments.addTo(Payments.inUnit(bought, journal(), unitCents), journal());
   }
 
   private static List<Basket.Line> basket(List<CheckoutRow.Line> lines) {

@@ -16,15 +16,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.internal.http.ApiProblem;
 import toystore.internal.id.Uuids;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
+import toystore.internal.stored.calloff.PayoutMessage;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.CheckoutRow;
+import toystore.internal.stored.checkout.PaidBy;
 import toystore.internal.stored.checkout.RefundDetails;
 import toystore.internal.stored.journal.OrderCancelled;
 import toystore.internal.stored.step.CheckoutStep;
 import toystore.order.log.FullOrders;
+import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.CallOff;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.RefundRequest;
@@ -42,14 +46,18 @@ class SameWayBackTest {
     season = new PlayedSeason(directory, FeatureLevel.SEASONS);
   }
 
-  private MoneyLedger ledger() {
+  private MoneyLedger ledger(int unitCents) {
     long seed = Seeds.printed();
-    return new MoneyLedger(season, seed);
+    season.leadWithUnit(unitCents);
+    return new MoneyLedger(season, seed, unitCents);
   }
 
   private void playRandomly() throws Exception {
-    MoneyLedger ledger = ledger();
-    for (int i = 0; i < 600; i++) {
+    play(ledger(1), 600);
+  }
+
+  private static void play(MoneyLedger ledger, int steps) throws Exception {
+    for (int i = 0; i < steps; i++) {
       ledger.step();
     }
     ledger.callEverythingOff();
@@ -64,6 +72,115 @@ class SameWayBackTest {
   }
 
   @Test
+  @DisplayName("In a store with yen, each amount of such a random season is whole")
+  void yenStayWhole() throws Exception {
+    season.upgrade();
+    play(ledger(100), 200);
+  }
+
+  @Test
+  @DisplayName("A store that has divided yen in cents loses none of them once it divides in yen")
+  void fractionsOfEarlierEntriesAddUp() throws Exception {
+    season.upgrade();
+    MoneyLedger ledger = ledger(1);
+    for (int i = 0; i < 60; i++) {
+      ledger.step();
+    }
+    season.leadWithUnit(100);
+    play(ledger, 100);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, 1000.00 shop + 9666.66 shop + 6666.66 shop",
+    "true , 1000.00 shop + 9666.00 shop + 6666.00 shop"
+  })
+  @DisplayName("Values and fair shares are whole yen only from feature level 8 on")
+  void unitNeedsItsLevel(boolean upgraded, String expected) throws Exception {
+    season.submit(new OrderLogCommand.RaiseLevel(season.nowMs(), 1, FeatureLevel.SAFE_DEFAULTS));
+    if (upgraded) {
+      season.upgrade();
+    }
+    season.leadWithUnit(100);
+    season.sell("Pass", 3, 1_000_000);
+
+    season.refund(0, 0, 100_000, null);
+    var made =
+        (CheckoutAnswer.Refunded)
+            season.cancel(0, 1, new RefundDetails(List.of(1), true, null, true, null));
+    season.callOff("Sat fair");
+
+    assertThat(parts(0)).isEqualTo(expected);
+    assertThat(made.shown(true).from().unitCents()).as("for an older front end").isNull();
+  }
+
+  @Test
+  @DisplayName("A refund in cents keeps its effect on the values when the leader has yen")
+  void storedValuesStay() throws Exception {
+    season.upgrade();
+    season.sell("Pass", 3, 200_000);
+    season.refund(0, 0, 100_000, null);
+
+    season.leadWithUnit(100);
+    season.refund(0, 0, 10_000, null);
+
+    var values = new TicketValues(season.journal(), season.bought(0).order());
+    assertThat(List.of(1, 2, 3)).map(values::of).containsExactly(163_266L, 163_367L, 163_367L);
+  }
+
+  @ParameterizedTest
+  @DisplayName("The part by card is a refund of its own, and leaves the other ticket its value")
+  @CsvSource({
+    "card, 1,     , 18.00 cash + 12.00 card, 3000",
+    "free, 1,     , 8.00 cash + 12.00 card + 10.00 free, 3000",
+    "card, 0, 2000, 8.00 cash + 12.00 card, 4000"
+  })
+  void partByCard(String difference, int tickets, @Nullable Long cents, String expected, long left)
+      throws Exception {
+    upgradeTickets("cash", difference);
+
+    season.cancel(
+        1, tickets, new RefundDetails(null, false, cents, false, null, "cash", false, 1_200L));
+
+    assertThat(parts(1)).isEqualTo(expected);
+    assertThat(new TicketValues(season.journal(), season.bought(1).order()).sum()).isEqualTo(left);
+  }
+
+  @Test
+  @DisplayName("A part by card that leaves nothing for the request's own label changes nothing")
+  void partByCardIsTooLarge() throws Exception {
+    upgradeTickets("cash", "card");
+    season.cancel(1, 1, RefundDetails.DEFAULT);
+    long records = season.journal().count();
+    var refusal = new CheckoutAnswer.Failed(new ApiProblem(400, PaidBy.TOO_MUCH_BY_CARD));
+    var all = new RefundDetails(null, false, null, false, null, "cash", false, 3_000L);
+
+    assertThat(season.cancel(1, 1, all)).isEqualTo(refusal);
+    assertThat(season.exchange(1, List.of(1), tickets("Adult", 1, 2_000), "cash", 1_000L))
+        .isEqualTo(refusal);
+    assertThatThrownBy(() -> payOut(1, 3_000)).hasMessage(PaidBy.TOO_MUCH_BY_CARD);
+    assertThat(season.journal().count()).isEqualTo(records);
+  }
+
+  @Test
+  @DisplayName("A payout with a part by card waits until all replicas know it")
+  void payoutByCardNeedsItsLevel() throws Exception {
+    season.sell(tickets("Adult", 1, 2_000), "cash");
+    season.callOff("Fri cancel");
+
+    assertThatThrownBy(() -> payOut(0, 500)).hasMessageContaining("needs all replicas upgraded");
+    season.upgrade();
+    payOut(0, 500);
+
+    assertThat(StoreTakings.net(season.log.state())).isEqualTo(Map.of("cash", 500L, "card", -500L));
+  }
+
+  private void payOut(long order, long byCard) throws Exception {
+    var payouts = new Payouts(season.log.state(), season.log.proposer(), PlayedSeason.TIMEOUT);
+    var _ = payouts.pay(new PayoutMessage(Uuids.fresh(), order, "cash", null, byCard));
+  }
+
+  @Test
   @DisplayName("The same ledger finds wrong money under the rules of release 1.3.0")
   void releasedRulesFail() {
     assertThatThrownBy(this::playRandomly)
@@ -74,7 +191,7 @@ class SameWayBackTest {
   @Test
   @DisplayName("Exchanges of release 1.3.0 keep their takings, and are then paid back rightly")
   void storedExchanges() throws Exception {
-    MoneyLedger ledger = ledger();
+    MoneyLedger ledger = ledger(1);
     for (int i = 0; i < 40; i++) {
       ledger.sellAndUpgrade();
     }
@@ -139,7 +256,8 @@ class SameWayBackTest {
     boolean divides = payer.equals("default");
     String label = divides || payer.equals("shop") ? null : payer;
 
-    season.cancel(1, 1, new RefundDetails(null, false, cents, label == null, null, label, divides));
+    season.cancel(
+        1, 1, new RefundDetails(null, false, cents, label == null, null, label, divides, null));
 
     assertThat(parts(1)).isEqualTo(expected);
     assertThat(new TicketValues(season.journal(), season.bought(1).order()).sum()).isEqualTo(3_000);
@@ -157,7 +275,7 @@ class SameWayBackTest {
       throws Exception {
     upgradeTickets(null, "free");
 
-    season.cancel(1, 1, new RefundDetails(null, false, cents, payBack, null, null, payBack));
+    season.cancel(1, 1, new RefundDetails(null, false, cents, payBack, null, null, payBack, null));
     season.callOff("Fri cancel");
 
     assertThat(parts(1)).isEqualTo(expected);

@@ -110,7 +110,7 @@ class CheckoutServiceTest {
             LeaderObserver.NONE);
     catalog = new BasketClient(client, new Ids(), log.state().journal());
     proposer = log.proposer();
-    service = new CheckoutService(log.state(), proposer, catalog, new NoQueues());
+    service = new CheckoutService(log.state(), proposer, catalog, new NoQueues(), 1);
     log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.BASE));
   }
 

@@ -13,6 +13,7 @@ import toystore.internal.http.ApiProblem;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.CheckoutRequest;
+import toystore.internal.stored.checkout.RefundDetails;
 import toystore.internal.time.Deadline;
 import toystore.protocol.api.Basket;
 
@@ -49,5 +50,18 @@ class LevelFilterTest {
     assertThat(passed).isEmpty();
     assertThat(decide(FeatureLevel.BASE, batch)).containsExactly(DECIDED, DECIDED);
     assertThat(passed).containsExactly(batch);
+  }
+
+  @Test
+  @DisplayName("A refund or an exchange with a part by card needs level 8")
+  void partByCardNeedsItsLevel() throws Exception {
+    var terms = new RefundDetails(null, true, null, false, null, "cash", false, 100L);
+    CheckoutRequest[] batch = {
+      new CheckoutRequest.Cancel(KEY, 1, 1, false, null, terms, null, null),
+      new CheckoutRequest.Swap(KEY, 1, List.of(1), LINES, null, "cash", true, null, 100L)
+    };
+
+    assertThat(decide(FeatureLevel.SAFE_DEFAULTS, batch)).containsExactly(REFUSED, REFUSED);
+    assertThat(decide(FeatureLevel.SAFE_RESCUES, batch)).containsExactly(DECIDED, DECIDED);
   }
 }

@@ -36,6 +36,14 @@ class ReleasedSalesBytesTest {
   }
 
   @Test
+  @DisplayName("The unit of the currency and the parts by card have the bytes of release 2.1.0")
+  void keepsUnitsAndPartsByCard() throws IOException {
+    var refund = (OrderCancelled) assertKept("released-tills.txt").getFirst();
+
+    assertThat(refund.from().unit()).isEqualTo(100);
+  }
+
+  @Test
   @DisplayName("Exchanges and call-offs have the bytes of release 1.3.0")
   void keepsSeasons() throws IOException {
     CallOffChoices choices = ((PoolCalledOff) assertKept("released-seasons.txt").get(3)).choices();

@@ -73,7 +73,7 @@ class ExchangeBehindQueueTest {
 
   private static CheckoutRequest exchangeFor(String... products) {
     return new CheckoutRequest.Swap(
-        Uuids.fresh(), 0, List.of(1), lines(products), null, "cash", true, null);
+        Uuids.fresh(), 0, List.of(1), lines(products), null, "cash", true, null, null);
   }
 
   private CheckoutAnswer decide(CheckoutRequest request) throws Exception {

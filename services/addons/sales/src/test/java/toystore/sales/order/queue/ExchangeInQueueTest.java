@@ -66,6 +66,7 @@ class ExchangeInQueueTest {
         expected,
         paidBy,
         true,
+        null,
         null);
   }
 

@@ -100,7 +100,8 @@ class GoneBackTest {
             new CheckoutRequest.Purchase(Uuids.fresh(), ONE.getFirst(), "di", null),
             new CheckoutRequest.Confirm(reserved, false),
             cancel(0),
-            new CheckoutRequest.Swap(Uuids.fresh(), 0, List.of(1), ONE, null, null, true, null))) {
+            new CheckoutRequest.Swap(
+                Uuids.fresh(), 0, List.of(1), ONE, null, null, true, null, null))) {
       assertThat(decide(request)).as("%s", request).isEqualTo(STOPPED);
     }
     assertThat(done(ann).replayed()).isTrue();

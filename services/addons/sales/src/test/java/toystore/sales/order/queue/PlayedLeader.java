@@ -32,7 +32,7 @@ final class PlayedLeader {
             catalog,
             log.state().journal());
     queues = new QueueService(log.state(), log.proposer(), baskets, new SharedRows(catalog));
-    sales = new CheckoutService(log.state(), log.proposer(), baskets, queues);
+    sales = new CheckoutService(log.state(), log.proposer(), baskets, queues, 1);
   }
 
   /** Does the leader's periodic work until nothing is left. */

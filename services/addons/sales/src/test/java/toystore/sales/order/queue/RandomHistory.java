@@ -243,7 +243,7 @@ final class RandomHistory implements AutoCloseable {
       return;
     }
     if (step == Step.PAY_OUT) {
-      var payout = new PayoutMessage(Uuids.fresh(), order.number(), "cash", "t");
+      var payout = new PayoutMessage(Uuids.fresh(), order.number(), "cash", "t", null);
       log.commit(new OrderLogCommand.PayOut(nowMs(), 1L, payout));
       return;
     }
@@ -251,7 +251,7 @@ final class RandomHistory implements AutoCloseable {
       var lines = List.of(new Basket.Line("Adult", 1 + random.nextInt(2)));
       decide(
           new CheckoutRequest.Swap(
-              Uuids.fresh(), order.number(), List.of(unit), lines, null, "cash", true, "t"));
+              Uuids.fresh(), order.number(), List.of(unit), lines, null, "cash", true, "t", null));
       return;
     }
     if (step == Step.REFUND) {

@@ -293,7 +293,8 @@ class RevenueScanTest {
         1,
         new OrderCancelled(
             key(),
-            new BoughtOrder(order.sale(), text.apply(InputLimits.MAX_LABEL), pools, null, null),
+            new BoughtOrder(
+                order.sale(), text.apply(InputLimits.MAX_LABEL), pools, null, null, null),
             new Cancellation(0, 1, true, text.apply(InputLimits.MAX_REASON), 0),
             null));
     log.state().persist().join();
@@ -404,7 +405,7 @@ class RevenueScanTest {
     append(
         1,
         new OrderCancelled(
-            key(), new BoughtOrder(order.sale(), "ann", uses, null, null), made, row));
+            key(), new BoughtOrder(order.sale(), "ann", uses, null, null, null), made, row));
     List<Long> expected = List.of((long) units, cents);
 
     assertThat(refunded()).isEqualTo(expected);

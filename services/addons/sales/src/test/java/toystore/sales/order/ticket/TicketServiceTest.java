@@ -126,7 +126,7 @@ class TicketServiceTest {
 
   private TicketCode code(long order, int unit) {
     return TicketCode.parse(
-        tickets(new TicketReader(log.state()).page(order, 1, null, null, 10, true))
+        tickets(new TicketReader(log.state(), 1).page(order, 1, null, null, 10, true))
             .get(unit - 1)
             .code());
   }
@@ -301,7 +301,7 @@ class TicketServiceTest {
     for (TicketCode old : List.of(first, second)) {
       assertThat(((TicketAnswer.Refused) decide(admit(old, "Saturday"))).ticket().code())
           .isEqualTo(old.text());
-      assertThatThrownBy(() -> new TicketReader(log.state()).ticket(old))
+      assertThatThrownBy(() -> new TicketReader(log.state(), 1).ticket(old))
           .isInstanceOfSatisfying(
               ApiException.class,
               e ->
@@ -309,7 +309,7 @@ class TicketServiceTest {
                       .contains("replaced", old.text())
                       .doesNotContain(third));
     }
-    assertThat(new TicketReader(log.state()).ticket(TicketCode.parse(third)).admissions())
+    assertThat(new TicketReader(log.state(), 1).ticket(TicketCode.parse(third)).admissions())
         .hasSize(1);
   }
 
@@ -398,7 +398,7 @@ class TicketServiceTest {
     TicketRequest scan = admit(used, "Friday");
     var _ = answers(admit(stolen, "Friday"), undo(stolen, "Friday"), replace(0, 1), scan);
     TicketCode own = code(0, 1);
-    Ticket admitted = new TicketReader(log.state()).ticket(used);
+    Ticket admitted = new TicketReader(log.state(), 1).ticket(used);
     long admittedMs = Instant.parse(admitted.admissions().getFirst().time()).toEpochMilli();
     await().until(() -> System.currentTimeMillis() > admittedMs);
     String dropped = droppedAfter(BackupFiles.open(backup).manifest().head());
@@ -409,7 +409,7 @@ class TicketServiceTest {
     log.restart();
     assertThat(answers(admit(stolen, "Friday"), admit(used, "Friday"), scan, admit(own, "Friday")))
         .containsExactly("replaced", "already_admitted", "again", withOriginals ? "done" : "404");
-    assertThat(new TicketReader(log.state()).ticket(used).equals(admitted))
+    assertThat(new TicketReader(log.state(), 1).ticket(used).equals(admitted))
         .isEqualTo(withOriginals);
 
     // The next leader's host has reached other backups, which know a further admission.
@@ -473,7 +473,7 @@ class TicketServiceTest {
   @Test
   @DisplayName("Pages of a checkout's tickets follow its lines and units, without gaps")
   void pagesFollowTheLines() {
-    TicketReader reader = new TicketReader(log.state());
+    TicketReader reader = new TicketReader(log.state(), 1);
     for (int limit = 1; limit <= 6; limit++) {
       List<String> all = new ArrayList<>();
       String after = null;
@@ -560,7 +560,7 @@ class TicketServiceTest {
   @Test
   @DisplayName("A list without codes has all other fields")
   void listsWithoutCodes() throws Exception {
-    TicketReader reader = new TicketReader(log.state());
+    TicketReader reader = new TicketReader(log.state(), 1);
     Ticket whole = tickets(reader.page(0, 1, null, null, 1, true)).getFirst();
     Ticket shown = tickets(reader.page(0, 1, null, null, 1, false)).getFirst();
 
@@ -574,14 +574,14 @@ class TicketServiceTest {
   void readerHasOneMoment() throws Exception {
     var _ = answers(admit(code(0, 1), "Friday"));
     var _ = cancel(refund(1, null));
-    TicketReader reader = new TicketReader(log.state());
+    TicketReader reader = new TicketReader(log.state(), 1);
     List<Ticket> before = tickets(reader.page(0, 1, null, null, 5, true));
 
     var _ = cancel(refund(1, null));
     var _ = answers(undo(code(0, 1), "Friday"));
 
     assertThat(tickets(reader.page(0, 1, null, null, 5, true))).isEqualTo(before);
-    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, null, 5, true)))
+    assertThat(tickets(new TicketReader(log.state(), 1).page(0, 1, null, null, 5, true)))
         .isNotEqualTo(before);
   }
 }

@@ -77,7 +77,8 @@ public sealed interface CheckoutAnswer extends CborRecord {
      */
     public Refunded shown(boolean divided) {
       RefundRow known = divided ? row : row.with(row.cents(), row.payBack(), row.paidBy(), null);
-      return new Refunded(cancellation, from.withLabel(from.paidBy()), known, wallMs, replayed);
+      return new Refunded(
+          cancellation, from.withLabel(from.paidBy()).inUnit(1), known, wallMs, replayed);
     }
   }
 

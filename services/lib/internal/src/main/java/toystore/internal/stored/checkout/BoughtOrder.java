@@ -1,5 +1,7 @@
 package toystore.internal.stored.checkout;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +16,18 @@ import toystore.protocol.api.PoolUse;
  * @param uses the pools from which the order has taken units
  * @param paidBy only for an exchange, and beside {@code paid}: the label of the order
  * @param paid who took the total when the order was placed; null if the refund ignores this
+ * @param unitCents the smallest unit of the leader's currency; null if that is a cent
  */
 public record BoughtOrder(
     OrdersSince.Sale order,
     @Nullable String customer,
     @Added @Nullable List<PoolUse> uses,
     @Added @Nullable String paidBy,
-    @Added @Nullable Paid paid) {
+    @Added @Nullable Paid paid,
+    @Added @Nullable Integer unitCents) {
 
   public BoughtOrder(OrdersSince.Sale order, @Nullable String customer) {
-    this(order, customer, null, null, null);
+    this(order, customer, null, null, null, null);
   }
 
   public BoughtOrder withLabel(@Nullable String label) {
@@ -31,7 +35,16 @@ public record BoughtOrder(
   }
 
   public BoughtOrder paidWith(@Nullable String label, @Nullable Paid payment) {
-    return new BoughtOrder(order, customer, uses, label, payment);
+    return new BoughtOrder(order, customer, uses, label, payment, unitCents);
+  }
+
+  public BoughtOrder inUnit(int cents) {
+    return new BoughtOrder(order, customer, uses, paidBy, paid, cents == 1 ? null : cents);
+  }
+
+  /** The number of cents of which each part is a multiple when the store divides a sum. */
+  public int unit() {
+    return requireNonNullElse(unitCents, 1);
   }
 
   /** What this many tickets have taken of the product and of each pool. */

@@ -148,6 +148,16 @@ public sealed interface CheckoutRequest extends CborRecord {
       @Added @Nullable String by,
       @Added @Nullable Boolean takesUsed)
       implements CheckoutRequest, Keyed {
+    /** See {@link RefundDetails#byCard}. */
+    public boolean hasPartByCard() {
+      return terms != null && terms.byCard() != null;
+    }
+
+    @Override
+    public int level() {
+      return hasPartByCard() ? FeatureLevel.SAFE_RESCUES : FeatureLevel.BASE;
+    }
+
     /** The log may have the first attempt without what came with a later level. */
     @Override
     public RequestKey key() {
@@ -183,6 +193,7 @@ public sealed interface CheckoutRequest extends CborRecord {
    *
    * @param units different tickets in ascending order
    * @param expectedCents the expected difference
+   * @param byCard the cents of a negative difference that go back by card
    */
   @CborTag(7)
   record Swap(
@@ -193,8 +204,14 @@ public sealed interface CheckoutRequest extends CborRecord {
       @Nullable Long expectedCents,
       @Nullable String paidBy,
       boolean ifUnused,
-      @Nullable String by)
+      @Nullable String by,
+      @Added @Nullable Long byCard)
       implements CheckoutRequest, Keyed {
+
+    @Override
+    public int level() {
+      return byCard != null ? FeatureLevel.SAFE_RESCUES : FeatureLevel.BASE;
+    }
 
     /** The first part. The checkout has the key of the request, through which its hold is found. */
     public Cancel cancel() {

@@ -1,6 +1,7 @@
 package toystore.internal.stored.checkout;
 
 import java.math.BigInteger;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,17 +41,31 @@ public record Paid(long shop, long staff, long free) {
     return total() > Math.max(free, Math.max(shop, staff));
   }
 
-  /** A part of the total in the same proportions. No part shrinks when the cents grow. */
-  public Paid share(long cents) {
-    long paid = scaled(cents, money(), total());
-    long online = scaled(paid, shop, money());
+  /**
+   * The unit in which these sums can be divided: the given one if all of them are whole in it, and
+   * otherwise a cent. A store with yen can have fractions from an earlier release or from the API.
+   */
+  public static int unitOf(int unit, long... sums) {
+    return LongStream.of(sums).allMatch(sum -> sum % unit == 0) ? unit : 1;
+  }
+
+  /**
+   * A part of the total in the same proportions. No part shrinks when the cents grow by whole
+   * units.
+   *
+   * @param unit see {@link BoughtOrder#unit}
+   */
+  public Paid share(long cents, int unit) {
+    int step = unitOf(unit, cents, shop, staff, free);
+    long paid = scaled(cents, money(), total()) / step * step;
+    long online = scaled(paid, shop, money()) / step * step;
     return new Paid(online, paid - online, cents - paid);
   }
 
   /** A part of the total with as much money as possible. */
-  public Paid moneyFirst(long cents) {
+  public Paid moneyFirst(long cents, int unit) {
     long paid = Math.min(cents, money());
-    return new Paid(shop, staff, 0).share(paid).plus(new Paid(0, 0, cents - paid));
+    return new Paid(shop, staff, 0).share(paid, unit).plus(new Paid(0, 0, cents - paid));
   }
 
   /**

@@ -19,12 +19,18 @@ public final class PaidBy {
 
   public static final String FREE = "free";
 
+  public static final String CARD = "card";
+
+  /** Refuses a request whose part by card leaves nothing for its own label. */
+  public static final String TOO_MUCH_BY_CARD =
+      "by_card must be less than the money that the buyer gets back, because the rest counts under paid_by";
+
   /** Money that staff moved without saying how. */
   public static final String COUNTER = "counter";
 
   private static final Pattern AT_COUNTER = Pattern.compile("counter:(cash|card|free)(:|\\z)");
 
-  private static final List<String> KNOWN = List.of("cash", "card", FREE, OWED, COUNTER);
+  private static final List<String> KNOWN = List.of("cash", CARD, FREE, OWED, COUNTER);
 
   private PaidBy() {}
 

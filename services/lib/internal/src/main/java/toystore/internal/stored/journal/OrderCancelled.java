@@ -56,7 +56,7 @@ public record OrderCancelled(
   /** The record with the next part of this refund. */
   public OrderCancelled rest(String label, long cents) {
     return new OrderCancelled(
-        new RequestKey(CheckoutIds.of("part", key.id().toString()), key.digest()),
+        key.ofNextPart(),
         from,
         new Cancellation(
             cancellation.orderNumber(), 0, false, cancellation.reason(), cancellation.remaining()),

@@ -10,7 +10,7 @@ import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.RequestKey;
 import toystore.protocol.api.Payout;
 
-/** Staff have paid all that an order was owed. */
+/** Staff have paid all that an order was owed. A part by card follows as a record of its own. */
 @CborTag(21)
 public record PaidOut(RequestKey key, long order, long cents, String paidBy, @Nullable String by)
     implements JournalEntry {
