@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.call.RefusedCallException;
 import toystore.internal.http.ApiException;
 import toystore.internal.id.OrderProof;
-import toystore.internal.message.UndecidedAnswer;
+import toystore.internal.message.purchase.UndecidedAnswer;
 import toystore.internal.time.Deadline;
 import toystore.node.rpc.Arrivals;
 import toystore.node.rpc.Batcher;

@@ -6,7 +6,7 @@ import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborTag;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
-import toystore.internal.message.UndecidedAnswer;
+import toystore.internal.message.purchase.UndecidedAnswer;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
 

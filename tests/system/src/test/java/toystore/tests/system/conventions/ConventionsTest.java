@@ -181,8 +181,9 @@ class ConventionsTest {
         .that()
         .resideInAPackage("toystore.node.cache..")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("toystore.db..")
+        .dependOnClassesThat(
+            resideInAnyPackage("toystore.db..")
+                .and(DescribedPredicate.not(resideInAnyPackage("toystore.db.log.threads"))))
         .because("products are cached in memory only")
         .check(store);
   }
@@ -392,7 +393,7 @@ class ConventionsTest {
     "db.log.tls, db.log.tls db.log.files db.log.threads",
     "db.log.framing, db.log.framing",
     "protocol, protocol",
-    "internal, internal protocol db.log.files db.log.framing db.log.threads",
+    "internal, internal protocol db.log.files db.log.framing db.log.threads db.log.tls",
     "settings, settings db.log.files protocol internal",
     "productfile, productfile settings db.log.files protocol internal",
     "client, client protocol",

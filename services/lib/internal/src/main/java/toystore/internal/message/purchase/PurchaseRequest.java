@@ -7,7 +7,6 @@ import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborTag;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.id.OrderProof;
-import toystore.internal.message.UndecidedAnswer;
 import toystore.protocol.api.Added;
 import toystore.protocol.api.Refusal;
 

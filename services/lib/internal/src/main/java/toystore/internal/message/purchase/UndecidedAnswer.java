@@ -1,4 +1,4 @@
-package toystore.internal.message;
+package toystore.internal.message.purchase;
 
 /**
  * The leader's answer to any write whose outcome it does not know. The write may or may not have
