@@ -1086,10 +1086,7 @@ class CatalogOperationsTest {
     return holdService
         .baskets(
             new BasketHold.Batch(
-                new StockMove.Page(0, List.of(begun), 1, FeatureLevel.NEWEST),
-                List.of(),
-                holds,
-                0))
+                new StockMove.Page(0, List.of(begun), 1, FeatureLevel.NEWEST), List.of(), holds, 0))
         .answers();
   }
 

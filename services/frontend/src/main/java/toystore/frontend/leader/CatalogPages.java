@@ -56,11 +56,11 @@ public final class CatalogPages implements AutoCloseable {
     this.longPages = new Batcher<>("long-pages", MAX_PAGES, maxQueued, 1, this::fetchPages);
   }
 
-  /** Returns the body with one product or pool, or throws the error of the catalog. */
+  /** Returns the body of a read that is no page, or throws the error of the catalog. */
   public byte[] one(CallRequest<?, ? extends Encoded<?>> read)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(timeout);
-    NodeReply reply = batches.attempt(read, deadline);
+    NodeReply reply = read.call().has(Call.Option.BATCHED) ? batches.attempt(read, deadline) : null;
     if (reply == null) {
       reply = await(singleReads.submit(read), deadline);
     }

@@ -72,7 +72,7 @@ class ProductImportTest {
       run(store, "product import --set-totals --reopen " + file);
       run(store, "buy Seat 4");
       assertThat(store.quantities()).containsEntry("Seat", 0L);
-      assertThat(run(store, "product set Seat --uses Barn=13").err())
+      assertThat(run(store, "product set Seat --uses Barn=13 --allow-oversell").err())
           .contains("'Seat' needs 13 places of 'Barn'");
       assertThat(store.toyctl().run("product", "set", "Seat", "--uses", "none").exitedWith(1).err())
           .contains("'Barn'", "--allow-oversell");

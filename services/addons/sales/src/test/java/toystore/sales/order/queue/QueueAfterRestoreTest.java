@@ -101,7 +101,8 @@ class QueueAfterRestoreTest {
     /** A free unit goes to the queue within the slowest pace, or else to whoever asks. */
     private void assertMoves() throws Exception {
       if (fitting().isEmpty()) {
-        assertThat(history.decide(history.basket(1, false))).isInstanceOf(CheckoutAnswer.Done.class);
+        assertThat(history.decide(history.basket(1, false)))
+            .isInstanceOf(CheckoutAnswer.Done.class);
         followJournal();
       } else {
         CheckoutRow first = fitting().getFirst();
