@@ -6,8 +6,8 @@ import { createTransport, type NodemailerError, type SendMailOptions } from 'nod
 import { PlaceLostError, StoreError } from 'toystore-client';
 import { basketsOf, hasDeadDomain, isWellFormed, sendTo, type Dns } from './buyers.js';
 import type { Codes } from './codes.js';
-import type { Item } from './news.js';
-import { AFTER_RESTORE, ending, hasEnded, ONE_ADDRESS } from './pages.js';
+import type { Item, MoneyItem } from './news.js';
+import { AFTER_RESTORE, ending, hasEnded, NOT_PAID, notRefunded, ONE_ADDRESS } from './pages.js';
 import { report, workOff, type Records } from './records.js';
 import type { Refunds } from './refunds.js';
 import type { Sales } from './sales.js';
@@ -136,7 +136,7 @@ export class Mailer {
     const { from, venue } = this.settings;
     const { addresses, problems } = this.records;
     const record = await this.records.news.get(key.split('-news-')[1] ?? '');
-    const item = record ? (JSON.parse(record) as Item) : undefined;
+    const item = record ? (JSON.parse(record) as Item | MoneyItem) : undefined;
     if (!(await addresses.get(basket))) {
       if (item?.kind === 'replaced') await this.reportWithheld(basket, item.order, 'is erased');
       return;
@@ -173,9 +173,13 @@ export class Mailer {
     }
   }
 
-  private async content(key: string, basket: string, item: Item | undefined) {
+  private async content(key: string, basket: string, item: Item | MoneyItem | undefined) {
     const { url, venue } = this.settings;
     const link = `${url.href}baskets/${basket}`;
+    if (item?.kind === 'not paid') return apology(NOT_PAID, venue, link);
+    if (item?.kind === 'not refunded') {
+      return apology(notRefunded(item.cents, await this.catalog.recent()), venue, link);
+    }
     const isRepaired = key.startsWith(`${basket}-restored-`);
     if (item?.kind === 'called off') {
       // The mail names the amount, so it waits for the last refund.

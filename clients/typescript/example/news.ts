@@ -6,7 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Order, Pool, Refund } from 'toystore-client';
 import { report, type Records } from './records.js';
 import { isOfExchange, isSame, type Sales } from './sales.js';
-import { msOf, type Catalog, type Described } from './season.js';
+import { msOf, type Catalog, type Described, type Season } from './season.js';
+import { whyNotCharged } from './stripe.js';
 
 /** The feed has no changes of pools, so the shop asks for them. */
 const WATCH_MS = 2_000;
@@ -17,6 +18,9 @@ export type Item =
   | { kind: 'exchanged'; checkout: string }
   | { kind: 'called off'; pool: string; reopenings: number | undefined }
   | { kind: 'moved'; pool: string; from: number; to: number; moves: number };
+
+/** Money that has not arrived. The mail about it has no tickets. */
+export type MoneyItem = { kind: 'not paid' } | { kind: 'not refunded'; id: string; cents: number };
 
 /** These tell the mails apart if an evening moves back and forth, or is called off anew. */
 interface Counts {
@@ -36,6 +40,13 @@ const knownFrom = (record: string | undefined) => JSON.parse(record ?? '{"moves"
 
 /** A name can be too long for a file. */
 export const digest = (text: string) => createHash('sha256').update(text).digest('hex').slice(-24);
+
+/** Mails a piece of news to the buyer of a basket, once. */
+export async function announce({ news, outbox }: Records, basket: string, item: Item | MoneyItem) {
+  const id = digest(JSON.stringify(item));
+  if (!(await news.get(id))) await news.insert(id, JSON.stringify(item));
+  await outbox.insert(`${basket}-news-${id}`, basket);
+}
 
 export class News {
   /** Saves reading the record of each pool in each round. */
@@ -88,12 +99,24 @@ export class News {
   }
 
   async round(): Promise<void> {
-    for (const pool of (await this.catalog.read()).pools.values()) {
+    const season = await this.catalog.read();
+    await this.checkPrices(season);
+    for (const pool of season.pools.values()) {
       if (this.seen.get(pool.name) === announcement(pool)) continue;
       await this.compare(pool);
       this.seen.set(pool.name, announcement(pool));
     }
     await this.records.problems.delete('season');
+  }
+
+  /** Tells the seller of a price that the shop cannot charge, before a buyer meets it. */
+  private async checkPrices(season: Season): Promise<void> {
+    const faults = [...season.products.values()].flatMap(({ name, price }) => {
+      const fault = whyNotCharged(name, price, season);
+      return fault && season.offer(name) ? `the shop cannot charge buyers: ${fault}` : [];
+    });
+    if (faults.length === 0) return this.records.problems.delete('prices');
+    await report(this.records, 'prices', [...new Set(faults)].join('\n'));
   }
 
   private async compare(pool: Pool): Promise<void> {
@@ -133,14 +156,11 @@ export class News {
   }
 
   private async tell(checkout: string, item: Item): Promise<void> {
-    const { addresses, sessions, news, outbox } = this.records;
+    const { addresses, sessions } = this.records;
     const { basket } = await this.sales.trace(checkout);
     // The mailer reports a new code that it cannot send.
     const needsReport = item.kind === 'replaced' && (await sessions.get(basket));
-    if (!needsReport && !(await addresses.get(basket))) return;
-    const id = digest(JSON.stringify(item));
-    if (!(await news.get(id))) await news.insert(id, JSON.stringify(item));
-    await outbox.insert(`${basket}-news-${id}`, basket);
+    if (needsReport || (await addresses.get(basket))) await announce(this.records, basket, item);
   }
 }
 

@@ -2,9 +2,9 @@
 
 import { randomUUID } from 'node:crypto';
 import { toCents, type Checkout, type Refusal } from 'toystore-client';
+import { decimal } from './currencies.js';
 import type { PaymentState } from './payments.js';
 import { labelOf, msOf, whenOf, type Season } from './season.js';
-import { LEAST, MOST } from './stripe.js';
 import { USED } from './tickets.js';
 import { html, type Html, type Page } from './web.js';
 
@@ -57,6 +57,18 @@ export function ending({ state, lines, total }: Checkout, isRefunded: boolean, s
   return ['This basket has ended', `${why} ${rest ?? 'It holds no places.'}`] as const;
 }
 
+export const NOT_PAID = [
+  'Your payment has failed',
+  'Your bank has not paid, so you get no tickets.',
+] as const;
+
+export const ASK_THE_SELLER = 'Please ask the seller for your money.';
+
+export function notRefunded(cents: number, { price }: Season) {
+  const text = `We could not send ${price(decimal(cents))} back to you. ${ASK_THE_SELLER}`;
+  return ['Your refund has failed', text] as const;
+}
+
 /** A basket that has not become tickets. */
 export function basket(
   checkout: Checkout,
@@ -90,9 +102,7 @@ export function basket(
     return page(title, text, home);
   };
   if (payment === 'refunded' || (hasEnded(checkout) && season.callOffIn(lines))) return ended();
-  if (payment === 'failed') {
-    return page('Your payment has failed', 'Your bank has not paid, so you get no tickets.', home);
-  }
+  if (payment === 'failed') return page(...NOT_PAID, home);
   if (payment === 'pending') {
     const text =
       'Your bank has not paid yet. If the places are gone by then, you get your money back.';
@@ -101,7 +111,11 @@ export function basket(
   if (state === 'waiting') {
     const first = 'You are first, as soon as all these tickets are free.';
     const rank = ahead ? `Buyers before you: at most ${ahead}.` : first;
-    const text = ahead === undefined ? 'You have no number yet.' : rank;
+    const queue = season.queueOf(lines);
+    const opening =
+      queue?.state === 'upcoming' &&
+      `The sale opens on ${season.time(msOf(queue.opens_at))}. A draw then decides who is first.`;
+    const text = opening || (ahead === undefined ? 'You have no number yet.' : rank);
     // Those far back ask less often.
     const seconds = Math.min(2 + Math.floor((ahead ?? 0) / 50), 30);
     return page(
@@ -174,9 +188,6 @@ export function afterRestore(state: keyof typeof AFTER_RESTORE): Page {
   const [title, text] = AFTER_RESTORE[state];
   return { ...notice(title, text), reloadSeconds: state === 'repairing' ? 10 : undefined };
 }
-
-export const unpayable = ({ price }: Season) =>
-  `We can only take payments from ${price(LEAST)} to ${price(MOST)}. Choose other tickets.`;
 
 export function explain(refusal: Refusal, season: Season): string {
   switch (refusal.reason) {

@@ -7,7 +7,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
 import { RefusedError, toCents, type Checkout, type ToyStore } from 'toystore-client';
-import { FREE, type Records } from './records.js';
+import { unitsOf } from './currencies.js';
+import { announce } from './news.js';
+import { FREE, reportOnce, type Records } from './records.js';
 import type { Refunds } from './refunds.js';
 import { isLost, isSubstitute, NO_RESTORE, type Sales } from './sales.js';
 import type { Season } from './season.js';
@@ -70,6 +72,8 @@ export class Payments {
   private createSession(checkout: Checkout, season: Season, returnUrl: string): Promise<Session> {
     return this.stripe.checkout.sessions.create({
       mode: 'payment',
+      // Some accounts have this on by default. They then refuse each line without a tax code.
+      managed_payments: { enabled: false },
       client_reference_id: checkout.id,
       line_items: lineItems(checkout, season),
       expires_at: Math.floor(Date.now() / 1000) + SESSION_SECONDS,
@@ -98,11 +102,20 @@ export class Payments {
     const session = await this.sessionOf(id);
     if (!session || session.status === 'open') return 'unpaid';
     if (session.status === 'expired') return this.release(id).then(() => 'ended');
-    if (session.payment_status !== 'unpaid') return this.confirm(id, session.amount_total ?? 0);
+    const cents = unitsOf(session.currency).fromStripe(session.amount_total ?? 0);
+    if (session.payment_status !== 'unpaid') return this.confirm(id, cents);
     // A bank transfer completes the session days before the money arrives, or fails to.
     const { status } = await this.stripe.paymentIntents.retrieve(session.payment_intent as string);
     if (status !== 'requires_payment_method' && status !== 'canceled') return 'pending';
-    return this.release(id).then(() => 'failed');
+    await this.release(id);
+    if (await this.sales.confirmed(id)) {
+      // The box office has confirmed the basket while the transfer was under way.
+      const why = `basket ${id} has tickets, but its payment ${session.id} has failed.`;
+      await reportOnce(this.records, `${id}-not-paid`, `${why} Collect the money, or cancel them.`);
+    } else {
+      await announce(this.records, id, { kind: 'not paid' });
+    }
+    return 'failed';
   }
 
   private async confirm(id: string, paidCents: number): Promise<PaymentState> {

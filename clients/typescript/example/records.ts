@@ -110,7 +110,9 @@ export function recordsIn(directory: string) {
     debts: new Table(join(directory, 'debts')),
     /** The debts that the shop has paid, or has left to a person. */
     refunds: new Table(join(directory, 'refunds')),
-    /** The cancellations without a payment of which the shop has told a person. */
+    /** The refunds that have failed at Stripe, and that a person must pay in another way. */
+    failures: new Table(join(directory, 'failures')),
+    /** What the shop has told a person, and must not tell again. */
     reported: new Table(join(directory, 'reported')),
     /** What a person must look at. Your monitoring would watch this. */
     problems: new Table(join(directory, 'problems')),
@@ -125,6 +127,13 @@ export async function report(records: Records, key: string, problem: string): Pr
   if ((await records.problems.get(key)) === problem) return;
   console.error(problem);
   await records.problems.set(key, problem);
+}
+
+/** For advice that must not be followed twice. It stays away once a person has deleted it. */
+export async function reportOnce(records: Records, key: string, problem: string): Promise<void> {
+  if (await records.reported.get(key)) return;
+  await report(records, key, problem);
+  await records.reported.insert(key, problem);
 }
 
 /**

@@ -3,12 +3,16 @@
 
 import Stripe from 'stripe';
 import { toCents, type Refund } from 'toystore-client';
-import { FREE, report, workOff, type Records } from './records.js';
-import { hasSameNumber, isSame, sum } from './sales.js';
+import { decimal, unitsOf } from './currencies.js';
+import { announce } from './news.js';
+import { FREE, report, reportOnce, workOff, type Records } from './records.js';
+import { hasSameNumber, isSame, sum, unlessArchived, UUID } from './sales.js';
 import type { BasketRefund, Cancellation, Sales } from './sales.js';
 
 /** The purpose of the refund of a payment that has got no tickets, or has lost them. */
 const WHOLE = 'no-tickets';
+/** The reason of a cancellation whose money the seller has already sent back. */
+export const BY_HAND = "refunded in Stripe's dashboard";
 /** For this long after an error, Stripe may still make the refund. */
 const DOUBT_MS = 24 * 3_600_000;
 const TRIES_AGAIN =
@@ -25,6 +29,12 @@ interface Debt {
   before?: number;
   /** The last request for this refund. It is recorded before Stripe gets it. */
   attempt?: { amount: number; time: number };
+}
+
+/** A refund that has not reached the buyer. The purposes name its cancellations. */
+interface Failure {
+  cents: number;
+  purposes: string[];
 }
 
 export class Refunds {
@@ -57,7 +67,7 @@ export class Refunds {
     const known = cancellations.find((one) => hasSameNumber(one, refund));
     if (known && isSame(known, refund) && (!unclear || known.byStaff)) return;
     const [purpose, cents] = [purposeOf(refund, basket, cancellations), owedFor(refund)];
-    if (cents > 0) await this.owe({ basket, purpose, cents });
+    if (cents > 0 && refund.reason !== BY_HAND) await this.owe({ basket, purpose, cents });
     if (known) return; // The repair needs the one that the store has lost.
     cancellations.push({ ...refund, purpose, isNews: true });
     await this.sales.amend(basket, { cancellations });
@@ -108,7 +118,7 @@ export class Refunds {
     const payment_intent = session.payment_intent as string;
     let cents = 0;
     for await (const refund of this.stripe.refunds.list({ payment_intent, limit: 100 })) {
-      if (!hasFailed(refund)) cents += refund.amount;
+      if (!hasFailed(refund)) cents += unitsOf(session.currency).fromStripe(refund.amount);
     }
     return cents;
   }
@@ -133,10 +143,13 @@ export class Refunds {
         if (outcome === 'later') return;
         await problems.delete(key);
       } catch (error) {
-        const why = `${record} is not refunded: ${(error as Error).message}`;
+        const what = `${decimal(debt.cents)} of basket ${debt.basket} (${debt.purpose})`;
+        const why = `${what} is not refunded: ${(error as Error).message}`;
         if (!isFinal(error)) return report(this.records, key, `${why}\n${TRIES_AGAIN}`);
         const advice = "Check the payment's refunds, and pay what is missing.";
         await report(this.records, key, `${why}\nThe shop has given up. ${advice}`);
+        const failure = { cents: debt.cents, purposes: [debt.purpose] };
+        await this.noteFailure(debt.basket, debt.purpose, failure);
       }
       // A cancellation that a restore has lost can come again, and then has the same key.
       if (outcome !== 'nothing due' || debt.purpose === WHOLE) {
@@ -157,27 +170,31 @@ export class Refunds {
       return report(this.records, `${key}-unpaid`, note);
     }
     const payment_intent = session.payment_intent as string;
+    const { toStripe, fromStripe, step } = unitsOf(session.currency);
 
     // Stripe's list also has the refunds by hand, and those whose answer the shop never got.
     // Stripe forgets a key after a day, so each refund carries its purpose.
     const unlisted = await this.attemptsBeside(debt);
     let refunded = 0;
     for await (const earlier of this.stripe.refunds.list({ payment_intent, limit: 100 })) {
-      if (earlier.metadata?.purpose === purpose) return this.check(earlier);
-      if (!hasFailed(earlier)) refunded += earlier.amount;
+      if (earlier.metadata?.purpose === purpose) return this.check(basket, earlier);
+      if (!hasFailed(earlier)) refunded += fromStripe(earlier.amount);
       unlisted.delete(earlier.metadata?.purpose ?? '');
     }
     unlisted.forEach((amount) => (refunded += amount));
     const asked = purpose === WHOLE ? before + cents : await this.dueInAll(debt);
     if (asked === 'later') return asked;
-    const due = Math.min(asked, session.amount_total ?? 0);
-    const amount = attempt?.amount ?? Math.max(0, Math.min(cents, due - refunded));
+    const due = Math.min(asked, fromStripe(session.amount_total ?? 0));
+    const open = Math.max(0, Math.min(cents, due - refunded));
+    const amount = attempt?.amount ?? open - (open % step);
     if (attempt && amount > due - refunded) {
-      throw new Error(`Stripe has not made a refund of ${amount} cents yet, and less is due now`);
+      throw new Error(`Stripe has not made a refund of ${decimal(amount)} yet, and less is due now`);
     }
     if (amount < cents) {
-      const note = `${payment_intent} has refunds of ${refunded} cents, and ${due} are due in all`;
-      await report(this.records, `${key}-less`, `${note}. The shop pays ${amount}, not ${cents}.`);
+      const note =
+        `${payment_intent} has refunds of ${decimal(refunded)}, and ${decimal(due)} are due in ` +
+        `all. The shop pays ${decimal(amount)}, not ${decimal(cents)}.`;
+      await report(this.records, `${key}-less`, note);
     }
     if (amount === 0) return 'nothing due';
     const attempted: Debt = { ...debt, attempt: { amount, time: Date.now() } };
@@ -185,9 +202,8 @@ export class Refunds {
     // After status 500, Stripe may still make the refund, so a new key could pay twice. With the
     // same key it repeats the 500 for a day, and then takes the request as a new one.
     const options = { idempotencyKey: `${id}-${purpose}` };
-    await this.check(
-      await this.stripe.refunds.create({ payment_intent, amount, metadata: { purpose } }, options),
-    );
+    const request = { payment_intent, amount: toStripe(amount), metadata: { purpose } };
+    await this.check(basket, await this.stripe.refunds.create(request, options));
   }
 
   /** The amounts of the basket's other refunds that Stripe may still make, by their purpose. */
@@ -214,13 +230,72 @@ export class Refunds {
     return purposes.includes(purpose) ? sum(stored.map(owedFor)) : 0;
   }
 
+  /** Nothing for the payment of another program that shares the Stripe account. */
+  async saleOf({ payment_intent }: Stripe.Refund) {
+    if (typeof payment_intent !== 'string') return undefined;
+    const [session] = (await this.stripe.checkout.sessions.list({ payment_intent })).data;
+    const basket = session?.client_reference_id ?? '';
+    if (!session || !UUID.test(basket)) return undefined;
+    if ((await this.records.sessions.get(basket)) !== session.id) return undefined;
+    return { basket, paid: unitsOf(session.currency).fromStripe(session.amount_total ?? 0) };
+  }
+
+  /**
+   * Whether a refund by hand ends the valid tickets of its basket. It does once the whole payment
+   * has gone back. A part names no ticket, and may be meant as a discount, so a person decides.
+   */
+  async endsTickets(basket: string, paid: number, refund: Stripe.Refund): Promise<boolean> {
+    // Stripe comes first, because each refund of the shop follows its cancellation in the store.
+    const refunded = await this.refundedAtStripe(basket);
+    const { history, stored } = await this.sales.compare(basket);
+    if (refunded <= sum(stored.map(owedFor))) return false;
+    if (refunded >= paid && !history.unclear) return true;
+    const note =
+      `${describe(refund, basket)} was made by hand, and the tickets are still valid.\n` +
+      'Enter it in the box office, with the tickets that it is for. The shop does not pay it again.';
+    await reportOnce(this.records, `${refund.id}-by-hand`, note);
+    return false;
+  }
+
   /** A refund can fail days later, for example at a closed account. Another would fail too. */
-  async check(refund: Stripe.Refund): Promise<void> {
+  async check(basket: string, refund: Stripe.Refund): Promise<void> {
     if (!hasFailed(refund)) return;
-    const what = `the refund ${refund.id} of ${refund.amount} cents`;
-    await report(this.records, refund.id, `${what} has failed. Pay it in another way.`);
+    const note = `${describe(refund, basket)} has failed. Pay it in another way.`;
+    await reportOnce(this.records, refund.id, note);
+    const { purpose } = refund.metadata ?? {};
+    const purposes = purpose ? [purpose] : await this.purposesByHand(basket).catch(unlessArchived);
+    await this.noteFailure(basket, refund.id, { cents: centsOf(refund), purposes: purposes ?? [] });
+  }
+
+  private async purposesByHand(basket: string): Promise<string[]> {
+    const { history, stored } = await this.sales.compare(basket);
+    const byHand = stored.filter(({ reason }) => reason === BY_HAND);
+    return byHand.map((one) => purposeOf(one, basket, history.cancellations));
+  }
+
+  private async noteFailure(basket: string, id: string, failure: Failure): Promise<void> {
+    await this.records.failures.insert(`${basket}-${id}`, JSON.stringify(failure));
+    await announce(this.records, basket, { kind: 'not refunded', id, cents: failure.cents });
+  }
+
+  /** The cents of a basket without tickets that have not reached the buyer, or else 0. */
+  async failedOfWhole(basket: string): Promise<number> {
+    const failures = await failuresOf(this.records, basket);
+    return failures.find(({ purposes }) => purposes.includes(WHOLE))?.cents ?? 0;
   }
 }
+
+/** In your shop, this is a query with an index. */
+export async function failuresOf({ failures }: Records, basket: string): Promise<Failure[]> {
+  const keys = (await failures.keys()).filter((key) => key.startsWith(`${basket}-`));
+  const records = await Promise.all(keys.map((key) => failures.get(key)));
+  return records.flatMap((record) => (record ? (JSON.parse(record) as Failure) : []));
+}
+
+const centsOf = ({ amount, currency }: Stripe.Refund) => unitsOf(currency).fromStripe(amount);
+
+const describe = (refund: Stripe.Refund, basket: string) =>
+  `the refund ${refund.id} of ${decimal(centsOf(refund))} for basket ${basket}`;
 
 /** Never the price: the seller may keep a fee, refund a part of a pass, or settle it in cash. */
 export function owedFor({ amount, pay_back, byStaff }: BasketRefund): number {
@@ -233,7 +308,7 @@ function nameOf(refund: Refund): string {
 }
 
 /** In a basket that was bought again, one line can have the old order number of another. */
-function purposeOf(refund: BasketRefund, basket: string, known: Cancellation[]): string {
+export function purposeOf(refund: BasketRefund, basket: string, known: Cancellation[]): string {
   const suffix = refund.checkout === basket ? '' : `-in-${refund.checkout?.slice(0, 8)}`;
   return known.find((one) => isSame(one, refund))?.purpose ?? nameOf(refund) + suffix;
 }

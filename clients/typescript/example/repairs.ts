@@ -12,6 +12,7 @@ import {
   type RefundRequest,
   type ToyStore,
 } from 'toystore-client';
+import { decimal } from './currencies.js';
 import { report, type Records } from './records.js';
 import { owedFor, type Refunds } from './refunds.js';
 import {
@@ -157,7 +158,8 @@ export class Repairs {
     const owed = sum((await this.sales.history(basket)).cancellations.map(owedFor));
     const refunded = await this.refunds.refundedAtStripe(basket);
     if (refunded > owed) {
-      throw new Unclear(`Stripe has refunded ${refunded} cents, and only ${owed} are explained`);
+      const [all, known] = [refunded, owed].map(decimal);
+      throw new Unclear(`Stripe has refunded ${all}, and only ${known} are explained`);
     }
     return { owed, refunded };
   }

@@ -16,10 +16,10 @@ import type { Payments } from './payments.js';
 import type { Programme } from './programme.js';
 import type { Records } from './records.js';
 import type { Refunds } from './refunds.js';
-import type { Sales } from './sales.js';
+import { unlessArchived, UUID, type Sales } from './sales.js';
 import { hasBegun, type Catalog, type Season } from './season.js';
 import { front, showPage } from './show-views.js';
-import { isPayable } from './stripe.js';
+import { whyUnpayable } from './stripe.js';
 import { askToReturn, ticketsPage } from './ticket-views.js';
 import type { Tickets } from './tickets.js';
 import { HttpError, readBody, readForm, redirect, sendPage, type Page } from './web.js';
@@ -45,7 +45,6 @@ export interface Shop {
   mostPlaces: number;
 }
 
-const UUID = /^[0-9a-f-]{36}$/;
 const OTHER_BROWSER = 'Use the browser in which you chose these tickets, or ask the seller.';
 const REPLACED = 'A code has been replaced, so we have sent nothing. Enter your address again.';
 const RECOVERING = 'The shop is recovering from a fault.';
@@ -150,7 +149,7 @@ export function routes(shop: Shop): RequestListener {
     if (!fits(lines, season, mostPlaces)) throw tooMany(mostPlaces);
     const basket = { customer, lines, wait: season.hasQueue(lines), expires_in: turnSeconds };
     const checkout = await store.createCheckout(basket, { key: `${customer}:${keyOf(form)}` });
-    await requirePayable(checkout);
+    await requirePayable(checkout, season);
     // Before the basket exists, a count would miss simultaneous forms, and count a repeated one twice.
     if (!fits(unpaidUpTo(checkout.id, await store.checkouts({ customer })), season, mostPlaces)) {
       await payments.abandon(checkout.id);
@@ -180,8 +179,8 @@ export function routes(shop: Shop): RequestListener {
     // The prices are those of the turn, so the total may have changed in the queue.
     const checkout = await sales.checkout(id);
     const address = await reachable(await readForm(request));
-    await requirePayable(checkout);
     const season = await catalog.recent();
+    await requirePayable(checkout, season);
     if (checkout.state === 'reserved') {
       if (checkout.lines.some(({ name }) => hasBegun(season.wordsOf(name)))) {
         throw new HttpError(409, 'This evening has begun, so the shop no longer sells it.');
@@ -200,15 +199,19 @@ export function routes(shop: Shop): RequestListener {
     return address;
   }
 
-  async function requirePayable(checkout: Checkout): Promise<void> {
-    if (isPayable(checkout)) return;
+  async function requirePayable(checkout: Checkout, season: Season): Promise<void> {
+    const obstacle = whyUnpayable(checkout, season);
+    if (!obstacle) return;
     await payments.abandon(checkout.id);
-    throw new HttpError(400, pages.unpayable(await catalog.recent()));
+    throw new HttpError(400, obstacle);
   }
 
   async function show(id: string, customer: string | undefined, proof: string | null) {
     // The buyer can be back from Stripe before the callback.
     const payment = await payments.settle(id);
+    const isRefunded = payment === 'refunded' || payment === 'lost';
+    const failed = isRefunded && (await refunds.failedOfWhole(id));
+    if (failed) return pages.notice(...pages.notRefunded(failed, await catalog.recent()));
     if (payment === 'repairing' || payment === 'lost' || payment === 'unclear') {
       return pages.afterRestore(payment);
     }
@@ -249,8 +252,12 @@ export function routes(shop: Shop): RequestListener {
       shop.webhookSecret,
     );
     switch (event.type) {
-      case 'refund.failed':
-        return refunds.check(event.data.object);
+      case 'refund.created':
+        return followRefund(event.data.object).catch(unlessArchived);
+      case 'refund.failed': {
+        const sale = await refunds.saleOf(event.data.object);
+        return sale && refunds.check(sale.basket, event.data.object);
+      }
       case 'checkout.session.completed':
       case 'checkout.session.async_payment_succeeded':
       case 'checkout.session.async_payment_failed':
@@ -259,6 +266,21 @@ export function routes(shop: Shop): RequestListener {
         const id = event.data.object.client_reference_id ?? '';
         if (UUID.test(id)) await payments.settle(id);
       }
+    }
+  }
+
+  /** The seller can refund in Stripe's dashboard. The shop's own refunds have a purpose. */
+  async function followRefund(refund: Stripe.Refund): Promise<void> {
+    const sale = !refund.metadata?.purpose && (await refunds.saleOf(refund));
+    if (!sale) return;
+    // The callback of the payment may come later, and would then make valid tickets.
+    await payments.settle(sale.basket);
+    await requireInStep(sale.basket);
+    const checkout = await sales.confirmed(sale.basket);
+    const all = checkout ? await tickets.of(checkout) : [];
+    const valid = all.filter(({ state }) => state === 'valid');
+    if (valid.length > 0 && (await refunds.endsTickets(sale.basket, sale.paid, refund))) {
+      await tickets.cancelRefunded(valid);
     }
   }
 

@@ -9,6 +9,7 @@ import { StoreError, toCents, type Checkout, type Refund, type ToyStore } from '
 import type { Records } from './records.js';
 
 export const NO_RESTORE = '0';
+export const UUID = /^[0-9a-f-]{36}$/;
 
 /** A basket as the buyer has agreed to it. The time orders the baskets when places are short. */
 export type Copy = Checkout & { time: number };

@@ -1,6 +1,7 @@
 // The shows, evenings and kinds of ticket, from the descriptions of the store's products and pools.
 
 import type { Money, Pool, Product, Seller, ToyStore } from 'toystore-client';
+import { pricesIn } from './currencies.js';
 import type { Programme } from './programme.js';
 
 export interface SeasonSettings {
@@ -73,7 +74,9 @@ export class Catalog {
 export class Season {
   readonly products: Map<string, Product>;
   readonly pools: Map<string, Pool>;
-  readonly money: Intl.NumberFormat;
+  /** Without one, the shop takes no payments. */
+  readonly currency: string | undefined;
+  readonly price: (amount: Money) => string;
   private readonly days: Intl.DateTimeFormat;
   private readonly clocks: Intl.DateTimeFormat;
   /** The evenings that the store itself knows. */
@@ -82,7 +85,7 @@ export class Season {
   constructor(
     products: Product[],
     pools: Pool[],
-    { currency = 'EUR', zone }: Seller,
+    { currency, zone }: Seller,
     private readonly settings: SeasonSettings,
   ) {
     const inFile = ({ name, starts_at }: Pool) =>
@@ -94,10 +97,10 @@ export class Season {
     const clock = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
     this.days = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeZone });
     this.clocks = new Intl.DateTimeFormat('en-GB', { ...clock, timeZone });
-    this.money = new Intl.NumberFormat('en-GB', { style: 'currency', currency });
+    this.currency = currency;
+    this.price = pricesIn(currency);
   }
 
-  price = (amount: Money) => this.money.format(Number(amount));
   clock = (ms: number) => this.clocks.format(ms);
   time = (ms: number) => `${this.days.format(ms)} at ${this.clock(ms)}`;
 
@@ -182,8 +185,12 @@ export class Season {
     }
   }
 
+  queueOf(lines: { name: string }[]): Pool | undefined {
+    return lines.flatMap(({ name }) => this.poolsOf(name)).find(({ queue }) => queue);
+  }
+
   hasQueue(lines: { name: string }[]): boolean {
-    return lines.some(({ name }) => this.poolsOf(name).some(({ queue }) => queue));
+    return this.queueOf(lines) !== undefined;
   }
 }
 

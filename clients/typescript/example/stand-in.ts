@@ -10,7 +10,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
-import { fromCents } from 'toystore-client';
+import { decimal, pricesIn, unitsOf } from './currencies.js';
 import { ApiError, checkParameters, Gate } from './stand-in-gate.js';
 import { html, readForm, redirect, sendPage } from './web.js';
 
@@ -26,7 +26,10 @@ export type Session = Pick<
   | 'expires_at'
 > & { amount_total: number; currency: string; success_url: string; cancel_url: string };
 
-type Refund = Pick<Stripe.Refund, 'id' | 'amount' | 'payment_intent' | 'metadata' | 'status'>;
+export type Refund = Pick<
+  Stripe.Refund,
+  'id' | 'amount' | 'currency' | 'payment_intent' | 'metadata' | 'status'
+>;
 
 const LINE_FIELDS = [
   '[quantity]',
@@ -37,6 +40,10 @@ const LINE_FIELDS = [
 
 const MAX_DELAY_MS = 1_500;
 const newId = (kind: string) => `${kind}_${randomUUID().replaceAll('-', '')}`;
+
+/** Shows an amount that is in Stripe's units. */
+export const priceOf = (amount: number, currency: string) =>
+  pricesIn(currency)(decimal(unitsOf(currency).fromStripe(amount)));
 
 export class StandIn {
   readonly sessions = new Map<string, Session>();
@@ -101,6 +108,11 @@ export class StandIn {
     switch (route) {
       case 'POST /v1/checkout/sessions':
         return this.createSession(form);
+      case 'GET /v1/checkout/sessions': {
+        checkParameters(form, ['payment_intent']);
+        const paidBy = (one: Session) => one.payment_intent === form.get('payment_intent');
+        return pageOf([...this.sessions.values()].filter(paidBy), form);
+      }
       case 'GET /v1/checkout/sessions/ID':
         checkParameters(form, []);
         return this.session(id);
@@ -129,8 +141,11 @@ export class StandIn {
     checkParameters(
       form,
       ['mode', 'success_url', ...lines.flatMap((line) => LINE_FIELDS.map((field) => line + field))],
-      ['cancel_url', 'client_reference_id', 'expires_at'],
+      ['cancel_url', 'client_reference_id', 'expires_at', 'managed_payments[enabled]'],
     );
+    if (form.get('managed_payments[enabled]') !== 'false') {
+      throw new ApiError(400, 'this account has Managed Payments, which need a tax code');
+    }
     if (count > 100) throw new ApiError(400, 'a session can have at most 100 lines');
     const now = Math.floor(Date.now() / 1000);
     const seconds = Number(form.get('expires_at') ?? now + 24 * 3600) - now;
@@ -142,8 +157,10 @@ export class StandIn {
       const price = whole(form, `${line}[price_data][unit_amount]`, 0);
       total += price * whole(form, `${line}[quantity]`, 1);
     }
-    if (total !== 0 && (total < 50 || total > 99_999_999)) {
-      throw new ApiError(400, 'the total must be from 0.50 to 999,999.99');
+    const currency = form.get('line_items[0][price_data][currency]') ?? '';
+    const { toStripe, least, most } = unitsOf(currency);
+    if (total !== 0 && (total < toStripe(least) || total > toStripe(most))) {
+      throw new ApiError(400, `the total must be from ${decimal(least)} to ${decimal(most)}`);
     }
     const id = newId('cs_test');
     const session: Session = {
@@ -154,7 +171,7 @@ export class StandIn {
       payment_intent: null,
       client_reference_id: form.get('client_reference_id'),
       amount_total: total,
-      currency: form.get('line_items[0][price_data][currency]') ?? '',
+      currency,
       expires_at: now + seconds,
       url: `http://127.0.0.1:${this.port}/pay/${id}`,
       success_url: form.get('success_url') ?? '',
@@ -176,7 +193,7 @@ export class StandIn {
   }
 
   private page({ status, amount_total, currency, cancel_url }: Session) {
-    const amount = `${fromCents(BigInt(amount_total))} ${currency.toUpperCase()}`;
+    const amount = priceOf(amount_total, currency);
     const form = html`<p>The shop asks for <b>${amount}</b>. No money moves here.</p>
       <form class="card" method="post">
         <button name="by" value="card">Pay by card</button>
@@ -223,13 +240,14 @@ export class StandIn {
       .filter(({ status }) => status !== 'failed')
       .reduce((rest, refund) => rest - refund.amount, paid?.amount_total ?? 0);
     const amount = form.has('amount') ? whole(form, 'amount', 1) : left;
-    if (left === 0 || amount > left) throw new ApiError(400, `${left} cents can be refunded`);
+    if (!paid || left === 0 || amount > left) throw new ApiError(400, `${left} can be refunded`);
     const purpose = form.get('metadata[purpose]');
     const metadata: Stripe.Metadata = purpose ? { purpose } : {};
-    const refund = { id: newId('re'), payment_intent, amount, metadata, status: 'succeeded' };
+    const money = { amount, currency: paid.currency };
+    const refund = { id: newId('re'), payment_intent, ...money, metadata, status: 'succeeded' };
     this.refunds.push(refund);
     this.server.emit('refund', refund);
-    return refund;
+    return this.change(refund, 'refund.created', {});
   }
 
   /** The buyer's bank sends the money of a refund back. */

@@ -2,11 +2,10 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
-import { toCents, type Checkout } from 'toystore-client';
+import { toCents, type Checkout, type Money } from 'toystore-client';
+import { decimal, unitsOf } from './currencies.js';
 import type { Season } from './season.js';
 
-/** The least and the most that Stripe charges in euros. */
-export const [LEAST, MOST] = ['0.50', '999999.99'];
 const MAX_LINES = 100;
 
 /** @param standInPort the port of a local stand-in that takes Stripe's place */
@@ -31,26 +30,38 @@ export function connectToStripe(key: string, standInPort?: string): Stripe {
   });
 }
 
-/** A free basket needs no payment. */
-export function isPayable({ total }: Checkout): boolean {
-  const cents = toCents(total);
-  return cents === 0n || (cents >= toCents(LEAST) && cents <= toCents(MOST));
+/** Why Stripe cannot charge a price, in words for the seller. What is free needs no payment. */
+export function whyNotCharged(name: string, price: Money, { currency }: Season) {
+  const cents = Number(toCents(price));
+  if (cents === 0) return undefined;
+  if (!currency) return "the store has no currency. Set `currency` in the store's settings.";
+  if (cents % unitsOf(currency).step === 0) return undefined;
+  return `${name} costs ${price}, but Stripe takes only whole ${currency}. Change the price.`;
+}
+
+/** Why Stripe would not take the payment of a basket, in words for the buyer. */
+export function whyUnpayable({ lines, total }: Checkout, season: Season): string | undefined {
+  if (lines.some(({ name, unit_price }) => whyNotCharged(name, unit_price, season))) {
+    return 'We cannot take the payment for these tickets now. Please tell the seller.';
+  }
+  const cents = Number(toCents(total));
+  const { least, most } = unitsOf(season.currency ?? null);
+  if (cents === 0 || (cents >= least && cents <= most)) return undefined;
+  const [from, to] = [least, most].map((limit) => season.price(decimal(limit)));
+  return `We can only take payments from ${from} to ${to}. Choose other tickets.`;
 }
 
 /** A basket with more lines than Stripe takes becomes one line. */
 export function lineItems({ lines, total }: Checkout, season: Season) {
-  const { currency = '', maximumFractionDigits } = season.money.resolvedOptions();
-  // Stripe would take the cents of a price for whole yen.
-  if (maximumFractionDigits !== 2) {
-    throw new Error(`the shop needs a currency with two decimal places, not ${currency}`);
-  }
+  const { currency } = season;
+  if (!currency) throw new Error('the store has no currency');
   const each = lines.map((line) => ({ ...line, name: season.label(line.name) }));
   const whole = { name: `Tickets of ${lines.length} kinds`, quantity: 1, unit_price: total };
   return (lines.length > MAX_LINES ? [whole] : each).map(({ name, quantity, unit_price }) => ({
     quantity,
     price_data: {
       currency: currency.toLowerCase(),
-      unit_amount: Number(toCents(unit_price)),
+      unit_amount: unitsOf(currency).toStripe(Number(toCents(unit_price))),
       product_data: { name },
     },
   }));

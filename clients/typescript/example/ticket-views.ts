@@ -1,9 +1,9 @@
 // How tickets look: on their page, on paper and in a mail.
 
 import qrcode from 'qrcode-generator';
-import { fromCents } from 'toystore-client';
+import { decimal } from './currencies.js';
 import type { Item } from './news.js';
-import { addressField, home, key } from './pages.js';
+import { addressField, ASK_THE_SELLER, home, key } from './pages.js';
 import { owedFor } from './refunds.js';
 import { isOfExchange, isSame, isStaffs, sum, type BasketRefund } from './sales.js';
 import { labelOf, msOf, type Evening, type Season } from './season.js';
@@ -59,7 +59,8 @@ function refundList(tickets: SoldTicket[], season: Season): Html | undefined {
   const rows = [...new Set(tickets.flatMap(({ refunds }) => refunds))]
     .filter(movesMoney)
     .map((one) => {
-      const way = owedFor(one) > 0 ? 'Back in the way that you paid' : 'From the box office';
+      const planned = owedFor(one) > 0 ? 'Back in the way that you paid' : 'From the box office';
+      const way = one.hasFailed ? html`<b>This refund has failed.</b> ${ASK_THE_SELLER}` : planned;
       return html`<tr>
         <td>
           Order ${one.order_number}${one.units?.map((unit) => html`, ticket ${unit}`)}<br />
@@ -155,7 +156,7 @@ function moneyOf(refunds: BasketRefund[], all: SoldTicket[], season: Season): st
   const mayHaveRest =
     refunds.some((one) => Number(one.amount) > 0 && owedFor(one) === 0) ||
     ticketsOf(refunds, all).some(({ checkout }) => isStaffs(checkout));
-  const own = `You get ${season.price(fromCents(BigInt(cents)))} back in the way that you paid.`;
+  const own = `You get ${season.price(decimal(cents))} back in the way that you paid.`;
   const rest = `If ${cents > 0 ? 'more ' : ''}money is still due to you, you get it at the box office.`;
   return [...(cents > 0 ? [own] : []), ...(mayHaveRest ? [rest] : [])];
 }

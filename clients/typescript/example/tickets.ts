@@ -1,9 +1,10 @@
 // The tickets of a basket: their evenings, their exchanges, and their return.
 
 import { RefusedError } from 'toystore-client';
-import type { Checkout, Money, Refund, Ticket, ToyStore } from 'toystore-client';
+import type { Checkout, Money, Refund, RefundRequest, Ticket, ToyStore } from 'toystore-client';
 import { announcement, digest, type Announced, type NotedLine } from './news.js';
 import type { Records } from './records.js';
+import { BY_HAND, failuresOf, purposeOf } from './refunds.js';
 import { exchangedFor, isStaffs, ticketKey, type BasketRefund, type Sales } from './sales.js';
 import { hasBegun, type Catalog, type Season, type Words } from './season.js';
 import { HttpError } from './web.js';
@@ -19,7 +20,7 @@ export interface SoldTicket extends Ticket, Words {
   /** Also if the admission was undone, because the store then still refuses its return. */
   isUsed: boolean;
   /** Those of its whole order. */
-  refunds: BasketRefund[];
+  refunds: (BasketRefund & { hasFailed: boolean })[];
   cancellation: Refund | undefined;
   /** The checkout with the tickets that the buyer has got for this one. */
   exchangedFor: string | undefined;
@@ -39,7 +40,12 @@ export class Tickets {
   /** The shop keeps no codes, because the box office can replace one at any time. */
   async of(first: Checkout): Promise<SoldTicket[]> {
     const { checkouts, stored } = await this.sales.withExchanges(first);
-    const { used = [] } = await this.sales.history((await this.sales.trace(first.id)).basket);
+    const { basket } = await this.sales.trace(first.id);
+    const { used = [], cancellations } = await this.sales.history(basket);
+    const failed = (await failuresOf(this.records, basket)).flatMap(({ purposes }) => purposes);
+    const all = stored.map((one) => {
+      return { ...one, hasFailed: failed.includes(purposeOf(one, basket, cancellations)) };
+    });
     const sold: SoldTicket[] = [];
     for (const checkout of checkouts) {
       const tickets = await this.store.checkoutTickets(checkout.id);
@@ -47,7 +53,7 @@ export class Tickets {
         for (const ticket of tickets.filter(({ name }) => name === line.name)) {
           const { order_number, name, unit, admissions } = ticket;
           const isUsed = admissions.length > 0 || used.includes(ticketKey(checkout.id, name, unit));
-          const refunds = stored.filter((one) => one.order_number === order_number);
+          const refunds = all.filter((one) => one.order_number === order_number);
           const cancellation = refunds.find((one) => one.units?.includes(unit));
           const next =
             cancellation && checkouts.find(({ id }) => id === exchangedFor(cancellation));
@@ -119,24 +125,37 @@ export class Tickets {
   async takeBack(checkout: Checkout, number: string): Promise<void> {
     const ticket = await this.toReturn(checkout, number);
     if (!ticket) return;
-    const { order_number, unit, value } = ticket;
-    // A restore can give the number to another buyer while the request is repeated.
-    const proof = ticket.checkout.lines.find(({ name }) => name === ticket.name)?.proof;
-    const request = {
+    await this.cancel(ticket, {
       quantity: 1,
-      units: [unit],
+      units: [ticket.unit],
       // With these two defaults spelled out, a store takes the return also during its upgrade.
       if_unused: true,
-      amount: value,
+      amount: ticket.value,
       restock: true,
       reason: 'returned',
-    };
+    });
+  }
+
+  /** Cancels tickets whose money has gone back. The place of a used one is not sold again. */
+  async cancelRefunded(tickets: SoldTicket[]): Promise<void> {
+    // The free ones come first. After a crash, only money that is left over brings the shop here.
+    const sorted = tickets.toSorted((a, b) => Number(a.value) - Number(b.value));
+    for (const same of Map.groupBy(sorted, (one) => `${one.order_number} ${one.isUsed}`).values()) {
+      const [first, units] = [same[0] as SoldTicket, same.map(({ unit }) => unit)];
+      const terms = { restock: !first.isUsed, if_unused: !first.isUsed, reason: BY_HAND };
+      await this.cancel(first, { quantity: units.length, units, ...terms });
+    }
+  }
+
+  private async cancel(ticket: SoldTicket, request: RefundRequest): Promise<void> {
+    // A restore can give the number to another buyer while the request is repeated.
+    const proof = ticket.checkout.lines.find(({ name }) => name === ticket.name)?.proof;
     try {
-      await this.store.refund(order_number, request, { proof });
+      await this.store.refund(ticket.order_number, request, { proof });
     } catch (error) {
       const reason = error instanceof RefusedError && error.refusal.reason;
       if (reason === 'wrong_order') throw new HttpError(503, RESTORED);
-      // The first click of a double click has returned it.
+      // The first click of a double click, or the first copy of a callback, has cancelled it.
       if (reason !== 'cancelled' && reason !== 'too_many') throw error;
     }
   }

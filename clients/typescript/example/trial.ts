@@ -1,7 +1,7 @@
 // Runs the shop. With SHOP_PRETEND_PAYMENTS=yes and no key for Stripe, it also runs the stand-in.
 // Your shop does not need this file.
 
-import { StandIn } from './stand-in.js';
+import { priceOf, StandIn, type Refund } from './stand-in.js';
 
 if (!process.env.STRIPE_SECRET_KEY) {
   if (process.env.SHOP_PRETEND_PAYMENTS !== 'yes') {
@@ -11,8 +11,8 @@ if (!process.env.STRIPE_SECRET_KEY) {
     process.exit(2);
   }
   const standIn = new StandIn(`http://127.0.0.1:${process.env.SHOP_PORT}/stripe`);
-  standIn.server.on('refund', ({ amount }: { amount: number }) => {
-    console.log(`The stand-in has refunded ${amount} cents.`);
+  standIn.server.on('refund', ({ amount, currency }: Refund) => {
+    console.log(`The stand-in has refunded ${priceOf(amount, currency)}.`);
   });
   Object.assign(process.env, await standIn.listen());
   console.log('STRIPE_SECRET_KEY is not set, so a local stand-in takes the payments.');

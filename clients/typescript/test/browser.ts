@@ -46,7 +46,7 @@ async function scan(blank: Page, type: string, base64: string): Promise<string |
 
 let pictures = 0;
 
-async function open(t: TestContext) {
+export async function open(t: TestContext) {
   const browser = await chromium.launch({ executablePath, args: ['--no-proxy-server'] });
   t.after(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 320, height: 640 } });
@@ -91,6 +91,10 @@ export function browserTests(example: ExampleStore): void {
     await press('Join the queue');
     await shows('You are in the queue', MARKUP);
     await shows('You are in the queue', 'you have 5 min');
+    const opening = new Date((await store.pool('Run')).opens_at ?? '');
+    const timeZone = example.env.TOYSTORE_ZONE;
+    const day = opening.toLocaleDateString('en-GB', { dateStyle: 'full', timeZone });
+    await shows('You are in the queue', `The sale opens on ${day} at`);
 
     // First the network fails, and then a proxy answers in place of the shop.
     const faults: ((route: Route) => Promise<void>)[] = [
@@ -107,7 +111,7 @@ export function browserTests(example: ExampleStore): void {
     const id = page.url().split('/').at(-1) ?? '';
     await page.getByLabel('Your mail address').fill('ada@example.org');
     await press('Pay');
-    await shows('A stand-in for Stripe', '175.10 EUR');
+    await shows('A stand-in for Stripe', '€175.10');
     assert.ok(
       ((await store.checkout(id)).expires_in ?? 0) > 31 * 60,
       'the places outlast the session',
@@ -141,7 +145,7 @@ export function browserTests(example: ExampleStore): void {
     await page.getByRole('button', { name: 'Return it' }).dblclick({ delay: 100 });
     await shows('Your tickets', 'is cancelled');
     await shows('Refunds', 'Back in the way that you paid');
-    await until('the refund is made', () => example.output.includes('refunded 3950 cents'));
+    await until('the refund is made', () => example.output.includes('refunded €39.50'));
     assert.equal((await store.pool('Friday')).quantity, 4);
     await until('copy and return are mailed', async () => (await mails.keys()).length === 3);
 
@@ -220,7 +224,7 @@ export function browserTests(example: ExampleStore): void {
     await payer.press('Reserve');
     await payer.page.getByLabel('Your mail address').fill('bob@example.org');
     await payer.press('Pay');
-    await payer.shows('A stand-in for Stripe', '50.00 EUR');
+    await payer.shows('A stand-in for Stripe', '€50.00');
 
     await store.callOff('Hamlet 2', { fair_share: true });
     assert.match(await mailed('This basket has ended', 'Ticket shop'), /2099.* is called off/);
@@ -228,7 +232,7 @@ export function browserTests(example: ExampleStore): void {
     await payer.shows('You get your money back', 'is called off');
     assert.match(await mailed('You get your money back', 'Ticket shop'), /called off.*€50\.00/);
     assert.match(await mailed('Called off'), /€64\.50 back in the way[^]*you get it at the box/);
-    const refunded = () => output.match(/refunded \d+/g)?.sort();
+    const refunded = () => output.match(/(?<=refunded )€\d+\.\d+/g)?.sort();
     await until('the refunds are made', () => refunded()?.length === 3);
     await page.reload();
     await shows('Your tickets', 'the evening is called off');
@@ -236,7 +240,7 @@ export function browserTests(example: ExampleStore): void {
     await shows('Hamlet', 'Called off');
     // The store also has the cancellations of other tests.
     const others = (await problems.keys()).filter((key) => !key.endsWith('no-payment'));
-    assert.deepEqual([others, refunded()], [[], [2500, 3950, 5000].map((n) => `refunded ${n}`)]);
+    assert.deepEqual([others, refunded()], [[], ['€25.00', '€39.50', '€50.00']]);
   });
 
   test('the shop refuses forged callbacks and wrong forms', async () => {

@@ -71,7 +71,8 @@ export class ExampleStore {
   }
 
   async toyctl(...args: string[]): Promise<string> {
-    const options = { env: this.env };
+    // `start` gives its store this currency, and a node that starts again must keep it.
+    const options = { env: { ...this.env, TOYSTORE_CURRENCY: 'EUR' } };
     return (await promisify(execFile)(`${HOME}bin/toyctl`, ['--data', this.data, ...args], options))
       .stdout;
   }

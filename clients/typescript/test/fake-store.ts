@@ -28,7 +28,7 @@ export class FakeStore {
   catalog = {
     products: ['Seat', 'Box'].map((name) => product(name, ['Hall'])),
     pools: [] as Partial<T.Pool>[],
-    seller: { zone: 'Europe/Berlin' } as T.Seller,
+    seller: { zone: 'Europe/Berlin', currency: 'EUR' } as T.Seller,
   };
   /** The answer to each new checkout. */
   refusal?: StoreError;
@@ -115,6 +115,7 @@ export class FakeStore {
     return this.once(key && `${order_number} ${key}`, () => {
       const { checkout, price, tickets, refunds } = this.order(order_number);
       const { quantity = 1, units, if_unused = quantity > 0, pay_back = true } = request;
+      const { restock = true, reason = null } = request;
       const valid = tickets.filter(({ state }) => state === 'valid').reverse();
       const taken = valid.filter(({ unit }) => units?.includes(unit) ?? true).slice(0, quantity);
       if (taken.length < quantity) throw refused('cancelled');
@@ -123,7 +124,7 @@ export class FakeStore {
       this.state.free += quantity;
       const refund: T.Refund = {
         ...request,
-        ...{ order_number, quantity, if_unused, pay_back, restock: true, reason: null },
+        ...{ order_number, quantity, if_unused, pay_back, restock, reason },
         ...{ name: tickets[0]?.name ?? '', unit_price: price, number: refunds.length + 1 },
         units: taken.map(({ unit }) => unit),
         amount: request.amount ?? fromCents(BigInt(quantity) * toCents(price)),

@@ -32,6 +32,8 @@ export class World {
   beforeStep: (name: string) => void = () => {};
   /** Above the stock, so that the store is the one that refuses. */
   mostPlaces = 100;
+  /** Takes the place of the Stripe in memory, from the next `newShop`. */
+  stripe?: Stripe;
   shop;
   private readonly sessions = new Map<string, object>();
 
@@ -74,7 +76,7 @@ export class World {
     const { records, paidBack } = this;
     const store = this.steps(this.store) as ToyStore;
     type Refund = World['paidBack'][number];
-    const stripe = {
+    const inMemory = {
       checkout: {
         sessions: this.steps({
           create: (session: { client_reference_id: string }) => ({
@@ -88,6 +90,7 @@ export class World {
         create: (refund: Refund) => paidBack.push(refund) && refund,
       }),
     } as Stripe;
+    const stripe = this.stripe ?? inMemory;
     const catalog = new Catalog(store, { programme, ...more });
     const url = new URL('http://127.0.0.1/');
     const sales = new Sales(store, records);
@@ -130,7 +133,8 @@ export class World {
         .flatMap((one) => store.checkoutTickets(one.id))
         .filter(({ state }) => state === 'valid');
     const refunds = () => this.paidBack.filter((one) => one.payment_intent === id);
-    const paid = { status: 'complete', payment_status: 'paid', payment_intent: id, amount_total };
+    const payment = { payment_intent: id, amount_total, currency: 'eur' };
+    const paid = { status: 'complete', payment_status: 'paid', ...payment };
     return {
       ...{ id, customer, valid },
       pay: () => void this.sessions.set(`cs_${id}`, paid),

@@ -47,7 +47,7 @@ async function start(t: TestContext, server?: string) {
     '/products?view=full': [{ name: 'p', title: HOSTILE, group: `${HOSTILE}!`, uses }],
     '/pools': [...evenings, { name: 'Public share', part_of: 'Friday' }],
     '/events?limit=1000': [],
-    '/seller': { zone: 'Europe/Berlin' },
+    '/seller': { zone: 'Europe/Berlin', currency: 'EUR' },
   };
   const front = await frontEnd(t, (response, request) =>
     ok(answers[request.url ?? ''])(response, request),

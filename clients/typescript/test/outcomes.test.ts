@@ -34,6 +34,17 @@ test('a queue and a waiting list say that their page must stay open, and how lon
   }
 });
 
+test("the queue's page names the opening until it has come", async (t) => {
+  const { world, hall, page, end } = start(t);
+  Object.assign(hall, { queue: true, state: 'upcoming', opens_at: '2099-01-08T09:00Z' });
+  const ada = await world.begin({ Seat: 1 });
+  end(ada, 'waiting');
+  assert.match(await page(ada), /The sale opens on Thursday, 8 January 2099 at 10:00 CET/);
+  hall.state = 'open';
+  await world.work();
+  assert.doesNotMatch(await page(ada), /opens/);
+});
+
 test('a page that fails in an outage tries again by itself, but a form does not', async (t) => {
   const { world, page } = start(t);
   const ada = await world.begin({ Seat: 1 });

@@ -44,7 +44,7 @@ export function realClientTests(example: ExampleStore): void {
       { ...ticket, name: 'King', price: '30.00', uses },
       { ...ticket, name: 'Fool', price: '10.50', uses },
     ]);
-    assert.deepEqual(await store.seller(), { zone: 'America/New_York' });
+    assert.deepEqual(await store.seller(), { currency: 'EUR', zone: 'America/New_York' });
     const members = [...(await store.pools({ group })), ...(await store.products({ group }))];
     assert.equal(members.map(({ name }) => name).join(), 'Heath,King,Fool');
 

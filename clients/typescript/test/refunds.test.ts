@@ -30,6 +30,7 @@ async function start(t: TestContext) {
   const price_data = { currency: 'eur', unit_amount: 2000, product_data: { name: 'Seat' } };
   const { id, url } = await stripe.checkout.sessions.create({
     mode: 'payment',
+    managed_payments: { enabled: false },
     success_url: 'http://127.0.0.1/',
     line_items: [{ quantity: 3, price_data }],
   });

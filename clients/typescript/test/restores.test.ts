@@ -224,7 +224,7 @@ const UNCLEAR: Record<string, { isKept?: true; before?: Act; after?: Act }> = {
   },
   'lost an exchange': { before: ({ store }) => store.exchange(0, 1, 'Box') },
   'exchange of its': { isKept: true, before: ({ store }) => store.exchange(0, 1, 'Box') },
-  'Stripe has refunded 500': {
+  'Stripe has refunded 5.00': {
     before: ({ paidBack }, { id }) => paidBack.push({ payment_intent: id, amount: 500 }),
   },
   'in its place': { isKept: true, before: returnOne, after: ({ store }) => store.refund(0, {}) },

@@ -130,13 +130,11 @@ test("a programme fills in what the store lacks, and the computer's zone is name
   assert.match(await page('/baskets', one('Seat')), /^404/);
 });
 
-test("Stripe gets the titles and the seller's currency, but none without cents", async (t) => {
+test("Stripe gets the titles and the seller's currency", async (t) => {
   const { world, store, catalog, ada } = await start(t);
   const lines = async () => lineItems(store.checkout(ada.id), await world.shop.catalog.read());
   catalog.seller.currency = 'GBP';
   assert.match(JSON.stringify(await lines()), /"gbp".*"Hamlet · Friday, .* · Adult"/);
-  catalog.seller.currency = 'JPY';
-  await assert.rejects(lines(), /two decimal places/);
 });
 
 test('an exchange is mailed, and the link and a copy show the new ticket', async (t) => {

@@ -362,19 +362,38 @@ export function shopTests(example: ExampleStore): void {
         const bought = await tickets();
         await bought.byHand(2500);
         await bought.cancel();
-        await until('it is noted', async () => /pays 0,/.test(await problemsOf(bought.id)));
+        await until('it is noted', async () => /pays 0\.00,/.test(await problemsOf(bought.id)));
         await bought.cancel();
         await bought.expect(1, [2500, 1500]);
         await bought.cancel();
         await bought.expect(2, [2500, 1500, 2000]);
-        assert.match(await problemsOf(bought.id), /pays 1500, not 2000/);
+        assert.match(await problemsOf(bought.id), /pays 15\.00, not 20\.00/);
+      });
+
+      test('cancels all tickets after a whole refund by hand, also exchanged ones', async () => {
+        const [store, bought] = [example.client, await tickets()];
+        const [first] = await store.orderTickets(bought.order);
+        await store.admit(first?.code ?? '', POOL);
+        await store.exchange(bought.order, { units: [2], lines: [{ name: 'Stall', quantity: 1 }] });
+        await bought.byHand(6000);
+        const page = async () => (await bought.visit(bought.basket)).text;
+        await until('no ticket is valid', async () => /None of them is valid/.test(await page()));
+        // A page that is made during a cancellation can have the ticket's state without its refund.
+        const text = await page();
+        assert.equal(text.match(/Back in the way that you paid/g)?.length, 3, text);
+        await until('the exchange and three cancellations are mailed', async () => {
+          const keys = await records.mails.keys();
+          return keys.filter((key) => key.startsWith(`${bought.id}-news`)).length === 4;
+        });
+        await bought.expect(0, [6000]);
+        assert.equal(await problemsOf(bought.id), '');
       });
 
       test('notes a refund that fails later, and counts none that has failed', async () => {
         const bought = await tickets();
         const { id } = await bought.byHand(2000);
         standIn.failRefund(bought.refunds()[0] ?? assert.fail());
-        assert.match(await until('it is noted', () => problemsOf(id)), /2000 cents has failed/);
+        assert.match(await until('it is noted', () => problemsOf(id)), /of 20\.00 .* has failed/);
         await bought.cancel();
         await bought.expect(1, [2000, 2000]);
       });

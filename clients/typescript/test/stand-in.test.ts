@@ -25,7 +25,8 @@ async function start(t: TestContext) {
     const price_data = { currency: 'eur', unit_amount, product_data: { name: 'Seat' } };
     const line_items = Array.from({ length: lines }, () => ({ quantity: 1, price_data }));
     const session = { mode: 'payment' as const, success_url: 'http://127.0.0.1/', line_items };
-    return stripe.checkout.sessions.create({ ...session, ...more }, { idempotencyKey });
+    const own = { managed_payments: { enabled: false } };
+    return stripe.checkout.sessions.create({ ...session, ...own, ...more }, { idempotencyKey });
   };
   return { standIn, clock, stripe, create };
 }
@@ -39,6 +40,8 @@ test('a session has limits for its total, its lines and its parameters', async (
     () => create(50.5),
     () => create(50, 0),
     () => create(50, 101),
+    () => create(50, 1, { managed_payments: undefined }),
+    () => create(50, 1, { managed_payments: { enabled: true } }),
     () => create(50, 1, { sucess_url: 'x' }),
     () => create(50, 1, { expires_at: Math.floor(Date.now() / 1000) + 60 }),
   ];
