@@ -18,9 +18,10 @@ import toystore.toyctl.cluster.TextTable;
  * @param caughtUp the time at which the killed node was ready again and had caught up with the
  *     other nodes
  * @param gap the length of the longest gap between the kill and the restart
- * @param slowest the latency of the slowest purchase that was in progress between the kill and the
- *     restart
+ * @param slowest the latency of the slowest purchase that was in progress during the crash,
+ *     including the node's return
  * @param returnGap the length of the longest gap after the time {@code restarted}
+ * @param lastBeforeReturnGap the time of the last acknowledgement before that gap
  */
 record Crash(
     int number,
@@ -34,7 +35,23 @@ record Crash(
     double caughtUp,
     double gap,
     double slowest,
-    double returnGap) {
+    double returnGap,
+    double lastBeforeReturnGap) {
+  /** The longer one of the gap after the kill and the gap at the return. */
+  double longestGap() {
+    return Math.max(gap, returnGap);
+  }
+
+  double lastBeforeLongestGap() {
+    return returnGap > gap ? lastBeforeReturnGap : lastBefore;
+  }
+
+  /** The length of the longest gap, and when it came. */
+  String longestGapInWords() {
+    String when = returnGap > gap ? "at the return" : "after the kill";
+    return round(longestGap()) + " ms, " + when + " of " + node;
+  }
+
   TextTable row(TextTable table) {
     return table.row(
         number,

@@ -30,7 +30,7 @@ final class CrashCharts {
     List<PurchaseChart> charts = new ArrayList<>();
     charts.add(overview());
     crashes.stream()
-        .sorted(Comparator.comparingDouble(Crash::gap).reversed())
+        .sorted(Comparator.comparingDouble(Crash::longestGap).reversed())
         .limit(MAX_DETAILS)
         .map(this::detail)
         .forEach(charts::add);
@@ -59,7 +59,8 @@ final class CrashCharts {
 
   private PurchaseChart detail(Crash crash) {
     List<Span> spans = new ArrayList<>();
-    double end = crash.firstAfter() + 2 * crash.gap();
+    double gap = crash.longestGap();
+    double begin = crash.lastBeforeLongestGap();
     spans.add(outage(crash, 0));
     if (crash.elected() != null) {
       spans.add(
@@ -69,19 +70,19 @@ final class CrashCharts {
               Double.POSITIVE_INFINITY,
               false));
     }
-    spans.add(new Span("no acknowledgement", crash.lastBefore(), crash.firstAfter(), false));
+    spans.add(new Span("no acknowledgement", begin, begin + gap, false));
     return chart(
         String.format(
             Locale.ROOT,
-            "Crash %d: no client received an acknowledgement for %.0f ms. The dashed line marks the"
-                + " kill.",
+            "Crash %d: no client received an acknowledgement for %s.%s",
             crash.number(),
-            crash.gap()),
+            crash.longestGapInWords(),
+            begin <= gap ? " The dashed line marks the kill." : ""),
         "the kill of " + crash.node(),
         crash.killedMs(),
-        (long) (crash.lastBefore() - crash.gap()),
-        (long) end,
-        ChartScale.stepMs(0, crash.gap() / 4),
+        (long) (begin - gap),
+        (long) (begin + 3 * gap),
+        ChartScale.stepMs(0, gap / 4),
         spans);
   }
 

@@ -122,7 +122,9 @@ public final class CrashDemo {
     long caughtUp = System.nanoTime();
     experiment.timeline().add(victim + " runs again and has caught up");
     experiment.awaitPurchases(STEADY);
+    long end = System.nanoTime();
     AcknowledgementTimes.Gap gap = acknowledgements.longestGap(killed, restarted);
+    AcknowledgementTimes.Gap returnGap = acknowledgements.longestGap(restarted, end);
     crashes.add(
         new Crash(
             number,
@@ -135,8 +137,9 @@ public final class CrashDemo {
             millis(killed, restarted),
             millis(killed, caughtUp),
             gap.length().toNanos() / 1e6,
-            acknowledgements.slowest(killed, restarted).toNanos() / 1e6,
-            acknowledgements.longestGap(restarted, System.nanoTime()).length().toNanos() / 1e6));
+            acknowledgements.slowest(killed, end).toNanos() / 1e6,
+            returnGap.length().toNanos() / 1e6,
+            millis(killed, returnGap.lastNanos())));
   }
 
   private static double millis(long from, long to) {

@@ -2,6 +2,7 @@ package toystore.lab.chaos;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import toystore.lab.check.LatencySummary;
@@ -73,7 +74,7 @@ record CrashDemoReport(
                 "Crashes",
                 "A gap is a time during which no client received an acknowledgement. The slowest"
                     + " purchase is chosen from the purchases that were in progress between the"
-                    + " kill and the restart.",
+                    + " kill and the end of the node's return.",
                 table(
                     "Crash",
                     "Killed node",
@@ -168,7 +169,7 @@ record CrashDemoReport(
         String.format(
             Locale.ROOT,
             "Did a request or the final check fail? %s: in %d crashes of %s, %s, and the final"
-                + " check found %s."
+                + " check found %s.%s"
                 + " The slowest purchase in a crash took %.0f ms (median %.0f ms)."
                 + " The median of all purchases is %.0f ms. At the end, of %d acknowledged orders"
                 + " %d were found, %d were lost, and %d were duplicated.",
@@ -179,6 +180,11 @@ record CrashDemoReport(
                 ? "no request failed"
                 : (errors + disturbances) + " requests failed",
             proof.ledger().clean() ? "no error" : "errors",
+            crashes.stream()
+                .max(Comparator.comparingDouble(Crash::longestGap))
+                .map(Crash::longestGapInWords)
+                .map(gap -> " The longest pause of all purchases was " + gap + ".")
+                .orElse(""),
             slowest.max(),
             slowest.p50(),
             purchases.p50(),

@@ -11,7 +11,19 @@ import toystore.lab.report.PurchaseChart;
 class CrashChartsTest {
   private static Crash crash(int number, String node, double gap) {
     return new Crash(
-        number, node, 2000L * number, -1, gap - 20, "order-1", gap, gap + 5, 1500, gap, gap, 10);
+        number,
+        node,
+        2000L * number,
+        -1,
+        gap - 20,
+        "order-1",
+        gap,
+        gap + 5,
+        1500,
+        gap,
+        gap,
+        10,
+        900);
   }
 
   @Test
@@ -37,5 +49,24 @@ class CrashChartsTest {
         .extracting(PurchaseChart.Span::name)
         .containsExactly(
             "order-2 is killed and restarts", "order-1 is the new leader", "no acknowledgement");
+  }
+
+  @Test
+  @DisplayName("The first detail shows the longest gap, also if that comes at a return")
+  void showsGapAtReturn() {
+    Crash late = new Crash(2, "order-2", 4000, -1, null, null, 49, 60, 1500, 50, 700, 600, 1200);
+
+    PurchaseChart longest =
+        new CrashCharts(
+                new AcknowledgementTimes(),
+                new FaultTimeline(_ -> {}),
+                List.of(crash(1, "order-3", 200), late))
+            .all()
+            .get(1);
+
+    assertThat(longest.caption()).contains("Crash 2", "600 ms, at the return of order-2");
+    assertThat(longest.spans().getLast())
+        .isEqualTo(new PurchaseChart.Span("no acknowledgement", 1200, 1800, false));
+    assertThat(longest.fromMs() + longest.steps().size() * longest.stepMs()).isGreaterThan(1800);
   }
 }

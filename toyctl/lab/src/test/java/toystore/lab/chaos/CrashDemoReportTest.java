@@ -22,6 +22,11 @@ class CrashDemoReportTest {
 
   private static CrashDemoReport report(
       long errors, AcknowledgedOrders.Result ledger, boolean equal) {
+    return report(errors, ledger, equal, 90);
+  }
+
+  private static CrashDemoReport report(
+      long errors, AcknowledgedOrders.Result ledger, boolean equal, double returnGap) {
     LatencySummary summary = new LatencySummary(2, 400, 600, 800, 900);
     return new CrashDemoReport(
         7,
@@ -31,7 +36,7 @@ class CrashDemoReportTest {
         List.of(
             new Crash(
                 1, "order-3", 2000, -5.2, 400.4, "order-2", 450.0, 460.0, 2500.0, 455.2, 480.0,
-                90.0)),
+                returnGap, 1800)),
         100,
         50,
         summary,
@@ -69,6 +74,15 @@ class CrashDemoReportTest {
     assertThat(clean.conclusions().getLast())
         .startsWith("Do all replicas end with the same database? Yes:");
     assertThat(clean.text()).endsWith(String.join("\n", clean.conclusions()));
+  }
+
+  @Test
+  @DisplayName("The summary names the longest pause, whether it follows a kill or a return")
+  void summaryNamesLongestPause() {
+    assertThat(report(0, CLEAN, true, 90).conclusions().getFirst())
+        .contains("The longest pause of all purchases was 455 ms, after the kill of order-3");
+    assertThat(report(0, CLEAN, true, 1234).page().html())
+        .contains("The longest pause of all purchases was 1234 ms, at the return of order-3");
   }
 
   @Test
