@@ -30,6 +30,13 @@ public final class GradedNodes implements AutoCloseable {
 
   private static final Pattern IN_USE = Pattern.compile("(?i)already in use|EADDRINUSE");
   private static final Pattern STACK_TRACE = Pattern.compile("(?m)^Traceback|^panic:|^\\s+at ");
+
+  /** What interpreters and compilers print for a program that they cannot read. */
+  private static final Pattern SOURCE_ERROR =
+      Pattern.compile(
+          "(?i)(syntax|parse) ?error|unexpected EOF while|File \".*\", line \\d"
+              + "|\\.[a-z]+:\\d+:(\\d| error:)");
+
   private static final Duration POLL = Duration.ofMillis(50);
   private static final int MOST_BYTES_OF_ORDERS = 16 << 20;
 
@@ -158,7 +165,8 @@ public final class GradedNodes implements AutoCloseable {
   private static boolean namesReason(ShellProcess ended) {
     return ended.exitCode() == 126
         || ended.exitCode() == 127
-        || STACK_TRACE.matcher(ended.output()).find();
+        || STACK_TRACE.matcher(ended.output()).find()
+        || SOURCE_ERROR.matcher(ended.output()).find();
   }
 
   private static Trouble trouble(Node node, ShellProcess process) {

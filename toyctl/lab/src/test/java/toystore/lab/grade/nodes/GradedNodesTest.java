@@ -2,11 +2,13 @@ package toystore.lab.grade.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.tests.support.ports.TestPorts;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
@@ -165,6 +168,39 @@ class GradedNodesTest {
           new GradedNodes(file, copies, Duration.ofSeconds(seconds), _ -> {})) {
         assertThat(nodes.start(file.nodes().getFirst()).orElseThrow().error())
             .hasMessageContainingAll("front", problem, output);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "  File \"order.py\", line 3\n    def buy(\n           ^\nSyntaxError: '(' was never closed",
+        "  File \"order.py\", line 9\n    pass\nIndentationError: unexpected indent",
+        "start.sh: 2: Syntax error: end of file unexpected",
+        "start.sh: line 2: unexpected EOF while looking for matching `)'",
+        "Order.java:3: error: ';' expected",
+        "./order.go:7:2: undefined: port",
+        "error: expected `;`\n --> src/main.rs:2:14"
+      })
+  @DisplayName("An error in the source is reported at once, also while the port is in TIME_WAIT")
+  void doesNotRepeatSyntaxError(String output) throws IOException, InterruptedException {
+    int port = TestPorts.next();
+    InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+    try (ServerSocket server = new ServerSocket(port, 5, loopback);
+        Socket _ = new Socket(loopback, port)) {
+      // The side that closes first keeps its port.
+      server.accept().close();
+    }
+    assertThat(LoopbackPort.of(port, "127.0.0.1").isInTimeWait()).isTrue();
+    Files.writeString(folder.resolve("output"), output);
+    StoreFile file = file("", "cat output; exit 1", port);
+
+    try (FolderCopies copies = new FolderCopies(file, notes::add)) {
+      copies.build(MINUTE);
+      try (GradedNodes nodes = new GradedNodes(file, copies, MINUTE, note -> fail(note))) {
+        assertThat(nodes.start(file.nodes().getFirst()).orElseThrow().error())
+            .hasMessageContainingAll("exit code 1", output.lines().toList().getLast().strip());
       }
     }
   }
