@@ -1,7 +1,5 @@
 package toystore.lab.grade;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,14 +24,18 @@ import toystore.toyctl.cluster.HtmlText;
 public final class GradePage {
   private GradePage() {}
 
-  /** Returns the page as HTML. It quotes its lessons from the manual in the folder {@code home}. */
+  /**
+   * Returns the page as HTML. It quotes stages and lessons from the manual in the folder {@code
+   * home}.
+   */
   public static String of(String title, GradeReport report, Path home) {
+    Manual manual = new Manual(home);
     List<Section> sections = new ArrayList<>();
-    report.results().forEach(result -> addSections(result, sections));
+    report.results().forEach(result -> addSections(result, manual, sections));
     report.results().stream()
         .flatMap(GradePage::lessons)
         .distinct()
-        .map(lesson -> target(anchor(lesson), "Lesson: " + name(lesson), quote(home, lesson)))
+        .map(lesson -> target(anchor(lesson), "Lesson: " + name(lesson), manual.section(lesson)))
         .forEach(sections::add);
     return new ReportPage(title, report.holds(), report.conclusions(), List.of(), sections)
         .html(
@@ -46,9 +48,11 @@ public final class GradePage {
                         "</table>")));
   }
 
-  private static void addSections(StageResult result, List<Section> sections) {
+  private static void addSections(StageResult result, Manual manual, List<Section> sections) {
     String name = result.stage().label();
-    sections.add(target(name, name + ": " + result.result(), result.text(true)));
+    String html =
+        manual.stage(result.stage()) + "<pre>" + HtmlText.escape(result.text(true)) + "</pre>";
+    sections.add(target(name, name + ": " + result.result(), html));
     List<StageEvent> events = result.history().events();
     if (!events.isEmpty()) {
       sections.add(Section.charts(name + ": timeline", List.of(chart(result.history()))));
@@ -65,11 +69,11 @@ public final class GradePage {
   }
 
   /** A section to which links can lead. The margin keeps its heading in view. */
-  private static Section target(String id, String heading, String text) {
-    String html =
-        "<pre id=\"%s\" style=\"scroll-margin-top:4em\">%s</pre>"
-            .formatted(id, HtmlText.escape(text));
-    return new Section(heading, false, html);
+  private static Section target(String id, String heading, String html) {
+    return new Section(
+        heading,
+        false,
+        "<div id=\"%s\" style=\"scroll-margin-top:4em\">%s</div>".formatted(id, html));
   }
 
   private static String row(StageResult result) {
@@ -101,20 +105,6 @@ public final class GradePage {
 
   private static String name(String lesson) {
     return anchor(lesson).replace('-', ' ');
-  }
-
-  /** The text of a lesson, because the page is read on other computers than the manual's. */
-  private static String quote(Path home, String lesson) {
-    String file = lesson.substring(0, lesson.indexOf('#'));
-    try {
-      return Files.readAllLines(home.resolve(file)).stream()
-          .dropWhile(line -> !line.equalsIgnoreCase("## " + name(lesson)))
-          .skip(1)
-          .takeWhile(line -> !line.startsWith("## "))
-          .collect(Collectors.joining("\n", "From " + file + " in the toy store's manual:\n", ""));
-    } catch (IOException _) {
-      return "See " + lesson + " in the toy store's manual.";
-    }
   }
 
   private static PurchaseChart chart(StageHistory history) {

@@ -2,7 +2,10 @@ package toystore.lab.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +13,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import toystore.lab.grade.judge.GradeFinding;
 import toystore.lab.grade.judge.RecordComparison;
 import toystore.lab.grade.judge.StageEvent;
@@ -52,11 +58,47 @@ class GradePageTest {
 
     assertThat(page)
         .containsSubsequence("and 2 more like this", "&lt;Fox&gt; is stale.", "Lego is stale.")
-        .containsSubsequence("Lesson: a stale cache", "**Why.**")
+        .containsSubsequence("Lesson: a stale cache", "<b>Why.</b>")
         .doesNotContain(HOME.toString(), "An overselling race");
     assertThat(Pattern.compile("href=\"([^\"]*)").matcher(page).results().map(m -> m.group(1)))
         .containsExactly("#cache", "#a-stale-cache", "#race")
         .allMatch(link -> page.contains("id=\"" + link.substring(1) + "\""));
+  }
+
+  @ParameterizedTest
+  @EnumSource(GradeStage.class)
+  @DisplayName("The page says what each stage does, and what must hold")
+  void describesStage(GradeStage stage) {
+    GradeReport report = new GradeReport(1, List.of(StageResult.skip(stage, "no")), List.of());
+
+    assertThat(GradePage.of("Grade", report, HOME))
+        .containsPattern("What it does.</b> .{20,}\n.*What must hold.</b> .{20,}")
+        .doesNotContain("](#");
+  }
+
+  @Test
+  @DisplayName("No section of the lessons keeps a sign of Markdown outside its code")
+  void formatsEachLesson() throws IOException {
+    List<String> lessons = new ArrayList<>(List.of("docs/reference/grading.md#the-three-routes"));
+    Files.readAllLines(HOME.resolve("docs/guides/lessons.md")).stream()
+        .filter(line -> line.startsWith("## "))
+        .map(line -> "docs/guides/lessons.md#" + line.substring(3).replace(' ', '-'))
+        .forEach(lessons::add);
+
+    for (String lesson : lessons) {
+      String html = new Manual(HOME).section(lesson);
+      assertThat(html.replaceAll("(?s)<(pre|code)>.*?</\\1>", ""))
+          .as(lesson)
+          .hasSizeGreaterThan(200)
+          .doesNotContain("*", "`", "](", "|", "\n- ", "#");
+    }
+  }
+
+  @Test
+  @DisplayName("Without the manual, the page names the place of a lesson")
+  void worksWithoutManual(@TempDir Path empty) {
+    assertThat(GradePage.of("Grade", report(failed(STALE, true)), empty))
+        .contains("cache: failed", "<p>See docs/guides/lessons.md#a-stale-cache");
   }
 
   @Test

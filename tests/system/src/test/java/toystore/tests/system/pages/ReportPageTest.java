@@ -7,16 +7,25 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.microsoft.playwright.Page;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.lab.check.AcknowledgementTimes.Step;
+import toystore.lab.grade.GradePage;
+import toystore.lab.grade.GradeReport;
+import toystore.lab.grade.GradeStage;
+import toystore.lab.grade.StageResult;
+import toystore.lab.grade.judge.GradeFinding;
+import toystore.lab.grade.judge.StageHistory;
 import toystore.lab.report.LineChart;
 import toystore.lab.report.PurchaseChart;
 import toystore.lab.report.ReportPage;
@@ -104,6 +113,46 @@ class ReportPageTest {
         assertThat(requests).hasSize(1);
         assertThat(browser.takeErrors()).isEmpty();
         TestBrowser.screenshot(page, "report-" + view);
+        TestBrowser.checkAccessibility(page);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("The grader's page says what a stage tests, and shows its lessons as formatted text")
+  void gradePageIsReadable(@TempDir Path directory) throws IOException {
+    List<GradeFinding> findings =
+        Stream.of(
+                "docs/guides/lessons.md#a-purchase-in-flight",
+                "docs/reference/grading.md#the-three-routes")
+            .map(lesson -> new GradeFinding("Wrong.", List.of(), "", lesson, List.of()))
+            .toList();
+    StageResult failed =
+        new StageResult(
+            GradeStage.LEADER,
+            false,
+            "",
+            findings,
+            true,
+            Optional.empty(),
+            new StageHistory(List.of()),
+            Map.of());
+    Path home = Path.of(System.getProperty("toyctl.home"));
+    Path file = directory.resolve("grade.html");
+    Files.writeString(
+        file, GradePage.of("Grade", new GradeReport(1, List.of(failed), List.of()), home));
+
+    try (TestBrowser browser = TestBrowser.launch()) {
+      for (TestBrowser.View view : TestBrowser.View.values()) {
+        Page page = browser.open(file.toUri().toString(), view, "");
+
+        assertThat(page.locator("#leader")).containsText("What it does. It kills the highest id");
+        assertThat(page.locator("#a-purchase-in-flight b").first()).hasText("Predict.");
+        assertThat(page.locator("#a-purchase-in-flight pre")).hasCount(2);
+        assertThat(page.locator("#the-three-routes tr")).hasCount(5);
+        assertThat(page.locator("body").innerText()).doesNotContain("**", "`", "](", "|");
+        assertThat(browser.takeErrors()).isEmpty();
+        TestBrowser.screenshot(page, "grade-" + view);
         TestBrowser.checkAccessibility(page);
       }
     }

@@ -1,0 +1,102 @@
+package toystore.lab.grade;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import toystore.toyctl.cluster.HtmlText;
+
+/**
+ * Quotes the manual in the folder {@code home} as HTML, because the grader's page is read on other
+ * computers. It knows only the Markdown that the quoted sections use, and a link becomes its text.
+ */
+record Manual(Path home) {
+  private static final String STAGES = "docs/reference/grading.md#stages";
+  private static final Pattern BLOCK =
+      Pattern.compile("(?ms)^```\\w*\n(.*?)^```|\\S.*?(?=\n\n|\\z)");
+  private static final Pattern SPAN =
+      Pattern.compile("`(.+?)`|\\*\\*(.+?)\\*\\*|\\*(.+?)\\*|\\[(.+?)]\\(.+?\\)");
+
+  /** The section at a place such as {@code docs/guides/lessons.md#a-stale-cache}. */
+  String section(String place) {
+    String text = String.join("\n", lines(place));
+    if (text.isEmpty()) {
+      return "<p>See " + place + " in the toy store's manual.</p>";
+    }
+    return BLOCK
+        .matcher(HtmlText.escape(text))
+        .results()
+        .map(block -> block.group(1) == null ? prose(block.group()) : tag("pre", block.group(1)))
+        .collect(
+            Collectors.joining(
+                "\n",
+                "<p>From " + place.split("#", 2)[0] + " in the toy store's manual:</p>\n",
+                ""));
+  }
+
+  /** What a stage does and what must hold, from its row in the table of the stages. */
+  String stage(GradeStage stage) {
+    return lines(STAGES).stream()
+        .filter(line -> line.startsWith("| `" + stage.label() + "`"))
+        .map(row -> cells(HtmlText.escape(row)))
+        .map(cells ->
+            "<p><b>What it does.</b> %s</p>\n<p><b>What must hold.</b> %s</p>"
+                .formatted(cells.get(1), cells.get(2)))
+        .collect(Collectors.joining());
+  }
+
+  /** Returns no lines if the file is missing. */
+  private List<String> lines(String place) {
+    String[] fileAndAnchor = place.split("#", 2);
+    try {
+      return Files.readAllLines(home.resolve(fileAndAnchor[0])).stream()
+          .dropWhile(line -> !line.equalsIgnoreCase("## " + fileAndAnchor[1].replace('-', ' ')))
+          .skip(1)
+          .takeWhile(line -> !line.startsWith("## "))
+          .toList();
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
+  /** A paragraph or a table. */
+  private static String prose(String block) {
+    if (!block.startsWith("|")) {
+      return tag("p", inline(block));
+    }
+    List<String> rows = block.lines().toList();
+    String body = rows.stream().skip(2).map(row -> row("td", row)).collect(Collectors.joining());
+    return tag("table", row("th", rows.getFirst()) + body);
+  }
+
+  private static String row(String kind, String row) {
+    return tag(
+        "tr", cells(row).stream().map(cell -> tag(kind, cell)).collect(Collectors.joining()));
+  }
+
+  private static List<String> cells(String row) {
+    return Stream.of(row.split("\\|")).skip(1).map(cell -> inline(cell.strip())).toList();
+  }
+
+  private static String inline(String text) {
+    return SPAN.matcher(text)
+        .replaceAll(span ->
+            Matcher.quoteReplacement(
+                switch (span.group().charAt(0)) {
+                  case '`' -> tag("code", span.group(1));
+                  case '[' -> inline(span.group(4));
+                  default ->
+                      span.group(2) == null
+                          ? tag("i", inline(span.group(3)))
+                          : tag("b", inline(span.group(2)));
+                }));
+  }
+
+  private static String tag(String name, String html) {
+    return "<" + name + ">" + html + "</" + name + ">";
+  }
+}
