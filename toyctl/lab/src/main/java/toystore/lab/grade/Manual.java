@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import toystore.toyctl.cluster.HtmlText;
 
 /**
@@ -18,6 +17,7 @@ record Manual(Path home) {
   private static final String STAGES = "docs/reference/grading.md#stages";
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^```\\w*\n(.*?)^```|\\S.*?(?=\n\n|\\z)");
+  private static final Pattern CELL_BORDER = Pattern.compile("\\|");
   private static final Pattern SPAN =
       Pattern.compile("`(.+?)`|\\*\\*(.+?)\\*\\*|\\*(.+?)\\*|\\[(.+?)]\\(.+?\\)");
 
@@ -79,7 +79,7 @@ record Manual(Path home) {
   }
 
   private static List<String> cells(String row) {
-    return Stream.of(row.split("\\|")).skip(1).map(cell -> inline(cell.strip())).toList();
+    return CELL_BORDER.splitAsStream(row).skip(1).map(cell -> inline(cell.strip())).toList();
   }
 
   private static String inline(String text) {

@@ -50,6 +50,7 @@ public record ReportPage(
       th { font-weight: 600; line-height: 1.25; }
       td { min-width: 5.5em; } .n { text-align: right; min-width: 0; }
       pre { font-size: .87em; white-space: pre-wrap; overflow-wrap: anywhere; }
+      td a { display: inline-block; padding: .2em 0; }
       code { overflow-wrap: anywhere; }
       figure { margin: 1em 0 2em; } figcaption { margin-bottom: .8em; }
       .row { display: grid; grid-template-columns: 16em 1fr; gap: 1em; font-size: .87em;
