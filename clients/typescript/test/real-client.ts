@@ -224,7 +224,7 @@ export function realClientTests(example: ExampleStore): void {
     const names = (list: { name: string }[]) => list.map(({ name }) => name);
     assert.deepEqual(
       names(await collect(store.list('/products', { query: { limit: 5 } }))),
-      names(await store.products()),
+      names((await store.products()).filter(({ listed }) => listed !== false)),
     );
     const path = { name: 'Whale' };
     const { headers, body } = await store.get('/products/{name}', { path });
