@@ -11,6 +11,8 @@ const MAX_SILENCE_MS = 2300;
 const MAX_LOST_MS = 10_000;
 const CHECK_MS = 200;
 const TYPES = ['products', 'history', 'cluster', 'changes', 'orders', 'verdict'];
+/** The topics that say whether people can buy. Each has an event with its name. */
+const VERDICTS = ['cluster', 'verdict'];
 
 /**
  * Opens a stream, and opens it again whenever it breaks.
@@ -26,6 +28,8 @@ export function openStream(topics, receive) {
   let heardMs = performance.now();
   let live = null;
   let retryMs = RETRY_MS;
+  /** Whether the page still has the verdict from before a break. A front end that starts needs time for a new one. */
+  let isStale = false;
 
   const report = (now) => {
     if (now !== live) {
@@ -36,18 +40,24 @@ export function openStream(topics, receive) {
   const hear = () => {
     heardMs = performance.now();
     retryMs = RETRY_MS;
-    report(true);
+    if (!isStale) {
+      report(true);
+    }
   };
   const open = () => {
     source?.close();
     openedMs = performance.now();
     source = new EventSource(addressOf(`/streams?topics=${topics.join(',')}`));
-    source.onopen = hear;
+    source.onopen = () => {
+      isStale = live === false && topics.some((topic) => VERDICTS.includes(topic));
+      hear();
+    };
     source.onerror = () => report(false);
     source.addEventListener('alive', hear);
     for (const type of TYPES) {
       source.addEventListener(type, ({data}) => {
         receive({type, data});
+        isStale &&= !VERDICTS.includes(type);
         hear();
       });
     }

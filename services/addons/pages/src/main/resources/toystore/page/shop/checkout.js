@@ -37,7 +37,9 @@ const STOPPED = 'you have stopped waiting. If the store already has your payment
  * @property {{id: string, total: number, ahead?: number}} [place] its checkout, while that waits in a queue
  * @property {{id: string, total: number, turn?: boolean}} [reservation] with `turn` if it comes from a queue
  * @property {string} [notice] how the last checkout ended
+ * @property {string} [receipt] the id of that checkout, if it was paid
  * @property {string} [problem] why the last request failed
+ * @property {string} [reason] the store's word for that, if it has refused the reservation
  */
 
 let changed = () => {};
@@ -95,6 +97,12 @@ export function addToBasket(name, quantity) {
     line.quantity += quantity;
   }
   fill(line ? lines : [...lines, {name, quantity}]);
+}
+
+/** Drops what an open basket says about its last checkout or refusal. */
+export function endBasketMessage() {
+  const {key, lines} = basket();
+  save('basket', {key, lines});
 }
 
 /** @param {string} name */
@@ -219,7 +227,7 @@ function afterAnswer(before, {id, state, total, lines, expires_in: seconds, ahea
   doubtOffers();
   if (state === 'confirmed') {
     keepNewReceipt({id, time, lines, total}).then(changed);
-    return {key: newKey(), lines: later, notice: 'Paid. Your receipt is under “Your orders”.'};
+    return {key: newKey(), lines: later, notice: 'Paid. Your receipt is under “Your orders”.', receipt: id};
   }
   const expired = state === 'expired';
   if (!expired && step !== 'release') {
@@ -244,7 +252,7 @@ function afterRefusal(before, refusal) {
   }
   doubtOffers(refusal.reason);
   // The key stays: a refusal such as 401 does not say what became of an earlier attempt.
-  return {key, lines: [...lines, ...later], problem};
+  return {key, lines: [...lines, ...later], problem, reason: refusal.reason};
 }
 
 /**

@@ -3,7 +3,8 @@
 import {h} from '../preact.js';
 import {Basket, totalOf} from './basket.js';
 import {pendingPurchases, settle, watchPurchases} from './buying.js';
-import {addToBasket, basket, isFixed, reserve, watchBasket} from './checkout.js';
+import {isUndone, liftedReasons} from './causes.js';
+import {addToBasket, basket, endBasketMessage, isFixed, reserve, watchBasket} from './checkout.js';
 import {announce, Button, draw} from '../common/controls.js';
 import {customer, receipts} from './customer.js';
 import {PageHead, Panel} from '../common/elements.js';
@@ -41,11 +42,32 @@ const state = {
   matches: null,
   /** The last reading of the offers: {search, ok}. */
   reading: null,
-  /** By product, what its row says about the last purchase or change: {kind, text}. */
+  /** By product, what its row says about the last purchase or change: {kind, text}, and its `reason` or `receipt`. */
   news: new Map(),
+  /** By product with news or in the basket, the conditions of its sale at the last drawing. */
+  conditions: new Map(),
 };
 
+function conditionsOf(name) {
+  const offer = offerOf(name);
+  return {left: state.products.get(name)?.quantity ?? 0, isOpen: offer?.state === 'open', isFree: Boolean(offer) && !offer.queue?.waiting};
+}
+
+/** Ends the messages of the rows and of the basket that have lost their cause. */
+function endMessages() {
+  const [before, inBasket] = [state.conditions, basket().lines.map(({name}) => name)];
+  const now = new Map([...state.news.keys(), ...inBasket].map((name) => [name, conditionsOf(name)]));
+  const hasEnded = ({reason, receipt}, names) => (receipt ? isUndone(receipts().find(({id}) => id === receipt))
+    : names.some((name) => before.has(name) && liftedReasons(before.get(name), now.get(name)).includes(reason)));
+  state.conditions = now;
+  state.news.forEach((news, name) => hasEnded(news, [name]) && state.news.delete(name));
+  if (hasEnded(basket(), inBasket)) {
+    endBasketMessage();
+  }
+}
+
 function show() {
+  endMessages();
   draw(Page);
   tellOfQueue();
 }
@@ -96,7 +118,7 @@ function Page() {
 function Verdict() {
   const {verdict, connected} = state;
   if (state.polled) {
-    return h('p', {class: 'verdict', role: 'status'}, 'The store is busy, but you can buy.');
+    return h('p', {class: 'verdict', role: 'status'}, 'The store is busy, but you can try to buy.');
   }
   const open = connected === false ? false : verdict?.can_buy;
   const text = connected === false ? 'You cannot buy now: the store does not answer.'
@@ -164,14 +186,14 @@ function Product({product}) {
 }
 
 /** Says something in the row of a product, because the basket and the receipts can be far away. */
-function tell(name, kind, text, spoken = `${titleOf(name)}: ${text}`) {
-  state.news.set(name, {kind, text});
+function tell(name, news, spoken = `${titleOf(name)}: ${news.text}`) {
+  state.news.set(name, news);
   announce(spoken);
 }
 
 function add({name}, wanted) {
   if (isFixed()) {
-    tell(name, 'problem', basket().place ? QUEUED : FIXED);
+    tell(name, {kind: 'problem', text: basket().place ? QUEUED : FIXED});
   } else {
     state.news.delete(name);
     addToBasket(name, wanted);
@@ -203,16 +225,16 @@ function buyNow({name, price: each}, wanted) {
   announce(`${titleOf(name)}: Buying…`);
 }
 
-function tellOutcome({body}, {lines, refusal}) {
+function tellOutcome({key, body}, {lines, refusal}) {
   const [{name, quantity: wanted}] = body.lines;
   if (lines) {
-    tell(name, 'bought', `You bought ${quantity(wanted)}: order ${lines[0].order_number}.`);
+    tell(name, {kind: 'bought', text: `You bought ${quantity(wanted)}: order ${lines[0].order_number}.`, receipt: key});
   } else if (refusal) {
     const why = sentence(explain(refusal, body.lines));
     doubtOffers(refusal.reason);
-    tell(name, 'problem', why, `${titleOf(name)} was not bought. ${why}`);
+    tell(name, {kind: 'problem', text: why, reason: refusal.reason}, `${titleOf(name)} was not bought. ${why}`);
   } else {
-    tell(name, 'problem', `The store did not answer in time, so the purchase of ${quantity(wanted)} was not made.`);
+    tell(name, {kind: 'problem', text: `The store did not answer in time, so the purchase of ${quantity(wanted)} was not made.`});
   }
 }
 
