@@ -74,3 +74,9 @@ test('A retired name gets every setting and the stock of the form', () => {
   assert.deepEqual(add('product', {price: '5'}, true).changes, [{action: 'add', ...none, price: 5, restock: 'never', uses: [], allow_oversell: true}]);
   assert.match(add('pool', {}, true).notes.join(), /earlier sales come on top/);
 });
+
+test('A product whose sale a call-off has ended gets no new price', () => {
+  const ended = product({Hall: 1}, {availability: 'called_off'});
+  assert.throws(() => save(ended, {price: '12'}), {field: 'price'});
+  assert.equal(save(ended, {title: 'Old'}).changes.length, 1);
+});

@@ -3,7 +3,7 @@ import {test} from 'node:test';
 import {byName, load, pool, product} from './page.js';
 
 globalThis.document = {querySelector: (meta) => (meta.includes('zone') ? {getAttribute: () => 'America/New_York'} : null)};
-const {eveningsOf, labelOf, periodOf, ticketWords} = await load('common/season');
+const {callOffsOf, eveningsOf, labelOf, periodOf, ticketWords} = await load('common/season');
 
 const POOLS = byName(
   pool('sat', {group: 'Hamlet', title: 'Matinee', starts_at: '2027-03-06T19:00:00Z'}), pool('fri', {group: 'Hamlet', starts_at: '2027-03-06T00:30:00Z'}),
@@ -44,4 +44,11 @@ test('A printed ticket invites to no evening that is called off', () => {
   assert.equal(ticketWords(product({fri: 1, share: 1, sat: 1}), pools).beginning, 'Sat 6 Mar 2027, 14:00');
   assert.deepEqual(ticketWords(product({fri: 1}, {title: 'Adult'}), pools), {show: 'Hamlet', beginning: 'Fri 5 Mar 2027, 19:30 (called off)', kind: 'Adult'});
   assert.equal(ticketWords(product({}, {name: 'Tux'})).beginning, '');
+});
+
+test('A ticket is called off with its last evening, and one without a date with any of its pools', () => {
+  const pools = new Map(POOLS).set('fri', {...POOLS.get('fri'), called_off: 'done'}).set('yard', pool('yard', {called_off: 'running'}));
+  const found = (uses) => callOffsOf(product(uses), pools);
+  assert.deepEqual([{fri: 1, share: 1}, {fri: 1, sat: 1}, {sat: 1}, {yard: 1, queue: 1}, {}].map((uses) => [found(uses).isWhole, found(uses).evenings.length]),
+    [[true, 1], [false, 1], [false, 0], [true, 0], [false, 0]]);
 });

@@ -35,6 +35,11 @@ class Store extends Map {
     for (const {action, name, quantity, if_version: version, ...fields} of parts.flat()) {
       assert.ok(action !== 'count' || version === this.get(name).version, 'version_changed');
       assert.equal(this.has(name), !['add', 'add-pool'].includes(action), name);
+      if (action === 'retire') {
+        assert.ok(this.products().every(({uses}) => uses.every((use) => use.name !== name)), 'in_use');
+        this.delete(name);
+        continue;
+      }
       const item = this.get(name) ?? (action === 'add' ? product({}, {name, own_quantity: 0}) : pool(name, {quantity: 0}));
       this.set(name, Object.assign(item, fields, 'price' in fields && {price: fields.price.toFixed(2)}));
       const stock = item.uses ? 'own_quantity' : 'quantity';
@@ -291,4 +296,41 @@ test('Warnings give a postponed evening its new date', () => {
   const store = made(WHOLE).save({'starts-1': '2037-04-02T20:00'});
   store.get(`${SECOND}: Adult`).limit = 2;
   assert.deepEqual(otherRules(store.show(), NOW_MS), ['“Hamlet · Thu 2 Apr 2037, 20:00 · Adult” has its own limit (2).']);
+});
+
+test('After a call-off, the price of a pass adds a new one for the other evenings', () => {
+  const store = made({...WHOLE, ...evening(2)});
+  store.get(FIRST).called_off = 'done';
+  assert.equal(store.form()['pass-price'], undefined);
+  store.save({'pass-price': '35'});
+  assert.deepEqual([store.get('Hamlet: Pass').price, store.form()['pass-price'], store.get('Hamlet: Pass (2)').uses.length], ['50.00', '35.00', 3]);
+});
+
+test('A mistaken pass is retired, or closed if it has buyers, and then leaves the form', () => {
+  assert.equal(made(WHOLE).save({'stop-pass': 'on'}).has('Hamlet: Pass'), false);
+  const store = made(WHOLE);
+  store.get('Hamlet: Pass').sold = 1;
+  assert.deepEqual(store.plan({'stop-pass': 'on', 'pass-price': ''}).parts.flat(), [{action: 'set', name: 'Hamlet: Pass', closes_at: '2037-01-01T00:00:00.000Z'}]);
+  store.save({'stop-pass': 'on'}).get('Hamlet: Pass').state = 'closed';
+  assert.equal(store.form()['pass-price'], undefined);
+});
+
+test('An unsold evening is removed with all that uses it, and the last one with the pool of the queue', () => {
+  const store = made(WHOLE);
+  const [first, typed] = [store.form(), {'remove-0': 'on', 'places-0': '', 'price-0': '31'}];
+  assert.match(said(store.plan(typed)), /Sun 1 Mar 2037, 20:00 is removed.*“Pass” covers it/);
+  assert.deepEqual([...store.save(typed).keys()], ['Hamlet, queue', SECOND, `${SECOND}: Adult`, `${SECOND}: Family`]);
+  assert.deepEqual(store.plan(typed, first).parts.flat(), []);
+  assert.equal(store.save({'remove-0': 'on'}).size, 0);
+  assert.equal(made(WHOLE).save({'remove-0': 'on', 'remove-1': 'on', 'stop-1': 'on', 'stop-pass': 'on'}).size, 0);
+});
+
+test('An evening with buyers is not removed, even if they come during the save', () => {
+  for (const state of ['sold', 'reserved', 'held']) {
+    const store = made(WHOLE);
+    const {parts} = store.plan({'remove-1': 'on'});
+    store.sell(`${SECOND}: Adult`, 1, state);
+    assert.throws(() => store.plan({'remove-1': 'on'}), {field: 'remove-1'});
+    assert.throws(() => store.apply(parts), /version_changed/);
+  }
 });

@@ -23,7 +23,7 @@ export function matcher(typed) {
 }
 
 /**
- * @param {string} typed such as 12 or #12
+ * @param {string} typed such as 12 or #12, or "Order 12, ticket 1" as a ticket prints it
  * @return {string | undefined} the digits, if it can be the number of an order
  */
-export const orderNumberIn = (typed) => typed.trim().match(/^#?0*(\d{1,15})$/)?.[1];
+export const orderNumberIn = (typed) => typed.trim().match(/^(?:order\s*)?#?0*(\d{1,15})(?:[,\s]+(?:ticket|item)\s*\d+)?$/i)?.[1];

@@ -40,6 +40,17 @@ export function eveningsOf(item, pools) {
   return eveningsAmong([...new Set(names)].flatMap((name) => pools.get(name) ?? []));
 }
 
+/**
+ * @param {Described} product
+ * @param {Map<string, Described>} pools
+ * @return {{evenings: Described[], isWhole: boolean}} its evenings that are called off, and whether nothing is left for its tickets
+ */
+export function callOffsOf(product, pools) {
+  const all = eveningsOf(product, pools);
+  const evenings = all.filter((evening) => evening.called_off);
+  return {evenings, isWhole: all.length > 0 ? evenings.length === all.length : (product.uses ?? []).some(({name}) => pools.get(name)?.called_off)};
+}
+
 /** @type {(item: Described, pools?: Map<string, Described>) => Words} */
 export function wordsOf(item, pools = new Map()) {
   const evenings = isEvening(item) ? [item] : eveningsOf(item, pools);

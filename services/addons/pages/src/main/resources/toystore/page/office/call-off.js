@@ -6,7 +6,7 @@ import {counted, quantity, sentence} from '../common/format.js';
 import {newKey} from '../common/purchase.js';
 import {readCatalog} from '../common/places.js';
 import {restMs} from '../common/requests.js';
-import {labelOf} from '../common/season.js';
+import {eveningsOf, labelOf} from '../common/season.js';
 import {readRefunds} from './account.js';
 import {Failure, forEach, ignoring, post, read, readAll} from '../common/api.js';
 import {ZONE} from '../common/zone.js';
@@ -14,13 +14,14 @@ import {dayOf} from './dates.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {drafted} from './draft.js';
 import {beginList} from './guests.js';
-import {readItem} from './items.js';
+import {readItem, readPools} from './items.js';
 import {eveningLabel, productLines, productText} from './labels.js';
 import {live} from './live.js';
 import {AMOUNT, cents, decimal, isAmount, money, sum} from './money.js';
 import {actionLink, Choice, empty, loaded, paged, progress, Submit, table, tiles, Title, userText} from './parts.js';
 import {UNRECORDED} from './payment.js';
 import {asking} from './question.js';
+import {namesOf} from './show.js';
 import {kept, linkTo, show} from './view.js';
 
 const PAGE = 50;
@@ -98,11 +99,21 @@ const isKept = ({each}) => each !== undefined && cents(each) === 0n;
 /** @param {Row[]} products */
 const refundedOf = (products) => sum(products.map((row) => cents(row.refunded_amount)));
 
-/** @type {(plan: Answer, isClosed: boolean) => unknown[]} the sums of a plan include what an earlier call-off has refunded */
-function effectsOf({released, waiting, products, amount, orders, warnings}, isClosed) {
+/** @param {string} pool gives a sentence about the passes whose sale ends with it, if there are any. A dry run lacks those without orders */
+async function readEndingPasses(pool) {
+  /** @type {import('./settings.js').Item[]} */
+  const products = await readAll('/products', {pool, view: 'full'}).catch(ignoring(404, 410)) ?? [];
+  const pools = await readPools(products);
+  const passes = products.filter((product) => product.state !== 'closed' && eveningsOf(product, pools).length > 1);
+  return passes.length > 0 && `This also ends the sale of ${namesOf(passes, pools)}. To sell a pass for the other evenings, change the show afterwards.`;
+}
+
+/** @type {(plan: Answer, isClosed: boolean, passes?: string | false) => unknown[]} the sums of a plan include what an earlier call-off has refunded */
+function effectsOf({released, waiting, products, amount, orders, warnings}, isClosed, passes) {
   const [refunded, earlier] = [refundedOf(products), products.reduce((all, row) => all + row.refunded_orders, 0)];
   return [
     `The sale ${isClosed ? 'stays closed' : 'closes now'}. ${counted(released, 'reservation')} will be released${waiting ? `, and the queue of ${quantity(waiting)} ends` : ''}.`,
+    passes,
     products.some((row) => row.choice === 'cancel' && row.other_pools.length > 0) && 'A cancelled ticket also loses any other evening that it has.',
     ...products.filter((row) => isKept(row) && row.tickets > 0)
       .map(({name, tickets}) => h('strong', {}, `The buyers of ${quantity(tickets)} × “${productText(name) || name}” get no refund, and keep their tickets.`)),
@@ -130,6 +141,7 @@ function Plan({name, pool, run}) {
   const body = {products, fair_share: fair, cancel_others: !fair && state.cancelOthers};
   const dryRun = run.answer?.done ? {data: run.answer}
     : live(`dry run ${name} ${pool.called_off} ${JSON.stringify(body)}`, () => send(name, {...body, dry_run: true}), {pause: (tookMs, {done}) => (done ? Infinity : PAUSE_MS)});
+  const passes = live(`ending passes ${name}`, () => readEndingPasses(name));
   // The form stays while the store works out another choice.
   const isFresh = Boolean(dryRun.data?.done);
   const plan = isFresh ? dryRun.data : last.plan;
@@ -143,7 +155,7 @@ function Plan({name, pool, run}) {
   const stage = run.answer?.done ? 'done' : pool.called_off && (isOpen ? 'running' : pool.called_off);
   const {ask, question} = asking('call-off');
   const review = () => (plan.products.some(({choice}) => !choice) ? announce('Please choose what happens to each kind of ticket.', true) : ask({
-    title: ['Call off ', eveningLabel(name), '?'], effects: effectsOf(plan, pool.state === 'closed'), yes: 'Call it off now',
+    title: ['Call off ', eveningLabel(name), '?'], effects: effectsOf(plan, pool.state === 'closed', passes.data), yes: 'Call it off now',
     onYes: () => callOff(name, body, Object.assign(run, {of: plan.orders, answer: undefined, failure: undefined})),
   }));
   /** @param {Row} row */
@@ -178,7 +190,7 @@ function Plan({name, pool, run}) {
       pager,
       !fair && !stage && h(Choice, {label: 'Cancel all tickets that have no other choice', checked: state.cancelOthers, onChange: () => Object.assign(state, {cancelOthers: !state.cancelOthers}) && show()}),
       h('div', {class: 'actions'}, stage === 'done' ? csvButtons((form) => saveRefunds(name, form).catch((error) => announce(sentence(error.message), true)))
-        : h(Submit, {onValues: review, disabled: !isFresh}, stage ? 'Continue the call-off' : 'Review the call-off')),
+        : h(Submit, {onValues: review, disabled: !isFresh || (passes.data === undefined && !passes.failure)}, stage ? 'Continue the call-off' : 'Review the call-off')),
       waiting),
     question,
   ];

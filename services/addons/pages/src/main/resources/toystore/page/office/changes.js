@@ -110,6 +110,9 @@ export function differences(first, values, item) {
   if (!units && (reason || values.direction === 'remove')) {
     throw new Mistake('units', reason ? 'A reason is kept only with a number of units. Please type one, or remove the reason.' : 'Please type how many units to remove.');
   }
+  if (edited.includes('price') && item.availability === 'called_off') {
+    throw new Mistake('price', 'A call-off has ended this sale, so nobody could buy at a new price. Please add a new product.');
+  }
   const contested = differing(first, present).filter((field) => edited.includes(field) && differing(present, settings).includes(field));
   return {
     settings, units,

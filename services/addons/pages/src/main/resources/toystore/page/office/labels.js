@@ -1,7 +1,7 @@
 // Orders and tickets have only names. This module reads the shows, dates and titles that a cashier sees in their place.
 
 import {h} from '../common/elements.js';
-import {labelOf, wordsOf} from '../common/season.js';
+import {labelOf, ticketWords} from '../common/season.js';
 import {readItem} from './items.js';
 import {live} from './live.js';
 import {userText} from './parts.js';
@@ -48,7 +48,7 @@ export const productLabel = (product) => orLoading(productText(product));
 /** @param {string | Described} product gets its beginning on a second line, which is easier to read in a list */
 export function productLines(product) {
   const found = described(product);
-  const {show, beginning, kind} = found ? wordsOf(...found) : {};
+  const {show, beginning, kind} = found ? ticketWords(...found) : {};
   return h('div', {}, orLoading(show), kind && [' · ', userText(kind)], beginning && h('p', {class: 'note when'}, beginning));
 }
 

@@ -14,7 +14,7 @@ import {Choice, empty, Field, loaded, Submit, Title} from './parts.js';
 import {admittedAt, pastOf} from './review.js';
 import {reviewing} from './save.js';
 import {Mistake, nameIn} from './settings.js';
-import {namesOf, otherRules, readShow, takesFromGuests, UNCAPPED} from './show.js';
+import {hasEnded, isUnsold, namesOf, otherRules, readShow, takesFromGuests, UNCAPPED} from './show.js';
 import {newsOf} from './show-news.js';
 import {formOf, rowsOf, ShowPlan} from './show-plan.js';
 import {kept, linkTo, showAndFocus} from './view.js';
@@ -52,7 +52,7 @@ async function review(evening, draft, values) {
       const news = evening ? newsOf(first, values, formOf(show, evening, now())) : [];
       return {
         parts, sizes, effects: [...news, ...effects, ...await admittedAt(moved), ...exists ? ['Another show has this title, so the two become one.'] : []],
-        then: evening ? linkTo('pool', {name: evening}) : linkTo(''),
+        then: evening && !parts.flat().some(({action, name}) => action === 'retire' && name === evening) ? linkTo('pool', {name: evening}) : linkTo(''),
         what: evening ? `the change of “${title}”` : `the new show “${title}”`, done: evening ? 'Your changes are saved.' : `The show “${title}” is added.`,
       };
     }
@@ -73,7 +73,12 @@ function Form({user, evening, show}) {
   /** @param {number} i */
   const intruders = (i) => show.evenings.filter(({hall}) => hall.name === first[`hall-${i}`])
     .flatMap((one) => [...one.tickets, ...one.passes].filter((product) => takesFromGuests(product, one)));
-  const otherPasses = [...new Set(show.evenings.flatMap(({passes}) => passes))].filter((pass) => pass !== show.pass);
+  const passes = [...new Set(show.evenings.flatMap((one) => one.passes))].filter((pass) => pass !== show.pass);
+  const [endedPasses, otherPasses] = [true, false].map((ended) => passes.filter((pass) => hasEnded(pass, show.pools) === ended));
+  /** @type {(label: string, name: string) => unknown} */
+  const choice = (label, name) => h('div', {class: 'whole'}, h(Choice, {label, name, defaultChecked: Boolean(opened[name])}));
+  /** @param {number} i */
+  const mayRemove = (i) => opened[`remove-${i}`] || show.evenings.some(({hall}) => hall.name === first[`hall-${i}`] && isUnsold(hall));
   /** @type {(label: string, name: string, input?: object) => unknown} */
   const field = (label, name, input) => h(Field, {label, name, defaultValue: opened[name], ...input, ...differs(name) && {placeholder: 'Differs', required: false}});
   /** @type {(label: string, name: string, input?: object) => unknown} */
@@ -104,6 +109,7 @@ function Form({user, evening, show}) {
         field('Note (optional)', `note-${i}`, {...text(200), placeholder: i || evening ? '' : 'Such as Premiere'}),
         rowsOf(first, `part-${i}`).map((k) =>
           field(`Places of ${show.pools.get(first[`part-${i}-${k}`])?.title ?? first[`part-${i}-${k}`]}`, `share-${i}-${k}`, {...wholeNumber(0, UNCAPPED), required})),
+        mayRemove(i) && choice('Remove this evening', `remove-${i}`),
         notes(differs(`guests-${i}`) && `The guests have ${differs(`guests-${i}`)}. A number for guests sets both.`,
           intruders(i).length > 0 && `${namesOf(intruders(i), show.pools)} can take the places for guests. To prevent that, add the public’s share to the pools of each.`),
       ])),
@@ -112,7 +118,7 @@ function Form({user, evening, show}) {
         field(`Kind ${i + 1}`, `kind-${i}`, {...text(200), required}),
         field(CURRENCY ? `Price in ${CURRENCY}` : 'Price', `price-${i}`, {...priceField(first[`price-${i}`]), required}),
         field('Places it takes', `takes-${i}`, {...PLACES, placeholder: '1', readOnly: Boolean(first[`kind-${i}`])}),
-        first[`kind-${i}`] && h('div', {class: 'whole'}, h(Choice, {label: 'Stop selling it', name: `stop-${i}`, defaultChecked: Boolean(opened[`stop-${i}`])})),
+        first[`kind-${i}`] && choice('Stop selling it', `stop-${i}`),
         notes(differs(`price-${i}`) && `The price is ${differs(`price-${i}`)}. Leave it empty to keep these, or type one for all evenings above.`,
           differs(`takes-${i}`) && `The places that it takes are ${differs(`takes-${i}`)}. A new evening gets those of the last one.`,
           first[`kind-${i}-lacking`] && `It is not sold for ${first[`kind-${i}-lacking`]}.`),
@@ -120,7 +126,9 @@ function Form({user, evening, show}) {
     group('Pass', first['pass-price'] ? '' : 'A pass takes one place of every evening. Leave its price empty for no pass.',
       field('Price of a pass', 'pass-price', priceField(first['pass-price'])),
       field('Most passes', 'passes', {...wholeNumber(0, UNCAPPED), hint: 'Leave it empty to sell them while places are free.'}),
-      notes(otherPasses.length > 0 && `These fields ${show.pass ? `are those of ${namesOf([show.pass], show.pools)}, and ` : ''}do not change ${namesOf(otherPasses, show.pools)}.`)),
+      first['pass-price'] && choice('Stop selling the pass', 'stop-pass'),
+      notes(endedPasses.length > 0 && `The sale of ${namesOf(endedPasses, show.pools)} has ended.${show.pass ? '' : ' A price here adds a new pass for the coming evenings.'}`,
+        otherPasses.length > 0 && `These fields ${show.pass ? `are those of ${namesOf([show.pass], show.pools)}, and ` : ''}do not change ${namesOf(otherPasses, show.pools)}.`)),
     group('Sale', 'These rules hold for all evenings together.',
       time('Opens', 'opens_at', {hint: 'Leave it empty to open at once.'}),
       field('Limit for each customer', 'limit', {...PLACES, hint: 'In places. A pass counts as one.'}),

@@ -8,7 +8,7 @@ import {DAY_MS, localTime} from './dates.js';
 import {changed, lastingEffects} from './effects.js';
 import {cents, decimal, money, typable} from './money.js';
 import {Mistake, nameIn, settingsOf, timeIn, timeValues, WORDS} from './settings.js';
-import {bottlenecks, countOf, heldBack, isComing, isUnplanned, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, takes, titleOf, UNCAPPED} from './show.js';
+import {bottlenecks, countOf, heldBack, isComing, isUnplanned, isUnsold, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, takes, titleOf, UNCAPPED} from './show.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -111,9 +111,10 @@ export class ShowPlan {
     this.nowMs = nowMs;
     this.taken = [...taken, ...show.pools.keys(), ...show.products.map(({name}) => name)];
     this.group = (!this.edited('title') && show.evenings[0]?.hall.group) || nameIn(values.title);
+    const removals = rowsOf(first, 'hall').filter((i) => values[`remove-${i}`]).map((i) => this.removeEvening(i));
     /** The evenings that the form had at first. */
     this.shown = this.show.evenings.filter(({hall}) => rowsOf(first, 'hall').some((i) => first[`hall-${i}`] === hall.name));
-    this.models = kindsOf([...this.show.evenings, ...this.shown]);
+    this.models = kindsOf([...show.evenings, ...this.show.evenings, ...this.shown]);
     this.kinds = this.rows(['kind', 'price'], ['takes']);
     const evenings = this.rows(['starts', 'places'], ['guests', 'closes', 'note']);
     this.correctTitle();
@@ -122,6 +123,8 @@ export class ShowPlan {
     this.kinds.filter((k) => values[`stop-${k}`]).forEach((k) => this.stopKind(k));
     evenings.forEach((i) => this.setEvening(i));
     this.setPass();
+    // These come last, because a second save finds the show only through its evening.
+    this.parts.push(...removals, removals.length > 0 ? this.removeUnusedQueue() : []);
   }
 
   /** @param {string} field */
@@ -133,7 +136,8 @@ export class ShowPlan {
   /** @type {(needed: string[], optional: string[]) => number[]} the rows that are not empty. The first field tells them apart */
   rows(needed, optional) {
     const text = (/** @type {string} */ field) => (this.values[field] ?? '').trim().toLowerCase();
-    const rows = rowsOf(this.values, needed[0]).filter((i) => [...needed, ...optional].some((field) => text(`${field}-${i}`)));
+    const isRemoved = (/** @type {number} */ i) => needed[0] === 'starts' && this.values[`remove-${i}`];
+    const rows = rowsOf(this.values, needed[0]).filter((i) => [...needed, ...optional].some((field) => text(`${field}-${i}`)) && !isRemoved(i));
     for (const i of rows) {
       const [key, missing] = [`${needed[0]}-${i}`, needed.find((field) => !text(`${field}-${i}`) && !this.first[`${field}-${i}-differs`])];
       if (missing) {
@@ -229,7 +233,7 @@ export class ShowPlan {
     this.parts.push([]);
     const groups = edited.length ? [...show.evenings.map(({tickets}) => tickets), show.pass ? [show.pass] : []] : [];
     const joining = show.queue ? groups.flat().filter((product) => !takes(product, show.queue)) : [];
-    this.say(show.evenings.length === 0 && !(Date.parse(typed.opens_at) > this.nowMs) && 'The sale opens now.',
+    this.say(!this.first.title && show.evenings.length === 0 && !(Date.parse(typed.opens_at) > this.nowMs) && 'The sale opens now.',
       ...fields.map((field) => `The ${WORDS[field][0]} of the whole show: ${WORDS[field][1](typed)}.`));
     if (fields.length && show.queue) {
       this.say(...this.effectsOn(show.queue, rules));
@@ -280,17 +284,57 @@ export class ShowPlan {
     }
   }
 
-  /** @param {number} k a ticket with buyers is only closed, because the pages cannot read the title of a retired one */
+  /** @param {Item} product is only closed if it has buyers, because the pages cannot read the title of a retired one */
+  stop(product) {
+    if (isUnsold(product)) {
+      this.send('retire', product.name, {});
+    } else if (!(Date.parse(product.closes_at ?? '') <= this.nowMs)) {
+      this.send('set', product.name, {closes_at: new Date(this.nowMs).toISOString()});
+    }
+  }
+
+  /**
+   * Takes an evening and all that uses it out of the plan's show.
+   *
+   * @param {number} i
+   * @return {Change[]} none if it is gone already
+   */
+  removeEvening(i) {
+    const {show} = this;
+    const evening = show.evenings.find(({hall}) => hall.name === this.first[`hall-${i}`]);
+    if (!evening) {
+      return [];
+    }
+    const {hall} = evening;
+    const pools = [evening.open ?? [], evening.shares, hall].flat();
+    const products = show.products.filter((product) => pools.some((pool) => takes(product, pool)));
+    if (![...products, ...pools].every(isUnsold)) {
+      throw new Mistake(`remove-${i}`, 'This evening has buyers. Please choose “Call off” on its page, which refunds them.');
+    }
+    this.say(`${dayAndTime(startOf(hall))} is removed, with its tickets.`,
+      ...evening.passes.map((pass) => `“${titleOf(pass)}” covers it, and is removed too. You can add a new pass afterwards.`));
+    const isKept = (/** @type {Item} */ product) => !products.includes(product);
+    show.products = show.products.filter(isKept);
+    show.pass = show.pass && isKept(show.pass) ? show.pass : undefined;
+    show.evenings = show.evenings.filter((other) => other !== evening).map((other) => Object.assign(other, {passes: other.passes.filter(isKept)}));
+    pools.forEach(({name}) => show.pools.delete(name));
+    // A sale changes the hall's version, so this count makes the store refuse all if a buyer comes first.
+    return [{action: 'count', name: hall.name, ...countOf(hall, 0)}, ...[...products, ...pools].map(({name}) => ({action: 'retire', name}))];
+  }
+
+  /** @return {Change[]} */
+  removeUnusedQueue() {
+    const {evenings, queue, products} = this.show;
+    return evenings.length === 0 && queue?.title === QUEUE.title && !products.some((product) => takes(product, queue)) ? [{action: 'retire', name: queue.name}] : [];
+  }
+
+  /** @param {number} k */
   stopKind(k) {
     const title = this.first[`kind-${k}`];
     const offers = offersOf(this.shown).filter(({ticket}) => titleOf(ticket) === title);
     for (const {ticket, evening} of offers) {
       this.parts.push([]);
-      if (ticket.sold + ticket.reserved === 0) {
-        this.send('retire', ticket.name, {});
-      } else if (!(Date.parse(ticket.closes_at ?? '') <= this.nowMs)) {
-        this.send('set', ticket.name, {closes_at: new Date(this.nowMs).toISOString()});
-      }
+      this.stop(ticket);
       evening.tickets = evening.tickets.filter((other) => other !== ticket);
     }
     this.say(offers.length > 0 && `“${title}” is no longer sold for ${daysOf(offers.map(({evening}) => evening))}. Sold tickets stay valid.`);
@@ -439,9 +483,14 @@ export class ShowPlan {
     const {values, show: {pass}} = this;
     const most = Number(values.passes || UNCAPPED);
     this.parts.push([]);
-    if (!values['pass-price']?.trim()) {
-      if (values.passes || this.first['pass-price']) {
-        throw new Mistake('pass-price', 'Please type the price of a pass.');
+    if (values['stop-pass']) {
+      if (pass) {
+        this.stop(pass);
+        this.say(`“${titleOf(pass)}” is no longer sold. Sold passes stay valid.`);
+      }
+    } else if (!values['pass-price']?.trim()) {
+      if (values.passes || (pass && this.first['pass-price'])) {
+        throw new Mistake('pass-price', `Please type the price of a pass${pass ? ', or tick “Stop selling the pass”' : ''}.`);
       }
     } else if (pass) {
       const more = this.edited('passes') ? most - ownSize(pass) : 0;

@@ -43,8 +43,14 @@ export const titleOf = ({title, name}) => title ?? name;
 /** @param {Item | undefined} item */
 export const ownSize = (item) => (item ? sizeOf({...item, quantity: item.own_quantity ?? item.quantity}) : 0);
 
+/** @param {Item} item */
+export const isUnsold = ({sold, reserved, held = 0}) => sold + reserved + held === 0;
+
 /** @type {(evening: Evening, nowMs: number) => boolean} */
 export const isComing = ({hall}, nowMs) => !hall.called_off && periodOf(hall, nowMs) !== 'past';
+
+/** @type {(pass: Item, pools: Map<string, Item>) => boolean} whether a call-off or its own close has ended its sale. The close of an evening can still move */
+export const hasEnded = ({uses = [], state, closes_at: closes}, pools) => uses.some(({name}) => pools.get(name)?.called_off) || Boolean(closes && state === 'closed');
 
 /** @param {Item} share */
 const isPublic = ({name, title, part_of: hall}) => title === 'Public' || name === `${hall}, public`;
@@ -76,7 +82,7 @@ export function showOf(halls, pools, products) {
   // A pool that only some tickets take, as for a presale, is meant to limit them.
   const common = doorless.filter((pool) => (isOwn(pool) && pool.title === QUEUE.title) || (ordinary.length > 0 && ordinary.every((ticket) => takes(ticket, pool))));
   const queue = common.find((pool) => pool.queue || pool.title === QUEUE.title) ?? common.find((pool) => pool.limit) ?? common[0];
-  return {evenings, queue, pass: passes.find(isOwn), pools, products};
+  return {evenings, queue, pass: passes.find((pass) => isOwn(pass) && !hasEnded(pass, pools)), pools, products};
 }
 
 /**

@@ -2,11 +2,13 @@
 
 import {announce, Button} from '../common/controls.js';
 import {h} from '../common/elements.js';
+import {dayAndTime} from '../common/format.js';
+import {callOffsOf, startOf} from '../common/season.js';
 import {cancelledUnits} from './account.js';
 import {readPage, unitsLeft} from '../common/api.js';
 import {moment} from './dates.js';
 import {drafted} from './draft.js';
-import {capital, eveningLabel, nounOf, productLabel} from './labels.js';
+import {capital, described, eveningLabel, nounOf, productLabel} from './labels.js';
 import {live} from './live.js';
 import {money} from './money.js';
 import {actionLink, badge, Choice, loaded, storePager, table, userText} from './parts.js';
@@ -32,9 +34,21 @@ export function tickedOf(account) {
   return drafted('ticked', (saved) => new Set(saved ?? scanned), basisOf(account));
 }
 
-/** @param {Ticket} ticket */
-export const ticketState = ({state, admissions}) =>
-  (state === 'cancelled' ? badge('off', 'Cancelled') : admissions.length > 0 ? badge('soon', 'Admitted') : badge('good', 'Valid'));
+/** @param {Ticket} ticket stays `valid` in the store if a call-off has left it to its buyer */
+export function ticketState({name, state, admissions}) {
+  if (state === 'cancelled') {
+    return badge('off', 'Cancelled');
+  }
+  const found = described(name);
+  if (!found) {
+    return h('span', {'data-loading': true}, '…');
+  }
+  const {evenings, isWhole} = callOffsOf(...found);
+  return isWhole ? badge('late', 'Called off') : [
+    admissions.length > 0 ? badge('soon', 'Admitted') : badge('good', 'Valid'),
+    evenings.map((evening) => h('p', {class: 'note'}, `${dayAndTime(startOf(evening))} is called off.`)),
+  ];
+}
 
 /** @param {Ticket} ticket */
 export const admissionsOf = ({name, admissions}) => (admissions.length === 0 ? '–'

@@ -3,12 +3,14 @@ package toystore.tests.system.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.BoxOffice.data;
 import static toystore.tests.system.pages.OfficeSuite.button;
 import static toystore.tests.system.pages.OfficeSuite.field;
 import static toystore.tests.system.pages.OfficeSuite.link;
 import static toystore.tests.system.pages.OfficeSuite.row;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -324,5 +327,114 @@ class ShowOfficeTest {
     assertThat(page.locator("dialog")).containsText("Gala, all evenings\u201d (0 free)");
     button(page, "Change it now").click();
     assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
+  }
+
+  /** Adds a show whose evenings are the pools NAME1 to NAME3, with tickets and a pass for all. */
+  private void addShow(String name, String month) {
+    for (int day = 1; day <= 3; day++) {
+      shop.change(
+          "add-pool %s%d 'quantity':10,'group':'%s','starts_at':'2099-%s-0%dT18:00:00Z'"
+              .formatted(name, day, name, month, day),
+          BoxOffice.product(name + "Seat" + day, 10, name + day + " 1") + ",'title':'Adult'");
+    }
+    shop.change(
+        BoxOffice.product(name + "Pass", 10, "@1 1, @2 1, @3 1".replace("@", name))
+            + ",'title':'Pass','group':'%s'".formatted(name));
+  }
+
+  private static Page search(Page page, String text) {
+    link(page, "Orders").click();
+    page.locator("#find").fill(text);
+    button(page, "Find").click();
+    return page;
+  }
+
+  /** Returns the ticket of a new order. */
+  private JsonNode sell(String product) {
+    return data(shop.get(shop.checkout(product + " 1", "'confirm':true", "confirmed") + "/tickets"))
+        .get(0);
+  }
+
+  @Test
+  @DisplayName(
+      "A call-off says that it ends the sale of the pass, and the form then adds a new one")
+  void callOffEndsThePass() {
+    addShow("Medea", "08");
+    Page page = open("call-off?pool=Medea1");
+    button(page, "Review the call-off").click();
+    assertThat(page.locator("dialog"))
+        .containsText(Pattern.compile("also ends the sale of .*Pass"));
+    button(page, "Call it off now").click();
+    assertThat(page.locator("main")).containsText("The call-off is done");
+
+    ShowForms.open(page, "Medea2");
+    assertThat(field(page, "Price of a pass")).isEmpty();
+    assertThat(page.locator("form")).containsText(Pattern.compile("sale of .*Pass. has ended"));
+    field(page, "Price of a pass").fill("15");
+    ShowForms.save(page);
+    assertThat(shop.show("/products/MedeaPass?view=full", "price")).startsWith("10");
+    assertThat(
+            shop.show(ApiPaths.product("Medea: Pass") + "?view=full", "availability uses/0/name"))
+        .isEqualTo("on_sale Medea2");
+
+    Page form = open("change-product?name=MedeaPass");
+    form.locator("#price").fill("15");
+    button(form, "Save changes").click();
+    form.waitForFunction(
+        "() => document.querySelector('#price').validationMessage.includes('call-off')");
+  }
+
+  @Test
+  @DisplayName("The search shows which evenings of a ticket that was not cancelled are called off")
+  void searchShowsACallOff() {
+    addShow("Tosca", "09");
+    JsonNode seat = sell("ToscaSeat1");
+    JsonNode pass = sell("ToscaPass");
+    String keep = "{'products':[{'name':'ToscaSeat1','amount':0}],'fair_share':true}";
+    await()
+        .until(() -> shop.post("/pools/Tosca1/call-off", keep).json().at("/data/done").asBoolean());
+
+    Page page = open("");
+    assertThat(search(page, seat.get("code").asText()).locator("tbody .badge"))
+        .hasText("Called off");
+    assertThat(search(page, pass.get("code").asText()).locator("tbody"))
+        .containsText(Pattern.compile("Valid.*Tue 1 Sept? 2099, 20:00 is called off"));
+    assertThat(search(page, seat.get("order_number").asText()).getByLabel("Order with this number"))
+        .containsText("(called off)");
+  }
+
+  @Test
+  @DisplayName("The search finds an order as its ticket prints it")
+  void searchFindsAPrintedOrder() {
+    shop.change("add Programme 'price':3,'quantity':10");
+    String order = "Order " + sell("Programme").get("order_number");
+    for (String typed : List.of(order, order + ", item 1")) {
+      assertThat(search(open(""), typed).getByLabel("Order with this number"))
+          .containsText("Programme");
+    }
+  }
+
+  @Test
+  @DisplayName("The form removes a mistaken pass, and an evening unless somebody has just bought")
+  void mistakesAreRemoved() {
+    addShow("Aida", "10");
+    Page page = open("");
+    ShowForms.open(page, "Aida1");
+    page.getByLabel("Stop selling the pass").check();
+    ShowForms.save(page);
+    assertThat(shop.get("/products/AidaPass").status()).isEqualTo(410);
+
+    ShowForms.open(page, "Aida3").getByLabel("Remove this evening").check();
+    TestBrowser.screenshot(page, "office-remove-evening");
+    ShowForms.save(page);
+    assertThat(page.locator("h1")).hasText("Overview");
+    assertThat(shop.get("/pools/Aida3").status()).isEqualTo(410);
+    assertThat(shop.get("/products/AidaSeat3").status()).isEqualTo(410);
+
+    ShowForms.open(page, "Aida2").getByLabel("Remove this evening").check();
+    beforeNextSave(page, () -> sell("AidaSeat2"));
+    ShowForms.submit(page);
+    assertThat(page.locator(".outcome")).containsText("nothing has changed");
+    assertThat(free("AidaSeat2")).isEqualTo("9");
   }
 }
