@@ -4,7 +4,7 @@ import type { Money } from './money.js';
 
 export const moneyFields: ReadonlySet<string> = new Set(["amount","by_card","by_hand","difference","each","expected_difference","expected_total","free","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","shop_took","staff_took","total","unit_price","value"]);
 
-export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","allow_oversell","amount","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_card","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","counts_under","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","door_for_all","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","free","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listBookings","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listSetupRisks","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","shop_took","since_ms","sold","staff_took","starts_at","starts_before","starts_from","state","status","still_owed","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
+export const fieldNames: ReadonlySet<string> = new Set(["action","admission","admissions","admit","after","agreed","ahead","all","allow_oversell","amount","answer_age_ms","answer_ms","applied_index","at","automatic","availability","available","buy","by","by_card","by_hand","callOffPool","called_off","can_buy","cancel","cancelOrder","cancel_others","cancellation","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","choice","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","counts_under","createCheckout","currency","customer","data","dated","day","default","delete","detail","details","difference","done","door","door_for_all","dry_run","each","entries","error","event","exchangeTickets","exchange_of","exchanged_for","expected_difference","expected_total","expires_in","extendCheckout","fair_share","findOrders","first_day","first_order","free","from","from_ms","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPayouts","getPool","getProduct","getSalesByDay","getSalesByMinute","getSalesReport","getSeller","getStatus","getTakings","getTicket","group","groups","hash","head","header","headers","health","held","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listBookings","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listLostPeriods","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","listSetupRisks","listed","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order","order_number","orders","other_pools","owed","own_quantity","own_version","pace","paid_by","parameters","part_of","patch","path","pathItems","payOutOrder","pay_back","payouts","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","proof","purchases","put","quantity","query","queue","reason","reference","refunded","refunded_amount","refunded_orders","refunded_tickets","releaseCheckout","released","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","shop_took","since_ms","sold","staff_took","starts_at","starts_before","starts_from","state","status","still_owed","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","until_ms","uptime_s","url","user","uses","value","verdict","version","view","wait","waiting","wanted","warnings","zone"]);
 
 export const eventNames: ReadonlySet<string> = new Set(["alive","changes","checkout.confirmed","checkout.expired","checkout.extended","checkout.released","checkout.reserved","checkout.waiting","cluster","end","history","order","order.cancelled","order.placed","order.refunded","orders","pool.drawn","products","restored","start","ticket.admitted","ticket.replaced","ticket.undone","verdict"]);
 
@@ -1554,6 +1554,8 @@ export interface components {
                 at: components["schemas"]["Place"];
                 time: components["schemas"]["LeaderTime"];
                 by?: components["schemas"]["By"];
+                /** @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0. */
+                number?: number;
             }[];
             places?: components["schemas"]["Places"];
         };
@@ -1585,6 +1587,8 @@ export interface components {
                 at: components["schemas"]["Place"];
                 time: components["schemas"]["LeaderTime"];
                 by?: components["schemas"]["By"];
+                /** @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0. */
+                number?: number;
             }[];
             places?: components["schemas"]["Places"];
         };
@@ -1839,7 +1843,7 @@ export interface components {
          *     - `wrong_place`: the `ticket` is not valid at this place.
          *     - `already_admitted`: the `ticket` is admitted at this place, or a cancellation with
          *       `if_unused` would take a ticket that was admitted.
-         *     - `not_admitted`: the `ticket` has no admission at this place that could be undone.
+         *     - `not_admitted`: the `ticket` has no admission at this place, or not the one that the undo names.
          *     - `too_much`: the order has only `remaining_amount` left to refund.
          *     - `already_refunded`: the order has a cancellation with this label in `once`, or a payout
          *       finds that nothing is owed.
@@ -3880,6 +3884,12 @@ export interface operations {
                      * @default false
                      */
                     undo?: boolean;
+                    /**
+                     * @description Only with `undo`. The `number` of the admission that you mean. If the ticket has
+                     *     got in again since, the undo gets `not_admitted`. Without this field, it takes
+                     *     back the present admission.
+                     */
+                    admission?: number;
                 };
             };
         };

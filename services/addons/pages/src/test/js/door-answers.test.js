@@ -45,7 +45,8 @@ test('An undo is never green', () => {
   const undo = {undo: true};
   assert.equal(said(done({admissions: []}), undo), 'note: Undone: This ticket can get in again');
   assert.equal(said(done({admissions: [], state: 'cancelled'}), undo), 'note: Undone: This ticket stays cancelled');
-  assert.equal(said(refused('not_admitted'), undo), 'note: Nothing to undo: This ticket is not admitted here');
+  assert.equal(said(refused('not_admitted', {admissions: []}), undo), 'note: Nothing to undo: This ticket is not admitted here');
+  assert.equal(said(refused('not_admitted'), undo), 'unsure: Not undone: Admitted 19:02 at door-north');
   assert.equal(said(done({}, true), undo), 'unsure: In again: Admitted 19:02 at door-north');
 });
 

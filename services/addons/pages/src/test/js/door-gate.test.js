@@ -19,9 +19,9 @@ function door(t, mayAdmit = () => true) {
   let keys = 0;
   let saved;
   const newGate = () => new Gate('Friday', {
-    post({code, at, undo}, key) {
+    post({code, at, undo, admission}, key) {
       assert.equal(at, 'Friday');
-      sent.push(`${undo ? 'undo ' : ''}${code} ${key}`);
+      sent.push(`${undo ? 'undo ' : ''}${admission ? `${admission} of ` : ''}${code} ${key}`);
       return new Promise((resolve) => open.push(resolve));
     },
     mayAdmit, newKey: () => `key${++keys}`, storeNow: Date.now, changed() {}, save: (state) => { saved = JSON.stringify(state); },
@@ -85,16 +85,21 @@ test('The camera sends a code once, and the next one when the screen is free', a
   assert.deepEqual(sent, ['A key1', 'B key2']);
 });
 
-test('After Next, the code before the camera gets an answer again, but not after an undo that staff have declined', async (t) => {
+/** Shows the camera nothing for a second, which ends at this time. */
+const takeAway = (gate, untilMs) => [750, 500, 250, 0].forEach((ms) => gate.see('', untilMs - ms));
+
+test('After Next, a code is sent again only once it has left the picture', async (t) => {
   const {gate, sent, reply} = door(t);
   gate.see('A', 0);
   await reply(ADMITTED);
   gate.next();
   gate.see('A', 100);
+  assert.deepEqual(sent, ['A key1']);
+  takeAway(gate, 1100);
+  gate.see('A', 1200);
   await reply(COPY);
-  gate.askToUndo();
   gate.next();
-  gate.see('A', 200);
+  gate.see('A', 1300);
   assert.deepEqual(sent, ['A key1', 'A key2']);
 });
 
@@ -190,7 +195,7 @@ test('A copy that follows its original at once is sent', async (t) => {
   assert.deepEqual(sent, ['A key1', 'A key2']);
 });
 
-test('An undo asks first, has a key of its own, and lets the camera admit the code again', async (t) => {
+test('An undo asks first, has a key of its own, and the camera admits the code only when it is shown anew', async (t) => {
   const {gate, sent, reply, pass} = door(t);
   gate.see('A', 0);
   await reply(ADMITTED);
@@ -203,9 +208,27 @@ test('An undo asks first, has a key of its own, and lets the camera admit the co
   await pass(DOUBT_MS);
   await reply(UNDONE);
   assert.deepEqual([gate.answer.word, gate.last], ['Undone', null]);
+  takeAway(gate, 1000);
+  gate.see('A', 1100);
   gate.next();
-  gate.see('A', 100);
+  gate.see('A', 1200);
+  assert.equal(gate.answer, null);
+  takeAway(gate, 2200);
+  gate.see('A', 2300);
   assert.deepEqual(sent, ['A key1', 'undo A key2', 'undo A key2', 'A key3']);
+});
+
+test('An undo names the admission that this door has shown, also after a reload', async (t) => {
+  const {gate: before, sent, reply, reload} = door(t);
+  const numbered = (number) => ({...TICKET, admissions: [{at: 'Thursday', number: 1}, {...TICKET.admissions[0], number}]});
+  before.scan('A');
+  await reply({status: 200, data: numbered(2)});
+  before.next();
+  before.askToUndo();
+  before.undo();
+  const gate = reload();
+  await reply({status: 409, error: {reason: 'not_admitted', ticket: numbered(3)}});
+  assert.deepEqual([sent, gate.answer.word, gate.last], [['A key1', 'undo 2 of A key2', 'undo 2 of A key2'], 'Not undone', null]);
 });
 
 test('The undo of a guest who leaves concerns that ticket, not the last admission', async (t) => {

@@ -1390,6 +1390,14 @@ paths:
                   description: Takes the admission back, so that the ticket can be admitted there again.
                   type: boolean
                   default: false
+                admission:
+                  description: |
+                    Only with `undo`. The `number` of the admission that you mean. If the ticket has
+                    got in again since, the undo gets `not_admitted`. Without this field, it takes
+                    back the present admission.
+                  type: integer
+                  minimum: 1
+                  maximum: 2000
       responses:
         "200": {$ref: "#/components/responses/ChangedTicket"}
         "400": {$ref: "#/components/responses/Invalid"}
@@ -3002,6 +3010,10 @@ components:
               at: {$ref: "#/components/schemas/Place"}
               time: {$ref: "#/components/schemas/LeaderTime"}
               by: {$ref: "#/components/schemas/By"}
+              number:
+                description: Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0.
+                type: integer
+                minimum: 1
         places: {$ref: "#/components/schemas/Places"}
     OrderTicket:
       description: |
@@ -3345,7 +3357,7 @@ components:
         - `wrong_place`: the `ticket` is not valid at this place.
         - `already_admitted`: the `ticket` is admitted at this place, or a cancellation with
           `if_unused` would take a ticket that was admitted.
-        - `not_admitted`: the `ticket` has no admission at this place that could be undone.
+        - `not_admitted`: the `ticket` has no admission at this place, or not the one that the undo names.
         - `too_much`: the order has only `remaining_amount` left to refund.
         - `already_refunded`: the order has a cancellation with this label in `once`, or a payout
           finds that nothing is owed.

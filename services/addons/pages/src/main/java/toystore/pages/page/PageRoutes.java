@@ -73,31 +73,38 @@ public final class PageRoutes {
         file.body());
   }
 
-  /** Tells a person whose role does not permit a page what they need. Returns whether it has. */
+  /** Tells a person without the token for a page what they need. Returns whether it has. */
   public static boolean explainRefusal(
       ServerRequest request, ServerResponse response, ApiProblem problem) {
-    if (problem.code() != 403
+    if ((problem.code() != 401 && problem.code() != 403)
         || !wantsHtml(request)
         || !PAGES.contains(request.prologue().uriPath().rawPath())) {
       return false;
     }
     String reason = problem.message().replace("&", "&amp;").replace("<", "&lt;");
+    boolean signedIn = problem.code() == 403;
+    String title = signedIn ? "You may not open this page" : "Please sign in";
+    String advice =
+        signedIn
+            ? "To sign in with another token, close the browser, or open a private window."
+            : "Reload this page. When the browser asks, enter any user name, and your access token"
+                + " as the password. Whoever runs the store can give you a token.";
     String page =
         """
         <!doctype html>
         <html lang="en">
         <meta name="viewport" content="width=device-width, initial-scale=1">
-        <title>Not permitted</title>
+        <title>%1$s</title>
         <link rel="icon" href="data:,">
         <main>
-        <h1>You may not open this page</h1>
-        <p>The store says: %s.</p>
-        <p>To sign in with another token, close the browser, or open a private window.</p>
+        <h1>%1$s</h1>
+        <p>The store says: %2$s.</p>
+        <p>%3$s</p>
         </main>
         """
-            .formatted(reason);
+            .formatted(title, reason, advice);
     response.header(HeaderNames.VARY, "Accept");
-    ApiResponses.send(request, response, 403, HTML, page.getBytes(UTF_8));
+    ApiResponses.send(request, response, problem.code(), HTML, page.getBytes(UTF_8));
     return true;
   }
 

@@ -5,7 +5,7 @@ import {wallClock} from '../common/zone.js';
 import {inGroups} from './codes.js';
 
 /**
- * @typedef {{at: string, time: string, by?: string}} Admission
+ * @typedef {{at: string, time: string, by?: string, number?: number}} Admission
  * @typedef {{order_number: number, unit: number, name: string, state: string, admissions: Admission[], places?: number}} Ticket
  * @typedef {object} Reply
  * @property {number} status 0 if no whole reply has arrived
@@ -17,6 +17,7 @@ import {inGroups} from './codes.js';
  * @property {string} code
  * @property {string[]} [others] what the scan can also mean, if no ticket has this code
  * @property {boolean} undo
+ * @property {number} [admission] the number of the one to undo, because another door may have made a newer one
  * @property {string} key
  * @property {number} sinceMs
  * @property {boolean} [setAside] whether this key was sent for an earlier scan, which got no answer
@@ -104,7 +105,8 @@ export function decided({code, undo, setAside}, {status, data, error, replayed},
     case 'replaced':
       return answer('no', 'Replaced', 'This ticket has a newer code', 'Ask for the newest ticket.');
     case 'not_admitted':
-      return answer('note', 'Nothing to undo', 'This ticket is not admitted here');
+      return when ? answer('unsure', 'Not undone', when, 'That is another admission than the one that you meant, so it stays.')
+        : answer('note', 'Nothing to undo', 'This ticket is not admitted here');
     default:
       return answer('no', 'Refused', undefined, sentence(error.message ?? error.reason));
   }

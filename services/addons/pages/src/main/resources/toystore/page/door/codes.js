@@ -50,9 +50,4 @@ export class Sightings {
   sent(code) {
     this.#absentMs.set(code, 0);
   }
-
-  /** @param {string} code is sent again, even if it has never left the picture */
-  forget(code) {
-    this.#absentMs.delete(code);
-  }
 }

@@ -21,7 +21,7 @@ const MAX_OPEN_KEYS = 500;
  * @typedef {import('./answers.js').Reply} Reply
  * @typedef {{attempt: Attempt | null, openKeys: [string, string][], last: Answer | null}} Saved
  * @typedef {object} Surroundings
- * @property {(body: {code: string, at: string, undo?: true}, key: string) => Promise<Reply>} post never fails
+ * @property {(body: {code: string, at: string, undo?: true, admission?: number}, key: string) => Promise<Reply>} post never fails
  * @property {() => boolean} mayAdmit false until staff have answered a warning
  * @property {() => string} newKey
  * @property {() => number} storeNow
@@ -122,7 +122,8 @@ export class Gate {
 
   undo() {
     if (this.answer?.actions.includes('undo')) {
-      this.#send({code: this.answer.code, undo: true, key: this.#around.newKey(), sinceMs: Date.now()});
+      const admission = this.answer.ticket?.admissions.find(({at}) => at === this.#at)?.number;
+      this.#send({code: this.answer.code, undo: true, admission, key: this.#around.newKey(), sinceMs: Date.now()});
     }
   }
 
@@ -134,10 +135,11 @@ export class Gate {
     }
   }
 
-  /** Staff ask for the next guest, whose code can be the same: a copy, or a ticket after its undo. */
+  /** Staff ask for the next guest. The camera sends the same code again only once it has left the picture. */
   next() {
-    if (this.answer?.actions.includes('next')) {
-      this.#sightings.forget(this.answer.code);
+    // During an undo, the ticket can leave the picture and return unseen. That must not admit it.
+    if (this.answer?.tone === 'note') {
+      this.#sightings.sent(this.answer.code);
     }
     this.clear();
   }
@@ -152,7 +154,7 @@ export class Gate {
 
   /** @param {Attempt} attempt */
   async #send(attempt, skipped = false) {
-    const {code, undo, key, sinceMs} = attempt;
+    const {code, undo, admission, key, sinceMs} = attempt;
     this.#attempt = attempt;
     this.#asking = true;
     this.skipped = skipped;
@@ -162,7 +164,7 @@ export class Gate {
     /** @type {Reply | undefined} */
     let reply;
     for (let pauseMs = FIRST_PAUSE_MS; Math.abs(Date.now() - sinceMs) < PATIENCE_MS; pauseMs *= 2) {
-      reply = await this.#around.post({code, at: this.#at, ...undo && {undo}}, key);
+      reply = await this.#around.post({code, at: this.#at, ...undo && {undo, admission}}, key);
       if (this.#attempt !== attempt) {
         return;
       }

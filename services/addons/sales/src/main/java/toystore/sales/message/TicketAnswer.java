@@ -33,7 +33,9 @@ public sealed interface TicketAnswer extends CborRecord {
                 "this ticket for '" + ticket.name() + "' is not valid at '" + at + "'";
             case ALREADY_ADMITTED -> "this ticket is already admitted at '" + at + "'";
             case NOT_ADMITTED ->
-                "this ticket is not admitted at '" + at + "', so nothing was undone";
+                ticket.admissions().stream().anyMatch(made -> made.at().equals(at))
+                    ? "this ticket has another admission at '" + at + "' now, so nothing was undone"
+                    : "this ticket is not admitted at '" + at + "', so nothing was undone";
             case TOO_MANY ->
                 "a ticket can be admitted, undone and replaced "
                     + Ticket.MAX_CHANGES

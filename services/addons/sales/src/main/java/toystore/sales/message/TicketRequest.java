@@ -25,9 +25,20 @@ public sealed interface TicketRequest extends CborRecord {
     return new RequestKey(keyId(), CheckoutIds.digest(this));
   }
 
-  /** Admits the holder of a code at a place, or undoes that. */
+  /**
+   * Admits the holder of a code at a place, or undoes that.
+   *
+   * @param admission the number of the admission that an undo means, or null for the present one.
+   *     Clients learn such numbers only once every replica can read this field
+   */
   @CborTag(0)
-  record Scan(UUID keyId, TicketCode code, String at, boolean undo, @Nullable String by)
+  record Scan(
+      UUID keyId,
+      TicketCode code,
+      String at,
+      boolean undo,
+      @Nullable String by,
+      @Added @Nullable Integer admission)
       implements TicketRequest {
     @Override
     public long order() {

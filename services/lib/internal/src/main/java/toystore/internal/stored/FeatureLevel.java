@@ -46,7 +46,8 @@ public final class FeatureLevel {
    * A refill skips the products that have reserved units. A change of a ticket that a restore has
    * dropped is repeated with its code and its time. An accepted loss is listed like a restore. The
    * catalog refuses risky set-ups, and gives a new evening a close. Sums are divided in the
-   * smallest unit of the currency, and a refund can have a part by card.
+   * smallest unit of the currency, and a refund can have a part by card. An undo can name its
+   * admission.
    */
   public static final int SAFE_RESCUES = 8;
 

@@ -348,6 +348,10 @@ public final class NodeRoutes {
     if (error instanceof OverloadedException || problem.code() == 429) {
       holdBack(Visit.current().refuse());
     }
+    if (problem.code() == 401) {
+      // Each value is a line of its own. Chromium ignores a line with two challenges.
+      response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"toystore\"", "Bearer");
+    }
     if (errorAnswer.send(request, response, problem)) {
       return;
     }
@@ -356,10 +360,6 @@ public final class NodeRoutes {
     }
     if (error instanceof OverloadedException e) {
       response.header(HeaderNames.RETRY_AFTER, Integer.toString(e.retryAfterSeconds()));
-    }
-    if (problem.code() == 401) {
-      // Each value is a line of its own. Chromium ignores a line with two challenges.
-      response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"toystore\"", "Bearer");
     }
     if (problem.code() == 415 && RequestBody.isEncoded(request)) {
       response.header(HeaderNames.ACCEPT_ENCODING, "identity");

@@ -161,7 +161,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
             0,
             2,
             1,
-            new TicketStep.Scan(0, ModelStock.POOL, 1, false),
+            new TicketStep.Scan(0, ModelStock.POOL, 1, false, null),
             null,
             null);
     may.accept(

@@ -207,7 +207,8 @@ final class TicketModel extends SaleModel<TicketModel> {
     Refusal.Reason reason =
         switch (request) {
           case Scan(int unit, int code, String at, boolean undo) ->
-              change(id, unit, new TicketStep.Scan(code, at, PLACES.getOrDefault(at, 0), undo));
+              change(
+                  id, unit, new TicketStep.Scan(code, at, PLACES.getOrDefault(at, 0), undo, null));
           case Replace(int unit) -> change(id, unit, null);
           case Cancel(RefundRequest terms) -> cancel(id, terms);
           case Read _ -> throw new IllegalArgumentException("each state reads all tickets");

@@ -32,6 +32,19 @@ public final class DoorPage {
       }
       """;
 
+  private static final String COUNT_PICTURES =
+      """
+      () => {
+        const {prototype} = CanvasRenderingContext2D;
+        const read = prototype.getImageData;
+        window.picturesRead = 0;
+        prototype.getImageData = function (...given) {
+          picturesRead++;
+          return read.apply(this, given);
+        };
+      }
+      """;
+
   private static final String SEES_NO_INK =
       """
       () => {
@@ -51,6 +64,7 @@ public final class DoorPage {
     page.setViewportSize(390, 664);
     assertThat(page.locator(".door")).isVisible();
     page.evaluate(RECORD_ANSWERS);
+    page.evaluate(COUNT_PICTURES);
   }
 
   /** Signs in at a link such as {@code https://HOST/door?at=Friday}, with a profile of its own. */
@@ -67,12 +81,23 @@ public final class DoorPage {
     startCamera();
     camera.hold(code);
     String answer = answer();
-    camera.clear();
-    // After Next, the page would send a code that is still in the picture.
-    page.waitForFunction(SEES_NO_INK);
     next();
+    takeTicketAway();
     press("Stop the camera");
     return answer;
+  }
+
+  /** Shows the running camera nothing, until the page would send the same code again. */
+  void takeTicketAway() throws IOException {
+    camera.clear();
+    page.waitForFunction(SEES_NO_INK);
+    awaitPictures();
+  }
+
+  /** Waits until the page has read more pictures than it needs to send or to forget a code. */
+  void awaitPictures() {
+    page.evaluate("picturesRead = 0");
+    page.waitForFunction("() => picturesRead > 11");
   }
 
   /** Types a code by hand, and returns the answer. */

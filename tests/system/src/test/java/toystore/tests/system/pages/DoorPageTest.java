@@ -116,6 +116,13 @@ class DoorPageTest {
       }
       """;
 
+  /** Presses Next before the green screen can leave by itself. */
+  private static final String NEXT_ON_GREEN =
+      """
+      () => new MutationObserver(() => document.querySelector('[data-tone=yes] button')?.click())
+          .observe(document.querySelector('.answer'), {attributes: true})
+      """;
+
   /** All at once, because a busy machine could pause for longer than any scanner. */
   private static final String SCANNER =
       """
@@ -273,6 +280,73 @@ class DoorPageTest {
     look(page, "sideways");
     assertThat(requireNonNull(page.locator(".picture").boundingBox()).height).isGreaterThan(250);
     assertThat(page.locator(".switches")).isInViewport(new IsInViewportOptions().setRatio(1));
+  }
+
+  @Test
+  @DisplayName("A narrow phone, or one with a strong zoom, has a picture to aim with")
+  void pictureFitsNarrowScreens() {
+    DoorPage door = DoorPage.open(browser, camera, url(1, "/door?at=Friday"), north);
+    Page page = door.page();
+    door.startCamera();
+    for (int[] size : new int[][] {{337, 600}, {336, 600}, {320, 568}, {240, 320}, {400, 320}}) {
+      page.setViewportSize(size[0], size[1]);
+      TestBrowser.screenshot(page, "door-narrow-" + size[0]);
+      BoundingBox picture = requireNonNull(page.locator("video").boundingBox());
+      assertThat(picture.height).as("at a width of %d", size[0]).isGreaterThan(140);
+      assertThat(requireNonNull(page.locator(".last").boundingBox()).y)
+          .isGreaterThanOrEqualTo(picture.y + picture.height);
+    }
+  }
+
+  @Test
+  @DisplayName("After Next, the camera sends a ticket again only once it has left the picture")
+  void nextLeavesTheTicketInViewAlone() throws IOException {
+    String code = sell("Poster");
+    DoorPage door = DoorPage.open(browser, camera, url(1, "/door?at=Poster"), north);
+    Page page = door.page();
+    page.evaluate(WATCH);
+    page.evaluate(NEXT_ON_GREEN);
+    door.startCamera();
+    camera.hold(code);
+    assertThat(door.answer()).startsWith("Admitted");
+    door.awaitPictures();
+    assertThat(page.evaluate("new Set(sentKeys).size")).isEqualTo(1);
+
+    assertThat(door.undo()).startsWith("Undone");
+    door.awaitPictures();
+    assertThat(page.evaluate("new Set(sentKeys).size")).isEqualTo(2);
+    assertThat(data("/tickets/" + code, "").get("admissions")).isEmpty();
+
+    door.takeTicketAway();
+    camera.hold(code);
+    assertThat(door.answer()).startsWith("Admitted");
+  }
+
+  @Test
+  @DisplayName("An old Undo leaves the admission that another door has made since")
+  void oldUndoLeavesANewerAdmission() throws IOException {
+    String code = sell("Poster");
+    DoorPage first = DoorPage.open(browser, camera, url(1, "/door?at=Poster"), north);
+    DoorPage second = DoorPage.open(browser, camera, url(2, "/door?at=Poster"), south);
+    assertThat(first.type(code)).startsWith("Admitted");
+    data("/admissions", "{'code':'" + code + "','at':'Poster','undo':true}");
+    assertThat(second.type(code)).startsWith("Admitted");
+
+    assertThat(first.undo()).containsPattern("^Not undone \\| Admitted .* at door-south");
+    assertThat(data("/tickets/" + code, "").findValuesAsText("by")).containsExactly("door-south");
+    assertThat(second.undo()).startsWith("Undone");
+  }
+
+  @Test
+  @DisplayName("Staff without a valid token read how to sign in")
+  void missingTokenIsExplained() {
+    for (String path : List.of("/door?at=Friday", "/office")) {
+      Page page = browser.signIn(url(1, path), "mistyped");
+      assertThat(page.locator("body").innerText())
+          .contains("Please sign in", "token as the password")
+          .doesNotContain("{");
+      look(page, "wrong-token");
+    }
   }
 
   @Test

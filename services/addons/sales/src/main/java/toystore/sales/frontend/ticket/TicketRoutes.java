@@ -31,12 +31,17 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
 
   /** The code comes last, so that a door with a wrong request does not blame the ticket. */
   private TicketRequest.Scan scan(ServerRequest request) {
-    BodyFields body = BodyFields.read(request, maxBodyBytes, "code", "at", "undo");
+    BodyFields body = BodyFields.read(request, maxBodyBytes, "code", "at", "undo", "admission");
     UUID keyId = IdempotencyKey.id(request, ApiPaths.ADMISSIONS);
     String at = place(body.text("at"));
     boolean undo = body.isSet("undo");
-    return new TicketRequest.Scan(
-        keyId, TicketCode.parse(body.text("code")), at, undo, IdentifiedClient.currentName());
+    Integer admission =
+        body.has("admission") ? (int) body.number("admission", 1, Ticket.MAX_CHANGES) : null;
+    if (admission != null && !undo) {
+      throw ApiException.badRequest("admission says what an undo takes back, so it needs undo");
+    }
+    TicketCode code = TicketCode.parse(body.text("code"));
+    return new TicketRequest.Scan(keyId, code, at, undo, IdentifiedClient.currentName(), admission);
   }
 
   static String place(String at) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.RefundRow;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.OrderCancelled;
@@ -77,15 +78,16 @@ public final class OrderTickets {
     List<Long> numbers = list(TicketIndex.ofUnit(names, unit));
     List<Ticket.Admission> admissions = new ArrayList<>();
     List<String> replacements = new ArrayList<>();
-    boolean used = false;
+    int admitted = 0;
     boolean named = false;
     for (long number : numbers) {
       JournalRecord record = requireNonNull(journal.record(number));
       switch (record.entry()) {
         case TicketEntry.TicketAdmitted made -> {
           String time = Instant.ofEpochMilli(TicketEntry.Original.of(record).wallMs()).toString();
-          admissions.add(new Ticket.Admission(made.at(), time, made.by()));
-          used = true;
+          admitted++;
+          Integer shown = journal.level() >= FeatureLevel.SAFE_RESCUES ? admitted : null;
+          admissions.add(new Ticket.Admission(made.at(), time, made.by(), shown));
         }
         case TicketEntry.TicketUndone made ->
             admissions.removeIf(each -> each.at().equals(made.at()));
@@ -95,6 +97,7 @@ public final class OrderTickets {
         default -> throw new IllegalStateException("record " + number + " concerns no ticket");
       }
     }
+    boolean used = admitted > 0;
     boolean cancelled = named || unit >= (used ? allFrom() : unusedFrom());
     return new TicketState(cancelled, admissions, used, replacements, numbers.size());
   }

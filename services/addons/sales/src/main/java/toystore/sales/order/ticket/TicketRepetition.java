@@ -136,9 +136,9 @@ public final class TicketRepetition {
       TicketStep.Scan scan =
           switch (entry) {
             case TicketEntry.TicketAdmitted made ->
-                new TicketStep.Scan(replaced, made.at(), made.places(), false);
+                new TicketStep.Scan(replaced, made.at(), made.places(), false, null);
             case TicketEntry.TicketUndone made ->
-                new TicketStep.Scan(replaced, made.at(), made.places(), true);
+                new TicketStep.Scan(replaced, made.at(), made.places(), true, null);
             case TicketEntry.TicketReplaced _ -> null;
           };
       TicketEntry.Original original = withOriginals ? change.original() : null;

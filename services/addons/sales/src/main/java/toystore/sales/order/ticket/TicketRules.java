@@ -46,7 +46,7 @@ public record TicketRules(JournalBook journal, JournalWriter writer) {
       return Refusal.Reason.REPLACED;
     }
     if (scan != null && scan.undo()) {
-      return ticket.isAdmitted(scan.at()) ? null : Refusal.Reason.NOT_ADMITTED;
+      return ticket.isAdmitted(scan.at(), scan.admission()) ? null : Refusal.Reason.NOT_ADMITTED;
     }
     if (ticket.cancelled()) {
       return Refusal.Reason.CANCELLED;
@@ -54,7 +54,7 @@ public record TicketRules(JournalBook journal, JournalWriter writer) {
     if (scan != null && scan.places() == 0) {
       return Refusal.Reason.WRONG_PLACE;
     }
-    if (scan != null && ticket.isAdmitted(scan.at())) {
+    if (scan != null && ticket.isAdmitted(scan.at(), null)) {
       return Refusal.Reason.ALREADY_ADMITTED;
     }
     // Each request about a ticket reads all its records.

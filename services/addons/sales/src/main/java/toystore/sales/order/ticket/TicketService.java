@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
+import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.catalog.UsesChange;
 import toystore.internal.stored.journal.TicketSecret;
@@ -112,7 +113,7 @@ public final class TicketService {
         step.quantity(),
         step.unit(),
         new TicketStep.Scan(
-            scan.replacements(), scan.at(), UsesChange.places(places, scan.at()), false),
+            scan.replacements(), scan.at(), UsesChange.places(places, scan.at()), false, null),
         step.by(),
         null);
   }
@@ -131,12 +132,13 @@ public final class TicketService {
                 ? requireNonNullElse(views.bought(order).uses(), List.of())
                 : List.of();
         TicketStep.Scan scan =
-            request instanceof TicketRequest.Scan(_, TicketCode code, String at, boolean undo, _)
+            request instanceof TicketRequest.Scan asked
                 ? new TicketStep.Scan(
-                    codes.replacementsBefore(code, order, log.journal()),
-                    at,
-                    at.equals(product(order)) ? 1 : UsesChange.places(uses, at),
-                    undo)
+                    codes.replacementsBefore(asked.code(), order, log.journal()),
+                    asked.at(),
+                    asked.at().equals(product(order)) ? 1 : UsesChange.places(uses, asked.at()),
+                    asked.undo(),
+                    admissionOf(asked))
                 : null;
         found.add(
             new Found(
@@ -159,6 +161,15 @@ public final class TicketService {
       }
     }
     return found;
+  }
+
+  /** An older replica would halt at an entry with this field. */
+  private @Nullable Integer admissionOf(TicketRequest.Scan scan) {
+    if (scan.admission() != null && log.journal().level() < FeatureLevel.SAFE_RESCUES) {
+      throw ApiException.badRequest(
+          "admissions have no numbers until all replicas are upgraded; leave out admission");
+    }
+    return scan.admission();
   }
 
   private LoggedOrder orderOf(TicketRequest request) {

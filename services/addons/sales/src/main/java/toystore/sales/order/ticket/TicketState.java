@@ -21,8 +21,10 @@ public record TicketState(
     boolean used,
     List<String> replacements,
     int changes) {
-  boolean isAdmitted(String at) {
-    return admissions.stream().anyMatch(admission -> admission.at().equals(at));
+  /** Whether the ticket has an admission at this place. With a number, only that one counts. */
+  boolean isAdmitted(String at, @Nullable Integer number) {
+    return admissions.stream()
+        .anyMatch(made -> made.at().equals(at) && (number == null || number.equals(made.number())));
   }
 
   /** What clients see. The first release stored names as they were typed. */

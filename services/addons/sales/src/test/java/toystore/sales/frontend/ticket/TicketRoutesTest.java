@@ -99,6 +99,8 @@ class TicketRoutesTest {
         .contains("\"code\":400", "at must name a pool");
     assertThat(server.post("/admissions", "{\"code\":7,\"at\":\"Friday\"}").statusCode())
         .isEqualTo(400);
+    assertThat(server.post("/admissions", SCAN.replace("}", ",\"admission\":1}")).body())
+        .contains("\"code\":400", "needs undo");
     assertThat(server.post("/orders/1/tickets/0/replace", "").statusCode()).isEqualTo(404);
     assertThat(server.post("/orders/1/tickets/4294967297/replace", "").statusCode()).isEqualTo(404);
 
@@ -106,7 +108,7 @@ class TicketRoutesTest {
         .contains("\"code\":400", "needs the header Idempotency-Key");
     assertThat(received).isEmpty();
     awaitScans("unknown", 1);
-    awaitScans("bad_request", 2);
+    awaitScans("bad_request", 3);
   }
 
   @Test

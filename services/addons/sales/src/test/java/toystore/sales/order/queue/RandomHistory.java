@@ -274,7 +274,8 @@ final class RandomHistory implements AutoCloseable {
                 tickets.codes().current(order, unit, ticket),
                 at,
                 random.nextInt(3) == 0,
-                "t");
+                "t",
+                null);
     var _ =
         new TicketService(state(), log.proposer(), () -> _ -> Door.FOR_ALL)
             .decide(List.of(request), Deadline.in(TIMEOUT));

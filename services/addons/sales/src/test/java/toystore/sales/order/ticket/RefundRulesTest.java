@@ -65,7 +65,13 @@ class RefundRulesTest {
     return new TicketRules(journal, writer())
         .decide(
             new TicketStep(
-                key, 0, quantity, unit, new TicketStep.Scan(0, "Friday", 1, undo), null, null));
+                key,
+                0,
+                quantity,
+                unit,
+                new TicketStep.Scan(0, "Friday", 1, undo, null),
+                null,
+                null));
   }
 
   /**

@@ -132,11 +132,15 @@ class TicketServiceTest {
   }
 
   private static TicketRequest admit(TicketCode code, String at) {
-    return new TicketRequest.Scan(Uuids.fresh(), code, at, false, "north");
+    return new TicketRequest.Scan(Uuids.fresh(), code, at, false, "north", null);
   }
 
   private static TicketRequest undo(TicketCode code, String at) {
-    return new TicketRequest.Scan(Uuids.fresh(), code, at, true, "north");
+    return new TicketRequest.Scan(Uuids.fresh(), code, at, true, "north", null);
+  }
+
+  private static TicketRequest undo(TicketCode code, String at, int admission) {
+    return new TicketRequest.Scan(Uuids.fresh(), code, at, true, "north", admission);
   }
 
   private static TicketRequest replace(long order, int unit) {
@@ -235,6 +239,34 @@ class TicketServiceTest {
   }
 
   @Test
+  @DisplayName("An undo that names its admission takes back no other, once all replicas know that")
+  void undoNamesItsAdmission() throws Exception {
+    TicketCode pass = code(0, 1);
+    assertThat(((TicketAnswer.Done) decide(admit(pass, "Friday"))).ticket().admissions())
+        .extracting(Ticket.Admission::number)
+        .containsOnlyNulls();
+    assertThat(answers(undo(pass, "Friday", 1), admit(pass, "Saturday")))
+        .containsExactly("400", "done");
+    log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SAFE_RESCUES));
+
+    TicketRequest first = undo(pass, "Friday", 1);
+    assertThat(
+            answers(
+                first,
+                admit(pass, "Friday"),
+                undo(pass, "Friday", 1),
+                undo(pass, "Friday", 2),
+                first))
+        .containsExactly("done", "done", "not_admitted", "not_admitted", "again");
+    log.restart();
+    var refused = (TicketAnswer.Refused) decide(undo(pass, "Friday", 1));
+    assertThat(refused.error("Friday")).hasMessageContaining("another admission");
+    assertThat(refused.ticket().admissions().stream().map(each -> each.at() + " " + each.number()))
+        .containsExactly("Saturday 2", "Friday 3");
+    assertThat(answers(undo(pass, "Friday", 3))).containsExactly("done");
+  }
+
+  @Test
   @DisplayName("Only a ticket that took no units of a pool is admitted at its own product")
   void placeIsAPoolOrTheProduct() throws Exception {
     assertThat(
@@ -258,7 +290,7 @@ class TicketServiceTest {
                 first,
                 undo(pass, "Friday"),
                 first,
-                new TicketRequest.Scan(first.keyId(), code(0, 2), "Friday", false, "north")))
+                new TicketRequest.Scan(first.keyId(), code(0, 2), "Friday", false, "north", null)))
         .containsExactly("done", "again", "done", "again", "422");
     assertThat(((TicketAnswer.Done) decide(first)).ticket().admissions()).isEmpty();
   }
@@ -546,15 +578,16 @@ class TicketServiceTest {
     TicketState worn =
         new TicketState(
             false,
-            List.of(new Ticket.Admission("Friday", "", null)),
+            List.of(new Ticket.Admission("Friday", "", null, null)),
             true,
             List.of(),
             Ticket.MAX_CHANGES);
 
     assertThat(TicketRules.objection(null, worn)).isEqualTo(Refusal.Reason.TOO_MANY);
-    assertThat(TicketRules.objection(new TicketStep.Scan(0, "Saturday", 1, false), worn))
+    assertThat(TicketRules.objection(new TicketStep.Scan(0, "Saturday", 1, false, null), worn))
         .isEqualTo(Refusal.Reason.TOO_MANY);
-    assertThat(TicketRules.objection(new TicketStep.Scan(0, "Friday", 1, true), worn)).isNull();
+    assertThat(TicketRules.objection(new TicketStep.Scan(0, "Friday", 1, true, null), worn))
+        .isNull();
   }
 
   @Test
