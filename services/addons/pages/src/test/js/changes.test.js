@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {load, pool, product} from './page.js';
 
-const {addition, differences, overselling} = await load('office/changes');
+const {accepting, addition, differences} = await load('office/changes');
 const {settingsOf, valuesOf} = await load('office/settings');
 
 /** Opens the form of an item, types, and saves when the store has `present`. */
@@ -37,7 +37,7 @@ test('A skipped time is refused, and a repeated one needs a choice', () => {
 
 test('A change of one pool keeps what a colleague has done to the others, and says so', () => {
   const {changes, notes} = save(product({Fri: 1, Sat: 1, Sun: 1, Mon: 1}), {'takes-0': '2', 'pool-1': ''}, product({Fri: 1, Sat: 1, Sun: 3, Tue: 1}));
-  assert.deepEqual(changes, [{action: 'set', name: 'Ticket', uses: product({Fri: 2, Sun: 3, Tue: 1}).uses, allow_oversell: true}]);
+  assert.deepEqual(changes, [{action: 'set', name: 'Ticket', uses: product({Fri: 2, Sun: 3, Tue: 1}).uses}]);
   assert.match(notes.join(), /1 of “Tue”\. You now change that to 2 of “Fri”, 3 of “Sun” and 1 of “Tue”/);
 });
 
@@ -61,17 +61,10 @@ test('Nothing that was typed or ticked is dropped without a word', () => {
   }
 });
 
-test('A change of pools that could oversell is sent only with a question', () => {
-  const [hall, bar] = [{name: 'Hall', quantity: 2}, {name: 'Bar', quantity: 1}];
-  assert.deepEqual(overselling(product({Hall: 2}), [hall, bar]), []);
-  assert.match(overselling(product({Hall: 2}), [bar]).join(), /“Hall” can oversell.* 0 of its places in place of 2/);
-  assert.match(overselling(product({Hall: 2}, {reserved: 1}), [hall, bar]).join(), /“Bar” can oversell.*earlier sales/);
-});
-
 test('A retired name gets every setting and the stock of the form', () => {
   const none = {name: 'Club', quantity: 50, limit: 0, opens_at: 'none', closes_at: 'none', title: '', group: ''};
-  assert.deepEqual(add('pool', {}, true).changes, [{action: 'add-pool', ...none, queue: false, pace: 0, starts_at: 'none', door: true}]);
-  assert.deepEqual(add('product', {price: '5'}, true).changes, [{action: 'add', ...none, price: 5, restock: 'never', uses: [], allow_oversell: true}]);
+  assert.deepEqual(add('pool', {}, true).changes, [{action: 'add-pool', ...none, queue: false, pace: 0, starts_at: 'none'}]);
+  assert.deepEqual(add('product', {price: '5'}, true).changes, [{action: 'add', ...none, price: 5, restock: 'never', uses: []}]);
   assert.match(add('pool', {}, true).notes.join(), /earlier sales come on top/);
 });
 
@@ -79,4 +72,27 @@ test('A product whose sale a call-off has ended gets no new price', () => {
   const ended = product({Hall: 1}, {availability: 'called_off'});
   assert.throws(() => save(ended, {price: '12'}), {field: 'price'});
   assert.equal(save(ended, {title: 'Old'}).changes.length, 1);
+});
+
+test('Consent goes to one change of the name that the store has refused, and only once', () => {
+  const changes = [{action: 'price', name: 'A'}, {action: 'set', name: 'A'}, {action: 'add', name: 'B'}];
+  assert.deepEqual(accepting(changes, 'A').map((change) => change.allow_oversell), [undefined, true, undefined]);
+  assert.deepEqual([accepting(accepting(changes, 'A'), 'A'), accepting(changes, 'C')], [undefined, undefined]);
+});
+
+test('An unlimited stock is sent as that word, and never beside a number', () => {
+  assert.deepEqual(add('pool', {unlimited: 'on', quantity: ''}).changes, [{action: 'add-pool', name: 'Club', quantity: 'unlimited'}]);
+  assert.throws(() => add('pool', {unlimited: 'on'}), {field: 'quantity'});
+});
+
+test('A new or moved evening closes a day after it begins, unless its close was chosen or its sale stopped', () => {
+  const [moved, close] = [{starts_at: '2037-03-05T20:00'}, '2037-03-06T19:00:00.000Z'];
+  assert.deepEqual([add('pool', moved).changes[0].closes_at, add('pool', moved, true).changes[0].closes_at], [close, close]);
+  assert.match(add('pool', moved).notes.join(), /closes on 6 Mar 2037, 20:00/);
+  for (const [fields, sent] of [
+    [{}, close], [{closes_at: '2037-03-02T19:00:00Z'}, close], [{closes_at: '2037-04-01T00:00:00Z'}, close],
+    [{closes_at: '2037-03-01T18:00:00Z'}, undefined], [{state: 'closed'}, undefined], [{called_off: 'done', closes_at: '2037-03-02T19:00:00Z'}, undefined],
+  ]) {
+    assert.equal(save(pool('Hall', {starts_at: '2037-03-01T19:00:00Z', ...fields}), moved).changes[0].closes_at, sent, JSON.stringify(fields));
+  }
 });

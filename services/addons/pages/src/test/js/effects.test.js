@@ -3,7 +3,6 @@ import {test} from 'node:test';
 import {byName, load, pool, product} from './page.js';
 
 const {changed, lastingEffects, obstacles, warnings} = await load('office/effects');
-const {overselling} = await load('office/changes');
 const {settingsOf} = await load('office/settings');
 
 const [PAST, MARCH, APRIL] = ['2009-01', '2099-03', '2099-04'].map((month) => `${month}-01T09:00:00Z`);
@@ -30,7 +29,7 @@ test('A warning has the title and the date that the screen shows, and no name', 
   const hall = pool('hall-1', {group: 'Hamlet', starts_at: MARCH, limit: 1, queue: true, state: 'closed', closes_at: PAST});
   const [ticket, pools] = [product({'hall-1': 2}, {name: 'hall-1a', title: 'Adult'}), byName(hall)];
   for (const text of [
-    obstacles(ticket, pools), obstacles(after(ticket, {opens_at: APRIL}), pools), overselling(ticket, [], pools), lastingEffects(ticket, after(ticket, {}), pools),
+    obstacles(ticket, pools), obstacles(after(ticket, {opens_at: APRIL}), pools), lastingEffects(ticket, after(ticket, {}), pools),
   ].map(String)) {
     assert.match(text, /“Hamlet · Sun 1 Mar 2099, 10:00”/);
     assert.doesNotMatch(text, /hall-1/);

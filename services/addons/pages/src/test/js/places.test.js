@@ -53,3 +53,13 @@ test('Closing a balcony changes no door, and both pools warn until they are desc
 test('The link to a door carries any name', () => {
   assert.equal(new URL(doorPath('A+B & #1'), 'http://store').searchParams.get('at'), 'A+B & #1');
 });
+
+test('A product whose pools are all unlimited has a door of its own', () => {
+  const catalog = catalogOf([product({Drop: 1}, {name: 'Shirt'})], [pool('Drop', {quantity: 1e12 - 3, door: false})]);
+  assert.equal(names(placesFor('Shirt', catalog)), 'Shirt');
+});
+
+test('A pool beside an evening sends staff to that evening, unless the seller has given it a door', () => {
+  const beside = (fields) => warned('Bar', catalogOf([product({Hall: 1, Bar: 1})], [evening('Hall', 1), pool('Bar', fields)]));
+  assert.deepEqual([beside({}), beside({door_for_all: true})], ['Not an evening', 'Several ways in']);
+});

@@ -3,8 +3,9 @@ import {test} from 'node:test';
 import {byName, load, pool, product} from './page.js';
 
 const {Failure} = await load('common/api');
+const {UNLIMITED} = await load('common/format');
 const {admittedAt} = await load('office/review');
-const {fewerForGuests, otherRules, passedPools, recounted, showOf, UNCAPPED} = await load('office/show');
+const {fewerForGuests, otherRules, recounted, showOf} = await load('office/show');
 const {formOf, ShowPlan} = await load('office/show-plan');
 
 const NOW_MS = Date.parse('2037-01-01T00:00:00Z');
@@ -32,7 +33,9 @@ class Store extends Map {
   free = (name) => Math.min(this.get(name).own_quantity, ...this.get(name).uses.map((use) => Math.floor(this.get(use.name).quantity / use.quantity)));
 
   apply(parts) {
-    for (const {action, name, quantity, if_version: version, ...fields} of parts.flat()) {
+    for (const {action, name, quantity: sent, if_version: version, ...fields} of parts.flat()) {
+      const quantity = sent === 'unlimited' ? UNLIMITED : sent;
+      assert.ok(!(sent > 1e9), name);
       assert.ok(action !== 'count' || version === this.get(name).version, 'version_changed');
       assert.equal(this.has(name), !['add', 'add-pool'].includes(action), name);
       if (action === 'retire') {
@@ -40,7 +43,7 @@ class Store extends Map {
         this.delete(name);
         continue;
       }
-      const item = this.get(name) ?? (action === 'add' ? product({}, {name, own_quantity: 0}) : pool(name, {quantity: 0}));
+      const item = this.get(name) ?? (action === 'add' ? product({}, {name, own_quantity: 0}) : pool(name, {quantity: 0, ...sent === 'unlimited' && {door: false}}));
       this.set(name, Object.assign(item, fields, 'price' in fields && {price: fields.price.toFixed(2)}));
       const stock = item.uses ? 'own_quantity' : 'quantity';
       item[stock] = action === 'count' ? quantity : item[stock] + (quantity ?? 0);
@@ -65,7 +68,7 @@ const said = (plan) => [...plan.effects].join(' ');
 test('One evening with one kind is one pool and one product, and empty rows do not count', () => {
   assert.deepEqual(new Store().plan({...SMALLEST, 'starts-1': '', 'kind-1': ' '}).parts.flat(), [
     {action: 'add-pool', name: FIRST, group: 'Hamlet', quantity: 200, starts_at: '2037-03-01T19:00:00.000Z', closes_at: '2037-03-01T18:00:00.000Z'},
-    {action: 'add', name: `${FIRST}: Adult`, group: 'Hamlet', title: 'Adult', price: 30.5, quantity: UNCAPPED, uses: [{name: FIRST, quantity: 1}]},
+    {action: 'add', name: `${FIRST}: Adult`, group: 'Hamlet', title: 'Adult', price: 30.5, quantity: 'unlimited', uses: [{name: FIRST, quantity: 1}]},
   ]);
 });
 
@@ -251,19 +254,6 @@ test('Rules that only a part of the show has are named, and so is a ticket that 
   assert.match(said(store.plan(evening(2))), /A new evening gets only the rules of the whole show/);
 });
 
-test('A product is warned of each public share that it passes, and of a share without its evening', () => {
-  const {evenings: both} = made({...WHOLE, ...evening(1, '5')}).show();
-  const warned = (uses, before, fields) => passedPools(before && product(before), product(uses, fields), both).join(' ');
-  assert.match(warned({[FIRST]: 1, [SECOND]: 1}), /for guests.*“Hamlet, 2037-03-01 20:00, public” and “Hamlet, 2037-03-02 20:00, public”/);
-  assert.match(warned({[FIRST]: 4, [`${FIRST}, public`]: 1}), /for guests/);
-  assert.match(warned({[FIRST]: 1}, {[FIRST]: 1, [`${FIRST}, public`]: 1}), /for guests/);
-  assert.match(warned({[`${FIRST}, public`]: 1}), /neither counts nor admits/);
-  assert.deepEqual([warned({[FIRST]: 1, [`${FIRST}, public`]: 1}), warned({[FIRST]: 1}, {[FIRST]: 1}), warned({[FIRST]: 1}, undefined, {listed: false, price: '0.00'})], ['', '', '']);
-  const balcony = made(SMALLEST).set('Balcony', pool('Balcony', {part_of: FIRST}));
-  balcony.delete(`${FIRST}: Adult`);
-  assert.deepEqual(passedPools(undefined, product({[FIRST]: 1}), balcony.show().evenings), []);
-});
-
 test('A change of one pool says what it takes from the guests', () => {
   const {evenings: both} = made(WHOLE).show();
   assert.match(fewerForGuests(FIRST, -15, both).join(), /holds 5 places back for guests in place of 20/);
@@ -333,4 +323,29 @@ test('An evening with buyers is not removed, even if they come during the save',
     assert.throws(() => store.plan({'remove-1': 'on'}), {field: 'remove-1'});
     assert.throws(() => store.apply(parts), /version_changed/);
   }
+});
+
+test('The rules of a show get an unlimited pool, which sold tickets join without consent, unless an earlier release has made it', () => {
+  const store = made(SMALLEST).sell(`${FIRST}: Adult`, 1);
+  assert.deepEqual(store.plan({limit: '4'}).parts.flat(), [
+    {action: 'add-pool', name: 'Hamlet, queue', group: 'Hamlet', title: 'Queue', quantity: 'unlimited', limit: 4},
+    {action: 'set', name: `${FIRST}: Adult`, uses: [{name: FIRST, quantity: 1}, {name: 'Hamlet, queue', quantity: 1}]},
+  ]);
+  store.set('Old', pool('Old', {title: 'Queue', group: 'Hamlet', door: false, quantity: 1e9}));
+  assert.deepEqual(store.plan({limit: '4'}).parts.flat().map((change) => [change.name, change.allow_oversell]), [['Old', undefined], [`${FIRST}: Adult`, true]]);
+});
+
+test('The number of passes can become unlimited, and a number again', async () => {
+  const store = made(WHOLE);
+  const {parts, sizes} = store.plan({passes: ''});
+  assert.equal(store.apply(await recounted(parts.flat(), sizes, async (_, name) => store.get(name))).form().passes, '');
+  assert.equal(store.get('Hamlet: Pass').own_quantity, UNLIMITED);
+  assert.equal(store.save({passes: '7'}).free('Hamlet: Pass'), 7);
+});
+
+test('A new or moved evening without a close says when it closes, and an emptied close is removed', () => {
+  const typed = {...SMALLEST, 'closes-0': ''};
+  assert.match(said(new Store().plan(typed)), /Its sale closes on 2 Mar 2037, 20:00/);
+  assert.match(said(made(typed).plan({'starts-0': '2037-03-05T20:00'})), /closes on 6 Mar 2037, 20:00/);
+  assert.equal(made(SMALLEST).save({'starts-0': '2037-03-05T20:00', 'closes-0': ''}).get(FIRST).closes_at, 'none');
 });

@@ -4,7 +4,7 @@
  * @typedef {{name: string, quantity: number}} Use
  * @typedef {{name: string, quantity: number, reserved: number, sold: number, held?: number, limit: number, state?: string,
  *     opens_at?: string, closes_at?: string, own_quantity?: number, restock?: string, uses?: Use[], title?: string, group?: string,
- *     listed?: boolean, availability?: string, starts_at?: string, part_of?: string, door?: boolean, called_off?: string,
+ *     listed?: boolean, availability?: string, starts_at?: string, part_of?: string, door?: boolean, door_for_all?: boolean, called_off?: string,
  *     version?: number, own_version?: number}} Stock a product or pool
  * @typedef {Stock & {queue: boolean, pace: number, waiting: number}} Pool
  * @typedef {ReturnType<typeof availability>} Availability

@@ -10,11 +10,17 @@ const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyl
 const weekday = new Intl.DateTimeFormat('en-GB', {weekday: 'short', timeZone: ZONE});
 const exactCalendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'medium', timeZone: ZONE});
 
-/** A quantity, such as 12,480. Order numbers and log indexes are names, so they have no commas. */
-export const quantity = (n) => grouped.format(n);
+/** The store answers with this number for an unlimited stock, less the units that are taken. */
+export const UNLIMITED = 1_000_000_000_000;
+
+/** @param {number} units */
+export const isUnlimited = (units) => units > UNLIMITED / 2;
+
+/** A quantity, such as 12,480 or unlimited. Order numbers and log indexes are names, so they have no commas. */
+export const quantity = (n) => (isUnlimited(n) ? 'unlimited' : grouped.format(n));
 
 /** A quantity with its noun, such as "1 order" or "12 orders". */
-export const counted = (n, one, many = one + 's') => `${grouped.format(n)} ${n === 1 ? one : many}`;
+export const counted = (n, one, many = one + 's') => `${quantity(n)} ${n === 1 ? one : many}`;
 
 export const price = (n) => (CURRENCY ? inCurrency(n.toFixed(2)) : n.toFixed(2));
 

@@ -1,6 +1,7 @@
-// Lists where tickets are admitted: at each pool with a door, and at each product without pools. Tonight comes first.
+// Lists where tickets are admitted: at each pool with a door, and at each product without a pool that counts. Tonight comes first.
 
 import {readAll} from './api.js';
+import {isUnlimited} from './format.js';
 import {isEvening, periodOf} from './season.js';
 
 /**
@@ -13,7 +14,7 @@ import {isEvening, periodOf} from './season.js';
 export function catalogOf(products, allPools) {
   const pools = new Map(allPools.map((pool) => [pool.name, {...pool, products: /** @type {Stock[]} */ ([])}]));
   products.forEach((product) => product.uses?.forEach(({name}) => pools.get(name)?.products.push(product)));
-  const withoutPools = products.filter(({uses}) => !uses?.length).map((product) => ({...product, products: [product]}));
+  const withoutPools = products.filter(({uses = []}) => uses.every(({name}) => isUnlimited(pools.get(name)?.quantity ?? 0))).map((product) => ({...product, products: [product]}));
   const places = [...pools.values(), ...withoutPools].filter(({door}) => door !== false);
   return {products: new Map(products.map((product) => [product.name, product])), pools, places};
 }

@@ -21,6 +21,8 @@ export function warningsOf(place, places, nowMs, openForMs) {
   const used = new Set(place.products.flatMap(({uses = []}) => uses.map(({name}) => name)));
   // A pass is meant to get in at each of its evenings.
   const rivals = isEvening(place) || place.part_of ? [] : places.filter(({name}) => name !== place.name && used.has(name));
+  const evenings = place.door_for_all ? [] : rivals.filter(isEvening);
+  const named = (/** @type {Place[]} */ doors) => someOf(doors.map((door) => `“${labelOf(door)}”`));
   const detail = isEvening(place) ? `This evening ${startOf(place) > nowMs ? 'begins' : 'began'} on ${dayAndTime(startOf(place))}`
     : place.closes_at ? `Its sale closed on ${dateAndTime(Date.parse(place.closes_at))}` : '';
   const advice = 'Tickets for another evening would be refused, and a pass would count for this one.';
@@ -31,9 +33,10 @@ export function warningsOf(place, places, nowMs, openForMs) {
     section === 'coming' && {word: 'Not tonight', detail, advice},
     section === 'tonight' && !isDue(place) && places.some(isDue) && {word: 'Another show is on now', detail, advice},
     section === 'undated' && openForMs > EVENING_MS && {word: 'Still the right door?', detail: 'It was chosen more than 12 hours ago', advice},
-    rivals.length > 0 && {
+    evenings.length > 0 && {word: 'Not an evening', detail: 'Tickets for an evening belong at its door', advice: `Choose ${named(evenings)}.`},
+    rivals.length > 0 && evenings.length === 0 && {
       word: 'Several ways in', detail: 'All doors must choose the same',
-      advice: `Until the box office describes this evening, a copy also gets in at ${someOf(rivals.map((rival) => `“${labelOf(rival)}”`))}.`,
+      advice: `Until the box office describes this evening, a copy also gets in at ${named(rivals)}.`,
     },
   ].filter((warning) => warning !== false);
 }

@@ -1,8 +1,8 @@
 // Turns the form of a product or pool into changes for the store. It sends only what the user has
 // changed, and stock only as a difference, so it undoes nothing that happened while the form was open.
 
-import {quoted} from '../common/season.js';
-import {differing, Mistake, nameIn, settingsIn, settingsOf, WORDS} from './settings.js';
+import {UNLIMITED} from '../common/format.js';
+import {defaultClose, differing, Mistake, nameIn, settingsIn, settingsOf, WORDS} from './settings.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -12,7 +12,7 @@ import {differing, Mistake, nameIn, settingsIn, settingsOf, WORDS} from './setti
  * @property {object[]} changes empty if the user has changed nothing
  * @property {Settings} settings those after the changes
  * @property {number} units how many are added
- * @property {string[]} notes what the user must know of the name's past, or of a colleague's changes
+ * @property {string[]} notes what the user must know of a close, of the name's past, or of a colleague's changes
  */
 
 /**
@@ -27,6 +27,25 @@ function pick(settings, fields) {
 }
 
 /**
+ * Gives a new or moved evening the close that the store would give it (SetupChange.java), so that the form can say when that is.
+ *
+ * @param {Settings} present
+ * @param {Settings} settings are changed. The user has typed no close
+ * @return {string[]} a sentence if they have got a close
+ */
+function closeWithEvening(present, settings) {
+  if (settings.starts_at === 'none' || settings.starts_at === present.starts_at) {
+    return [];
+  }
+  const [close, chosen] = [defaultClose(settings.starts_at), present.closes_at];
+  if (chosen !== 'none' && (present.starts_at === 'none' || (chosen !== defaultClose(present.starts_at) && chosen <= close))) {
+    return [];
+  }
+  settings.closes_at = close;
+  return [`The sale closes on ${WORDS.closes_at[1](settings)}, 24 hours after the beginning.`];
+}
+
+/**
  * @param {import('./item.js').Kind} kind
  * @param {Values} values
  * @param {boolean} retired whether the name was used before. Its old settings would return unless they are replaced
@@ -36,24 +55,38 @@ function pick(settings, fields) {
 export function addition(kind, values, retired) {
   const blank = settingsOf({});
   const settings = settingsIn(values, blank);
-  const [name, quantity] = [nameIn(values.name), Number(values.quantity)];
+  const closing = settings.closes_at === 'none' ? closeWithEvening(blank, settings) : [];
+  const [name, quantity] = [nameIn(values.name), values.unlimited ? 'unlimited' : Number(values.quantity)];
+  if (values.unlimited && values.quantity) {
+    throw new Mistake('quantity', 'Please empty this field, or do not tick “Unlimited”.');
+  }
+  // A door that is named for a pool without a beginning would let the tickets of evenings in once more.
+  const door = /** @type {const} */ (['door']).filter(() => !settings.door || settings.starts_at !== 'none');
   /** @type {(keyof Settings)[]} */
-  const all = kind === 'pool' ? ['limit', 'opens_at', 'closes_at', 'title', 'group', 'queue', 'pace', 'starts_at', 'door']
+  const all = kind === 'pool' ? ['limit', 'opens_at', 'closes_at', 'title', 'group', 'queue', 'pace', 'starts_at', ...door]
     : ['limit', 'opens_at', 'closes_at', 'title', 'group', 'uses'];
   const add = {
     // A price has at most ten digits, which a number in JSON keeps.
     ...kind === 'pool' ? {action: 'add-pool'} : {action: 'add', price: Number(settings.price), restock: settings.restock},
     name, quantity, ...pick(settings, retired ? all : differing(blank, settings)),
-    ...retired && kind === 'product' ? {allow_oversell: true} : {},
   };
   return {
-    settings, units: quantity, changes: [add],
-    notes: retired ? [
+    settings, units: values.unlimited ? UNLIMITED : Number(quantity), changes: [add],
+    notes: [...closing, ...retired ? [
       `A retired ${kind} has the name “${name}”. It returns with the settings and the free ${kind === 'pool' ? 'places' : 'units'} of this form.`,
       'Its earlier sales come on top. They count as sold, in the door list, and towards each customer’s limit. For a new show, choose a new name.',
-      ...kind === 'product' ? ['It leaves each old pool that this form lacks, and a new pool does not count its earlier sales. Such a pool can oversell.'] : [],
-    ] : [],
+    ] : []],
   };
+}
+
+/**
+ * @param {{action: string, name: string, allow_oversell?: boolean}[]} changes
+ * @param {string | undefined} name that of the product or pool whose risk the store has refused
+ * @return {object[] | undefined} the changes with the user's consent, or undefined if none of them can carry it
+ */
+export function accepting(changes, name) {
+  const carrier = changes.find((change) => change.name === name && ['add', 'add-pool', 'set'].includes(change.action));
+  return carrier && !carrier.allow_oversell ? changes.map((change) => (change === carrier ? {...change, allow_oversell: true} : change)) : undefined;
 }
 
 /**
@@ -73,26 +106,6 @@ function merged(first, typed, present) {
 }
 
 /**
- * The store refuses these changes of pools without `allow_oversell`, so the user is asked first.
- *
- * @param {import('./settings.js').Item} item as it is now
- * @param {Use[]} uses
- * @param {import('./effects.js').Pools} pools give the titles and dates
- * @return {string[]}
- */
-export function overselling(item, uses, pools = new Map()) {
-  const {uses: present = [], sold, reserved} = item;
-  const named = (/** @type {Use} */ {name}) => quoted(pools.get(name) ?? {name}, pools);
-  const takes = (/** @type {Use[]} */ list, /** @type {Use} */ pool) => list.find((use) => use.name === pool.name)?.quantity ?? 0;
-  return [
-    ...present.filter((pool) => takes(uses, pool) < pool.quantity)
-      .map((pool) => `${named(pool)} can oversell, because ${quoted(item, pools)} then takes ${takes(uses, pool)} of its places in place of ${pool.quantity}.`),
-    ...uses.filter((pool) => sold + reserved > 0 && !takes(present, pool))
-      .map((pool) => `${named(pool)} can oversell, because it does not count the earlier sales of ${quoted(item, pools)}.`),
-  ];
-}
-
-/**
  * @param {Settings} first what the form had at first
  * @param {Values} values
  * @param {import('./settings.js').Item} item as it is now
@@ -104,9 +117,12 @@ export function differences(first, values, item) {
   const [typed, present] = [settingsIn(values, first), settingsOf(item)];
   const edited = differing(first, typed);
   const settings = {...present, ...Object.fromEntries(edited.map((field) => [field, typed[field]])), uses: merged(first.uses, typed.uses, present.uses)};
-  const rules = {...pick(settings, edited), ...overselling(item, settings.uses).length > 0 ? {allow_oversell: true} : {}};
-  const units = Number(values.units) * (values.direction === 'remove' ? -1 : 1);
-  const reason = values.reason.trim() || undefined;
+  // A close would open a sale that a call-off or a restore has stopped.
+  const isStopped = item.called_off || (item.state === 'closed' && !item.closes_at);
+  const closing = edited.includes('closes_at') || isStopped ? [] : closeWithEvening(present, settings);
+  const rules = pick(settings, closing.length ? [...edited, 'closes_at'] : edited);
+  const units = Number(values.units ?? 0) * (values.direction === 'remove' ? -1 : 1);
+  const reason = values.reason?.trim() || undefined;
   if (!units && (reason || values.direction === 'remove')) {
     throw new Mistake('units', reason ? 'A reason is kept only with a number of units. Please type one, or remove the reason.' : 'Please type how many units to remove.');
   }
@@ -121,7 +137,7 @@ export function differences(first, values, item) {
       ...units ? [{action: 'adjust', name, quantity: units, reason}] : [],
       ...Object.keys(rules).length ? [{action: 'set', name, ...rules}] : [],
     ],
-    notes: contested.map((field) => WORDS[field]).map(([label, say]) =>
-      `Since you opened this form, somebody has changed the ${label} to ${say(present)}. You now change that to ${say(settings)}.`),
+    notes: [...closing, ...contested.map((field) => WORDS[field]).map(([label, say]) =>
+      `Since you opened this form, somebody has changed the ${label} to ${say(present)}. You now change that to ${say(settings)}.`)],
   };
 }

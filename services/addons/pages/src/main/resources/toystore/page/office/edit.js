@@ -2,7 +2,7 @@
 
 import {CURRENCY} from '../common/currency.js';
 import {h} from '../common/elements.js';
-import {listed, quantity} from '../common/format.js';
+import {isUnlimited, listed, quantity} from '../common/format.js';
 import {wholeNumber} from '../common/numbers.js';
 import {labelOf} from '../common/season.js';
 import {momentsAt, offsetName, ZONE_PHRASE} from '../common/zone.js';
@@ -23,6 +23,7 @@ const SUGGESTED_POOLS = 100;
 const MAX_UNITS = 1_000_000_000;
 const MAX_EACH = 1_000_000;
 const MAX_PACE = 1_000_000;
+const UNLIMITED_MEANS = {product: 'It sells what its pools have.', pool: 'It only has a limit, times and a queue, and admits nobody.'};
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -84,6 +85,7 @@ function news(first, present) {
 function form(props, item) {
   const {kind} = props;
   const isProduct = kind === 'product';
+  const isCounted = !isUnlimited(ownSize(item));
   const present = settingsOf(item ?? {});
   const {draft: {settings, size, typed}, opened: first, onInput} = drafting(() => ({settings: present, size: ownSize(item), typed: valuesOf(present)}));
   // A colleague may have added the very units that were typed here.
@@ -95,21 +97,25 @@ function form(props, item) {
       !item && h(Field, {label: 'Name', name: 'name', required: true, ...text(64), defaultValue: first.name, hint: 'It cannot be changed later.'}),
       h(Field, {label: 'Title (optional)', name: 'title', ...text(200), defaultValue: first.title, hint: 'People read it in place of the name.'}),
       h(Field, {label: 'Show or line of goods (optional)', name: 'group', ...text(100), defaultValue: first.group}),
-      !isProduct && h(TimeField, {label: 'Begins (optional)', name: 'starts_at', first, typed, hint: 'It makes the pool an evening.'}),
+      !isProduct && h(TimeField, {label: 'Begins (optional)', name: 'starts_at', first, typed, hint: 'It makes the pool an evening. Unless you type a close, its sale closes 24 hours later.'}),
       !isProduct && h(Choice, {label: 'No door admits here', name: 'doorless', defaultChecked: Boolean(first.doorless)}),
       isProduct && h(Field, {
         label: CURRENCY ? `Price in ${CURRENCY}` : 'Price', name: 'price', required: true, defaultValue: first.price,
         ...priceField(item && typable(settings.price)), hint: item ? 'Reservations keep their price.' : `Such as ${EXAMPLE}`,
       })),
-    group('Stock', item ? `${item.uses?.length ? 'Apart from its pools, it' : 'It'} has ${quantity(item.own_quantity ?? item.quantity)} free. Sales go on while you type, and no change takes sold or reserved units.` : '',
-      item ? [
+    group('Stock', !item ? '' : isCounted ? `${item.uses?.length ? 'Apart from its pools, it' : 'It'} has ${quantity(item.own_quantity ?? item.quantity)} free. Sales go on while you type, and no change takes sold or reserved units.`
+      : `It is unlimited. ${UNLIMITED_MEANS[kind]}`,
+      item ? isCounted && [
         h(Field, {label: 'Add or remove', name: 'direction', options: [['add', 'Add units'], ['remove', 'Remove units']], defaultValue: first.direction}),
         h(Field, {
           label: 'Number of units', name: 'units', ...wholeNumber(0, MAX_UNITS), defaultValue: overtaken ? '' : first.units,
           hint: overtaken ? `You had typed ${first.units}, but units were added or removed since then.` : undefined,
         }),
         h(Field, {...REASON, defaultValue: first.reason}),
-      ] : h(Field, {label: isProduct ? 'Units for sale' : 'Places', name: 'quantity', ...wholeNumber(0, MAX_UNITS), required: true, defaultValue: first.quantity}),
+      ] : [
+        h(Field, {label: isProduct ? 'Units for sale' : 'Places', name: 'quantity', ...wholeNumber(0, MAX_UNITS), required: !typed.unlimited, defaultValue: first.quantity}),
+        h(Choice, {label: 'Unlimited', hint: UNLIMITED_MEANS[kind], name: 'unlimited', defaultChecked: Boolean(first.unlimited)}),
+      ],
       h(Field, {label: 'Limit for each customer', name: 'limit', ...wholeNumber(1, MAX_UNITS), defaultValue: first.limit, hint: 'Leave it empty for no limit.'}),
       isProduct && h(Choice, {label: 'Refill when sold out', hint: 'Not for tickets: the store would never sell out.', name: 'refills', defaultChecked: Boolean(first.refills)})),
     group('Sale times', `In ${ZONE_PHRASE}. Leave a time empty for none.`,

@@ -2,7 +2,7 @@
 
 import {availability, sizeOf} from '../common/availability.js';
 import {h} from '../common/elements.js';
-import {counted, quantity, saleTime} from '../common/format.js';
+import {counted, isUnlimited, quantity, saleTime} from '../common/format.js';
 import {storeNow} from '../common/requests.js';
 import {eveningsOf, isEvening, labelOf, periodOf, wordsOf} from '../common/season.js';
 import {ZONE} from '../common/zone.js';
@@ -58,7 +58,7 @@ function productDetails(product, pools, mayChange) {
     ['Price', money(String(product.price))],
     ['Valid on', evenings.length > 0 && evenings.map((hall) => h('p', {}, nameLink('pool', hall.name, wordsOf(hall).beginning), hall.called_off && ' (called off)'))],
     ['Each takes', mayChange && uses.length > 0 && uses.map((use, i) => [i > 0 && ', ', quantity(use.quantity), named(' of ', use.name)])],
-    ['Own stock', mayChange && uses.length > 0 && `${quantity(product.own_quantity)} free, as far as its pools allow`],
+    ['Own stock', mayChange && uses.length > 0 && `${isUnlimited(Number(product.own_quantity)) ? 'Unlimited' : `${quantity(product.own_quantity)} free`}, as far as its pools allow`],
     ['When sold out', product.restock === 'auto' ? 'Refills itself' : 'Stays sold out'],
     ['Limit', limits.length ? [limits.map((one, i) => [i > 0 && ' and ', one]), ' for each customer'] : 'None'],
     ['Opens', time(now.opensMs, named(', with ', now.opener.name))], ['Closes', time(now.closesMs, named(', with ', now.closer.name))],

@@ -11,6 +11,7 @@ import {eveningTable, readEvenings} from './evenings.js';
 import {live} from './live.js';
 import {money} from './money.js';
 import {actionLink, empty, loaded, searchField, searching, storePager, tiles, Title} from './parts.js';
+import {storedRisks} from './risks.js';
 import {liveLists, poolTable, productTable} from './stock.js';
 import {liveTakings, NOTHING} from './takings.js';
 import {Unfinished} from './unfinished.js';
@@ -62,6 +63,7 @@ export function Overview({mayChange}) {
       !isEmpty && searchField('Find a show or product', searching()),
       mayChange && [actionLink(linkTo('show'), 'Add a show'), actionLink(linkTo('add-product'), 'Add a product')]),
     h(Unfinished),
+    mayChange && storedRisks(),
     Boolean(!coming.isEmpty || hasPast) && card('evenings', 'Evenings', h('a', {href: linkTo('past')}, 'Past evenings'), coming.content),
     isEmpty ? card('goods', 'Nothing is for sale', null,
       h('p', {}, mayChange ? 'Choose “Add a show” to sell tickets for its evenings, or “Add a product” to sell goods such as a programme.' : NOT_ALLOWED))

@@ -3,12 +3,12 @@
 import {Failure, forEach, ignoring, read, readAll} from '../common/api.js';
 import {counted, dayAndTime} from '../common/format.js';
 import {eveningsOf, labelOf, startOf} from '../common/season.js';
-import {addition, differences, overselling} from './changes.js';
+import {addition, differences} from './changes.js';
 import {now} from './dates.js';
 import {changed, lastingEffects, warnings} from './effects.js';
 import {readItem, readPools, withUses} from './items.js';
 import {differing, nameIn, settingsOf} from './settings.js';
-import {bottlenecks, fewerForGuests, passedPools, showOf} from './show.js';
+import {bottlenecks, fewerForGuests, showOf} from './show.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -51,7 +51,7 @@ export async function admittedAt(pools, readCount = read) {
     + 'Tell the door to choose “Undo that admission” if that was before this change, and to scan the ticket again.'];
 }
 
-/** @param {Item} item gives its evenings with their shares. It is a product, an evening or a share */
+/** @param {Item} item gives its evenings with their shares. It is an evening or a share */
 async function readEveningsOf(item) {
   /** @type {Map<string, Item>} */
   const pools = new Map((await readAll('/pools')).map((pool) => [pool.name, pool]));
@@ -65,16 +65,13 @@ async function readEveningsOf(item) {
 
 /** @type {(before: Item | undefined, after: Item, units: number) => Promise<string[]>} what a change does to the guests and doors of evenings */
 async function eveningEffects(before, after, units) {
-  if (after.uses) {
-    return after.uses.length > 0 ? passedPools(before, after, await readEveningsOf(after)) : [];
-  }
   if (!before?.starts_at && !before?.part_of) {
     return [];
   }
   const evenings = await readEveningsOf(before);
   const moves = Math.abs(startOf(after) - startOf(before)) > 0;
   return [...fewerForGuests(before.name, units, evenings), ...moves ? [
-    `${dayAndTime(startOf(before))} moves to ${dayAndTime(startOf(after))}. In this form, no sale time moves with it.`,
+    `${dayAndTime(startOf(before))} moves to ${dayAndTime(startOf(after))}. In this form, no sale time that you have chosen moves with it.`,
     ...await admittedAt(evenings.flatMap(({hall, open, shares}) => [hall, open ?? [], shares].flat())),
   ] : []];
 }
@@ -92,7 +89,7 @@ async function review(before, after, {changes, notes, units}, users = []) {
   const short = units > 0 ? bottlenecks(users.filter(({price}) => Number(price) > 0), pools, after, units) : [];
   return {
     name: after.name, label: labelOf(after, pools), parts: [changes],
-    effects: [...notes, ...before ? overselling(before, after.uses ?? [], pools) : [], ...short,
+    effects: [...notes, ...short,
       ...await eveningEffects(before, after, units), ...lastingEffects(before, after, pools), ...warnings(before, after, pools, users)],
   };
 }

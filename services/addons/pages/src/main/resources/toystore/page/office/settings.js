@@ -2,6 +2,7 @@
 
 import {listed, quantity, saleTime} from '../common/format.js';
 import {isZoneInDoubt, momentsAt, wallClock} from '../common/zone.js';
+import {DAY_MS} from './dates.js';
 import {cents, decimal, money, typable} from './money.js';
 
 /**
@@ -25,6 +26,9 @@ export class Mistake extends Error {
 
 /** @param {string | undefined} time */
 const utc = (time) => (time ? new Date(time).toISOString() : 'none');
+
+/** @param {string} starts gives the close of a new or moved evening for which the seller has chosen none */
+export const defaultClose = (starts) => new Date(Date.parse(starts) + DAY_MS).toISOString();
 
 /** @param {string | undefined} text */
 const priceIn = (text) => (text ? decimal(cents(text)) : '');

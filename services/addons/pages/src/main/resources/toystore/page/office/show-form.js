@@ -12,15 +12,16 @@ import {live, ONCE} from './live.js';
 import {priceField} from './money.js';
 import {Choice, empty, Field, loaded, Submit, Title} from './parts.js';
 import {admittedAt, pastOf} from './review.js';
+import {storedRisks} from './risks.js';
 import {reviewing} from './save.js';
 import {Mistake, nameIn} from './settings.js';
-import {hasEnded, isUnsold, namesOf, otherRules, readShow, takesFromGuests, UNCAPPED} from './show.js';
+import {hasEnded, isUnsold, MAX_PLACES, namesOf, otherRules, readShow} from './show.js';
 import {newsOf} from './show-news.js';
 import {formOf, rowsOf, ShowPlan} from './show-plan.js';
 import {kept, linkTo, showAndFocus} from './view.js';
 
 const MAX_ROWS = {starts: 100, kind: 20};
-const PLACES = wholeNumber(1, UNCAPPED);
+const PLACES = wholeNumber(1, MAX_PLACES);
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -70,9 +71,6 @@ function Form({user, evening, show}) {
   const {save, busy, problem, question} = reviewing(user, (values) => review(evening, draft, values),
     evening ? {title: 'Change this show?', yes: 'Change it now'} : {title: 'Add this show?', yes: 'Add it now'});
   const differs = (/** @type {string} */ name) => first[`${name}-differs`];
-  /** @param {number} i */
-  const intruders = (i) => show.evenings.filter(({hall}) => hall.name === first[`hall-${i}`])
-    .flatMap((one) => [...one.tickets, ...one.passes].filter((product) => takesFromGuests(product, one)));
   const passes = [...new Set(show.evenings.flatMap((one) => one.passes))].filter((pass) => pass !== show.pass);
   const [endedPasses, otherPasses] = [true, false].map((ended) => passes.filter((pass) => hasEnded(pass, show.pools) === ended));
   /** @type {(label: string, name: string) => unknown} */
@@ -99,19 +97,20 @@ function Form({user, evening, show}) {
 
   return [h('form', {class: 'card form event', onInput},
     newsOf(first, typed, present).map((news) => h('p', {class: 'caution'}, news)),
+    evening && storedRisks(show.products.map(({name}) => name)),
     h('div', {class: 'fields'}, field('Title', 'title', {...text(100), required: true})),
-    group('Evenings', `Times are in ${ZONE_PHRASE}. The close also ends the sale at the counter${evening ? ', and moves with the beginning unless you change it' : ''}. The places for guests are a part of all places.`,
+    group('Evenings', `Times are in ${ZONE_PHRASE}. Unless you type a close, a new evening sells until 24 hours after its beginning. The close also ends the sale at the counter${
+      evening ? ', and moves with the beginning unless you change it' : ''}. The places for guests are a part of all places.`,
       rows('starts', 'evening', (i, required) => [
         time(`Evening ${i + 1} begins`, `starts-${i}`, {required}),
         time('Sale closes (optional)', `closes-${i}`),
         field('All places', `places-${i}`, {...PLACES, required}),
-        field('For guests', `guests-${i}`, wholeNumber(0, UNCAPPED)),
+        field('For guests', `guests-${i}`, wholeNumber(0, MAX_PLACES)),
         field('Note (optional)', `note-${i}`, {...text(200), placeholder: i || evening ? '' : 'Such as Premiere'}),
         rowsOf(first, `part-${i}`).map((k) =>
-          field(`Places of ${show.pools.get(first[`part-${i}-${k}`])?.title ?? first[`part-${i}-${k}`]}`, `share-${i}-${k}`, {...wholeNumber(0, UNCAPPED), required})),
+          field(`Places of ${show.pools.get(first[`part-${i}-${k}`])?.title ?? first[`part-${i}-${k}`]}`, `share-${i}-${k}`, {...wholeNumber(0, MAX_PLACES), required})),
         mayRemove(i) && choice('Remove this evening', `remove-${i}`),
-        notes(differs(`guests-${i}`) && `The guests have ${differs(`guests-${i}`)}. A number for guests sets both.`,
-          intruders(i).length > 0 && `${namesOf(intruders(i), show.pools)} can take the places for guests. To prevent that, add the public’s share to the pools of each.`),
+        notes(differs(`guests-${i}`) && `The guests have ${differs(`guests-${i}`)}. A number for guests sets both.`),
       ])),
     group('Kinds of ticket', 'Each kind, such as Adult, is sold for each evening above. A family ticket can take several places.',
       rows('kind', 'kind', (i, required) => [
@@ -125,7 +124,7 @@ function Form({user, evening, show}) {
       ])),
     group('Pass', first['pass-price'] ? '' : 'A pass takes one place of every evening. Leave its price empty for no pass.',
       field('Price of a pass', 'pass-price', priceField(first['pass-price'])),
-      field('Most passes', 'passes', {...wholeNumber(0, UNCAPPED), hint: 'Leave it empty to sell them while places are free.'}),
+      field('Most passes', 'passes', {...wholeNumber(0, MAX_PLACES), hint: 'Leave it empty to sell them while places are free.'}),
       first['pass-price'] && choice('Stop selling the pass', 'stop-pass'),
       notes(endedPasses.length > 0 && `The sale of ${namesOf(endedPasses, show.pools)} has ended.${show.pass ? '' : ' A price here adds a new pass for the coming evenings.'}`,
         otherPasses.length > 0 && `These fields ${show.pass ? `are those of ${namesOf([show.pass], show.pools)}, and ` : ''}do not change ${namesOf(otherPasses, show.pools)}.`)),

@@ -1,14 +1,13 @@
 // Turns the form of a show into changes for the store. It compares the edited fields with the store
 // as it is now. So it keeps a colleague's changes, and a second save does only what is still missing.
 
-import {counted, dayAndTime, listed, saleTime} from '../common/format.js';
+import {counted, dayAndTime, isUnlimited, listed, saleTime, UNLIMITED} from '../common/format.js';
 import {startOf} from '../common/season.js';
-import {overselling} from './changes.js';
 import {DAY_MS, localTime} from './dates.js';
 import {changed, lastingEffects} from './effects.js';
 import {cents, decimal, money, typable} from './money.js';
-import {Mistake, nameIn, settingsOf, timeIn, timeValues, WORDS} from './settings.js';
-import {bottlenecks, countOf, heldBack, isComing, isUnplanned, isUnsold, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, takes, titleOf, UNCAPPED} from './show.js';
+import {defaultClose, Mistake, nameIn, settingsOf, timeIn, timeValues, WORDS} from './settings.js';
+import {bottlenecks, countOf, heldBack, isComing, isUnplanned, isUnsold, MAX_PLACES, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, sentUnits, takes, titleOf} from './show.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -18,6 +17,12 @@ import {bottlenecks, countOf, heldBack, isComing, isUnplanned, isUnsold, MAX_POO
  * @typedef {{action: string, name: string}} Change
  * @typedef {{ticket: Item, evening: Evening}} Offer
  */
+
+/** Earlier releases gave the pool of a show's rules a number, and no pool can become unlimited later. */
+const OLD_QUEUE_UNITS = 1_000_000_000;
+
+/** @param {Item | undefined} pool */
+const isOldQueue = (pool) => pool?.title === QUEUE && !pool.part_of && !isUnlimited(pool.quantity);
 
 /** @type {(text: string, length: number) => string} */
 const cut = (text, length) => [...text].slice(0, length).join('').trim();
@@ -77,7 +82,7 @@ export function formOf({evenings, queue, pass}, chosen, nowMs) {
   const rows = evenings.filter((evening) => isComing(evening, nowMs) || (evening.hall.name === chosen && !evening.hall.called_off));
   return Object.assign(
     {title: evenings[0]?.hall.group ?? '', limit: String(queue?.limit || ''), queue: queue?.queue ? 'on' : ''}, timeValues('opens_at', queue?.opens_at),
-    pass && {'pass-price': typable(String(pass.price)), passes: ownSize(pass) < UNCAPPED ? String(ownSize(pass)) : ''},
+    pass && {'pass-price': typable(String(pass.price)), passes: ownSize(pass) < MAX_PLACES ? String(ownSize(pass)) : ''},
     ...rows.flatMap(({hall, shares}, i) => [
       {[`hall-${i}`]: hall.name, [`note-${i}`]: hall.title ?? '', [`places-${i}`]: String(ownSize(hall))}, guestValues(rows[i], `guests-${i}`),
       timeValues(`starts-${i}`, hall.starts_at), timeValues(`closes-${i}`, hall.closes_at),
@@ -163,7 +168,7 @@ export class ShowPlan {
       name = `${cut(wanted, 58)} (${n})`;
     }
     this.taken.push(name);
-    this.send('price' in fields ? 'add' : 'add-pool', name, {group: this.group, ...fields});
+    this.send('price' in fields ? 'add' : 'add-pool', name, {group: this.group, ...fields, quantity: sentUnits(fields.quantity)});
     return {name, reserved: 0, sold: 0, limit: 0, ...fields};
   }
 
@@ -198,10 +203,8 @@ export class ShowPlan {
       const uses = product.uses ?? [];
       const quantity = product === this.show.pass ? 1 : Math.max(...this.show.evenings.map(({hall}) => takes(product, hall)));
       const wanted = [...uses, {name: pool.name, quantity}];
-      // The pool of a queue limits no places. Any other one needs the user's consent after sales.
-      const isQueue = pool.title === QUEUE.title && !pool.part_of;
-      const [risk] = isQueue ? [] : overselling(product, wanted);
-      this.set(product, {uses: wanted, ...isQueue || risk ? {allow_oversell: true} : {}}, risk);
+      // The store would ask for consent, although such a pool limits no places.
+      this.set(product, {uses: wanted, ...isOldQueue(pool) && {allow_oversell: true}});
     }
   }
 
@@ -239,7 +242,7 @@ export class ShowPlan {
       this.say(...this.effectsOn(show.queue, rules));
       this.set(show.queue, rules);
     } else if (fields.length) {
-      show.queue = this.add(`${cut(this.group, 40)}, queue`, {...QUEUE, ...rules});
+      show.queue = this.add(`${cut(this.group, 40)}, queue`, {title: QUEUE, quantity: UNLIMITED, ...rules});
       this.say(show.evenings.length > 0 && typed.limit > 0 && 'Earlier sales do not count towards the limit.');
     }
     for (const products of groups) {
@@ -247,8 +250,8 @@ export class ShowPlan {
       this.join(products, /** @type {Item} */ (show.queue));
     }
     this.say(joining.length > 0 && `All rules of the whole show now also hold for ${namesOf(joining, show.pools)}.`, ...edited.length ? otherRules(show, this.nowMs) : []);
-    if (show.queue?.title === QUEUE.title && ownSize(show.queue) < QUEUE.quantity / 2) {
-      this.adjust(show.queue, QUEUE.quantity - ownSize(show.queue), 'limit');
+    if (isOldQueue(show.queue) && ownSize(show.queue) < OLD_QUEUE_UNITS / 2) {
+      this.adjust(show.queue, OLD_QUEUE_UNITS - ownSize(show.queue), 'limit');
     }
   }
 
@@ -325,7 +328,7 @@ export class ShowPlan {
   /** @return {Change[]} */
   removeUnusedQueue() {
     const {evenings, queue, products} = this.show;
-    return evenings.length === 0 && queue?.title === QUEUE.title && !products.some((product) => takes(product, queue)) ? [{action: 'retire', name: queue.name}] : [];
+    return evenings.length === 0 && queue?.title === QUEUE && !products.some((product) => takes(product, queue)) ? [{action: 'retire', name: queue.name}] : [];
   }
 
   /** @param {number} k */
@@ -362,13 +365,14 @@ export class ShowPlan {
         {quantity: Number(values[`places-${i}`]), starts_at: starts, ...title && {title}, ...closes !== 'none' && {closes_at: closes}});
       evening = {hall, shares: [], tickets: [], passes: []};
       show.evenings.push(evening);
-      this.say(`${day} is a new evening with ${counted(hall.quantity, 'place')}.`, show.pass && 'The pass does not cover a new evening.',
+      hall.closes_at ??= defaultClose(starts);
+      this.say(`${day} is a new evening with ${counted(hall.quantity, 'place')}. Its sale closes on ${saleTime(Date.parse(hall.closes_at))}.`, show.pass && 'The pass does not cover a new evening.',
         this.shown.some(({hall: other}) => other.limit || other.queue || other.opens_at)
           && 'A new evening gets only the rules of the whole show, and not the limit, opening or queue of another evening.');
     }
     const closesMs = Date.parse(evening.hall.closes_at ?? '');
     const opensMs = Date.parse(show.queue?.opens_at ?? '');
-    if ((isNew && closesMs <= this.nowMs) || (closesMs <= opensMs && ['opens_at', `closes-${i}`, `starts-${i}`].some((field) => this.edited(field)))) {
+    if ((isNew && closes !== 'none' && closesMs <= this.nowMs) || (closesMs <= opensMs && ['opens_at', `closes-${i}`, `starts-${i}`].some((field) => this.edited(field)))) {
       throw new Mistake(`closes-${i}`, closesMs <= opensMs ? 'The sale must close after it opens.' : 'This time has passed.');
     }
     this.say(this.edited(`starts-${i}`) && Date.parse(starts) < this.nowMs && `${day} has passed. Please check the date.`);
@@ -383,7 +387,10 @@ export class ShowPlan {
     const moved = (/** @type {string} */ time) => new Date(Date.parse(time) + shiftMs).toISOString();
     if (shiftMs) {
       const end = Date.parse(this.show.queue?.closes_at ?? '');
-      this.set(hall, {starts_at: moved(String(hall.starts_at))}, `${dayAndTime(oldMs)} moves to ${day}. Its tickets stay valid.`);
+      const starts = moved(String(hall.starts_at));
+      // The store gives a moved evening a close if it has none, unless a restore has stopped its sale.
+      typedClose ??= hall.closes_at || hall.state === 'closed' ? undefined : defaultClose(starts);
+      this.set(hall, {starts_at: starts}, `${dayAndTime(oldMs)} moves to ${day}. Its tickets stay valid.`);
       this.moved.push(...[hall, open ?? [], shares].flat());
       this.say(end < oldMs + shiftMs && `The sale of the whole show still closes on ${saleTime(end)}.`);
     }
@@ -474,14 +481,14 @@ export class ShowPlan {
     if (model && this.isSpecial(model)) {
       this.say(`A new evening does not get “${title}”, which has rules of its own.`);
     } else if (!evening.tickets.some((ticket) => ticket.title === title)) {
-      this.add(`${evening.hall.name}: ${title}`, {title, price, quantity: UNCAPPED, uses: this.usesOf([evening], each)});
+      this.add(`${evening.hall.name}: ${title}`, {title, price, quantity: UNLIMITED, uses: this.usesOf([evening], each)});
       this.say(`“${title}” goes on sale for ${money(price.toFixed(2))}${last && !typedPrice ? `, as on ${daysOf([last.evening])}` : ''}.`);
     }
   }
 
   setPass() {
     const {values, show: {pass}} = this;
-    const most = Number(values.passes || UNCAPPED);
+    const most = Number(values.passes || UNLIMITED);
     this.parts.push([]);
     if (values['stop-pass']) {
       if (pass) {

@@ -1,21 +1,21 @@
 // How the store holds a show.
 //
 // Each evening is a pool, its hall. If it holds places back for guests, a share has the public's
-// places, and every ticket takes that too, except a guest's. One more pool carries the limit, the
+// places, and every ticket takes that too, except a guest's. One unlimited pool carries the limit, the
 // opening and the queue of all evenings, because a basket can wait in only one queue.
 
 import {forEach, readAll} from '../common/api.js';
 import {sizeOf} from '../common/availability.js';
-import {counted, listed} from '../common/format.js';
-import {eveningsAmong, eveningsOf, labelOf, quoted, periodOf} from '../common/season.js';
+import {counted, isUnlimited, listed} from '../common/format.js';
+import {eveningsAmong, eveningsOf, labelOf, periodOf} from '../common/season.js';
 import {readItem, readPools} from './items.js';
 import {differing, settingsOf, WORDS} from './settings.js';
 
 export const MAX_POOLS = 32;
-/** The own stock of a ticket that only its evening limits. */
-export const UNCAPPED = 1_000_000;
-/** The pool of a show's queue, which is so large that it never limits the places. */
-export const QUEUE = {title: 'Queue', door: false, quantity: 1_000_000_000};
+/** The most places in a field. Release 2.0.0 gave this own stock to a ticket that only its evening limits. */
+export const MAX_PLACES = 1_000_000;
+/** The title of the unlimited pool that has the rules of a whole show. */
+export const QUEUE = 'Queue';
 const MAX_NAMED = 5;
 
 /**
@@ -80,8 +80,8 @@ export function showOf(halls, pools, products) {
   const doorless = [...pools.values()].filter((pool) => pool.door === false && !pool.part_of && !pool.starts_at);
   const ordinary = evenings.flatMap(({open, tickets}) => tickets.filter((ticket) => !open || takes(ticket, open)));
   // A pool that only some tickets take, as for a presale, is meant to limit them.
-  const common = doorless.filter((pool) => (isOwn(pool) && pool.title === QUEUE.title) || (ordinary.length > 0 && ordinary.every((ticket) => takes(ticket, pool))));
-  const queue = common.find((pool) => pool.queue || pool.title === QUEUE.title) ?? common.find((pool) => pool.limit) ?? common[0];
+  const common = doorless.filter((pool) => (isOwn(pool) && pool.title === QUEUE) || (ordinary.length > 0 && ordinary.every((ticket) => takes(ticket, pool))));
+  const queue = common.find((pool) => pool.queue || pool.title === QUEUE) ?? common.find((pool) => pool.limit) ?? common[0];
   return {evenings, queue, pass: passes.find((pass) => isOwn(pass) && !hasEnded(pass, pools)), pools, products};
 }
 
@@ -102,8 +102,11 @@ export async function readShow(evening, titles = []) {
   return showOf(pools, await readPools(distinct, pools), distinct);
 }
 
-/** @type {(item: Item, more: number) => {quantity: number, if_version?: number}} unlike an addition, a count fails if a colleague's came first */
-export const countOf = (item, more) => ({quantity: (item.own_quantity ?? item.quantity) + more, if_version: item.own_version ?? item.version});
+/** @param {number} units become what a change says for them */
+export const sentUnits = (units) => (isUnlimited(units) ? 'unlimited' : units);
+
+/** @type {(item: Item, more: number) => {quantity: number | string, if_version?: number}} unlike an addition, a count fails if a colleague's came first */
+export const countOf = (item, more) => ({quantity: sentUnits((item.own_quantity ?? item.quantity) + more), if_version: item.own_version ?? item.version});
 
 /**
  * A sale changes the version too, but not the size. So a refused count may be renewed while the size is the same.
@@ -120,7 +123,7 @@ export async function recounted(changes, sizes, read = readItem) {
     }
     const item = await read(planned.kind, planned.name);
     const count = countOf(item, planned.more);
-    return ownSize(item) === planned.size && count.quantity >= 0 ? {...change, ...count} : undefined;
+    return ownSize(item) === planned.size && !(Number(count.quantity) < 0) ? {...change, ...count} : undefined;
   }));
   return renewed.every((change) => change !== undefined) ? renewed : undefined;
 }
@@ -143,28 +146,6 @@ export function bottlenecks(tickets, pools, hall, free) {
   ]));
   const named = [...short].slice(0, MAX_NAMED).map((item) => `“${titleOf(item)}” (${item.own_quantity ?? item.quantity} free)`).join(', ');
   return named ? [`The new places sell only as far as these allow, so you may have to add to them too: ${named}${short.size > MAX_NAMED ? ' and more' : ''}.`] : [];
-}
-
-/** @type {(product: Item, evening: Evening) => boolean} */
-export const takesFromGuests = (product, evening) =>
-  expectsGuests(evening) && !isGuest(product) && takes(product, evening.open) < takes(product, evening.hall);
-
-/**
- * @param {Item | undefined} before undefined for a new product
- * @param {Item} after
- * @param {Evening[]} evenings
- * @return {string[]} sentences about the pools of these evenings that it should use too, unless it lacked them before
- */
-export function passedPools(before, after, evenings) {
-  /** @type {(passes: (product: Item, evening: Evening) => boolean) => Evening[]} */
-  const newly = (passes) => evenings.filter((evening) => passes(after, evening) && !(before && passes(before, evening)));
-  const label = quoted(after, new Map(evenings.map(({hall}) => [hall.name, hall])));
-  const opens = newly(takesFromGuests).flatMap(({open}) => open ?? []);
-  const halls = newly((product, {hall, open, shares}) => !takes(product, hall) && [open, ...shares].some((share) => takes(product, share))).map(({hall}) => hall);
-  return [
-    ...opens.length ? [`${label} can take the places that are held back for guests. To leave those alone, go back, and let it also take its places from ${namesOf(opens)}.`] : [],
-    ...halls.length ? [`${label} uses a share without its evening, which then neither counts nor admits it. To correct that, go back, and let it also take its places from ${namesOf(halls)}.`] : [],
-  ];
 }
 
 /** @type {(pool: string, more: number, evenings: Evening[]) => string[]} a sentence if this change of only one pool costs the guests places */

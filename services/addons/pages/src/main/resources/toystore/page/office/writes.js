@@ -10,11 +10,13 @@ import {restMs} from '../common/requests.js';
 import {forget, loadAll, save} from '../common/saved.js';
 import {recall, remember} from '../common/storage.js';
 import {Failure, ignoring, isSignedOut, post, read} from '../common/api.js';
+import {accepting} from './changes.js';
 import {writeOffs} from './counter.js';
 import {endDraft, sendDraft} from './draft.js';
 import {instruction} from './instructions.js';
 import {refresh} from './live.js';
 import {cents, money} from './money.js';
+import {Question} from './question.js';
 import {recounted} from './show.js';
 import {linkTo, show, showAndFocus} from './view.js';
 
@@ -31,7 +33,6 @@ const REASONS = {
   not_open: 'the sale has not opened yet', closed: 'the sale has closed', others_waiting: 'people wait in the queue for this, and they come first',
   price_changed: 'a price or a value has changed. Please look at the new sum',
   version_changed: 'a colleague or a sale has changed the places at the same moment. Please save again: no places are added twice',
-  would_oversell: 'a sale or a colleague came between, and a pool could now oversell. Please save again',
   wrong_order: 'the store was restored from a backup, and this order number no longer belongs to that sale. Please search for the buyer again',
 };
 
@@ -49,6 +50,7 @@ const REASONS = {
  * @property {Step[]} [rest] the steps after this one
  * @property {'sale'} [opens] the view of the checkout that this step creates. The rest follows from that checkout
  * @typedef {Step & Task} Change
+ * @typedef {{text: string, accept: () => void}} Risk one for which the store has refused a set-up
  * @typedef {Change & {id: string, key: string, by: string | undefined, from: string, sinceMs: number, begun?: boolean}} Write
  */
 
@@ -56,7 +58,7 @@ const REASONS = {
 let pending = JSON.parse(recall(SAVED) ?? 'null');
 /** @type {'sending' | 'repeating' | 'halted' | 'abandoned' | 'foreign' | 'restored'} */
 let phase = 'sending';
-/** @type {{kind: 'done' | 'refused', text: string, at: string, link?: string} | null} */
+/** @type {{kind: 'done' | 'refused', text: string, at: string, link?: string, risk?: Risk} | null} */
 let outcome = null;
 let clickedMs = -Infinity;
 
@@ -231,11 +233,18 @@ function finish(write, refusal) {
   }
   const refused = write.begun ? `The store refused a step of ${write.what}, so it is not finished.` : `The store refused ${write.what}, so nothing has changed.`;
   outcome = refusal
-    ? {kind: 'refused', text: `${refused} ${sentence(explain(refusal))}${concerned(write, refusal)}`, at: location.hash}
+    ? {kind: 'refused', text: `${refused} ${sentence(explain(refusal))}${concerned(write, refusal)}`, at: location.hash, risk: hasLeft ? undefined : riskOf(write, refusal)}
     : {kind: 'done', text: write.done, at: location.hash, link: hasLeft ? write.then ?? write.from : undefined};
   showAndFocus('.outcome');
   refresh();
   return !refusal;
+}
+
+/** @type {(refused: Write, refusal: Failure) => Risk | undefined} only the store judges a set-up, so its refusal leads to the question */
+function riskOf(refused, refusal) {
+  const body = /** @type {{changes?: import('./show-plan.js').Change[]}} */ (refused.body);
+  const changes = refusal.details.reason === 'would_oversell' && accepting(body.changes ?? [], refusal.details.requested);
+  return changes ? {text: sentence(explain(refusal)), accept: () => write({...refused, body: {...body, changes}}, {name: refused.by, role: 'operate'})} : undefined;
 }
 
 /** @param {Failure} refusal */
@@ -248,6 +257,10 @@ function explain({status, message, details: {reason = '', remaining, remaining_a
   }
   if (reason === 'already_admitted') {
     return `${message}. To take it back all the same, begin again and tick “Also if … was used”`;
+  }
+  if (reason === 'would_oversell') {
+    // The end of the message tells programs how to consent.
+    return message.replace(/; allow_oversell .*/, '');
   }
   if (short && ['out_of_stock', 'limit_exceeded'].includes(reason)) {
     return `${reason === 'out_of_stock' ? 'not enough is left' : 'this is above the limit for one buyer'}: ${quantity(short.wanted)} needed, and ${quantity(short.available)} available`;
@@ -274,7 +287,7 @@ export function Outcome() {
   if (outcome?.at !== location.hash) {
     outcome = null;
   }
-  const write = pending;
+  const [write, told] = [pending, outcome];
   const undecided = write && phase !== 'sending' && phase !== 'repeating';
   const text = !write ? outcome?.text : {
     sending: `Sending ${write.what}…`,
@@ -289,5 +302,8 @@ export function Outcome() {
     !write && outcome?.link && h('p', {}, 'This belongs to ', h('a', {href: outcome.link}, 'an earlier page'), ', and not to the one below.'),
     undecided && !isSignedOut() && h('div', {class: 'actions'},
       ['halted', 'abandoned'].includes(phase) && h(Button, {onPress: () => send({...write, from: location.hash, sinceMs: Date.now()}, true)}, 'Send it again'),
-      h(Button, {class: 'quiet', onPress: dismiss}, 'I will check it myself')));
+      h(Button, {class: 'quiet', onPress: dismiss}, 'I will check it myself')),
+    told?.risk && h(Question, {
+      title: 'Accept this risk?', effects: [told.risk.text], yes: 'Accept the risk', onYes: told.risk.accept, onClose: () => Object.assign(told, {risk: undefined}) && show(),
+    }));
 }

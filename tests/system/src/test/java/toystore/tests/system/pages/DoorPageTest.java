@@ -599,7 +599,7 @@ class DoorPageTest {
   void closedBalconyIsNoSecondDoor() throws IOException {
     String code = sell("Balcony seat");
     Page upstairs = DoorPage.open(browser, camera, url(2, "/door?at=Balcony"), south).page();
-    assertThat(upstairs.locator(".said")).containsText("a copy also gets in at “Othello");
+    assertThat(upstairs.locator(".said")).containsText("Choose “Othello");
     look(upstairs, "several");
     set("Balcony", "'part_of':'Yard','closes_at':'2020-01-01T00:00:00Z'");
     assertThat(upstairs.locator(".said")).containsText("No door here");

@@ -184,7 +184,7 @@ class ShowOfficeTest {
         "add-pool Owl2 'quantity':30,'group':'Owls','starts_at':'2099-07-02T18:00:00Z'",
         "add-pool Open 'quantity':25,'title':'Public','group':'Owls','part_of':'Owl2'",
         "add Early 'title':'Adult','price':20,'quantity':99,'uses':[{'name':'Owl1','quantity':1}]",
-        "add Late 'title':'Adult','price':25,'quantity':99,'uses':[{'name':'Owl2','quantity':1}]");
+        "add Late 'title':'Adult','price':25,'quantity':99,'allow_oversell':true,'uses':[{'name':'Owl2','quantity':1}]");
     long order = data(shop.order("Early", 1, "ada")).path("order_number").asLong();
     String proof = store.proofOption(order);
     String code = store.toyctl().succeeds("ticket", "list", "" + order, proof, "-q").out().strip();
@@ -202,7 +202,22 @@ class ShowOfficeTest {
     Page form = open("add-product");
     fill(form, Map.of("name", "Season", "price", "80", "quantity", "9", "pool-0", "Owl2"));
     button(form, "Add the product").click();
-    assertThat(form.locator("dialog")).containsText("held back for guests");
+    assertThat(form.locator("dialog")).containsText("holds back for guests");
+    assertThat(form.locator("dialog")).not().containsText("allow_oversell");
+    TestBrowser.screenshot(form, "office-risk");
+    button(form, "Go back").click();
+    assertThat(shop.get("/products/Season").status()).isEqualTo(404);
+    button(form, "Add the product").click();
+    button(form, "Accept the risk").click();
+    assertThat(form.locator(".outcome")).hasText("The product is added.");
+
+    link(form, "Overview").click();
+    form.getByText("2 products can oversell").click();
+    assertThat(form.locator(".risks li")).containsText(new String[] {"'Late' can", "'Season' can"});
+    TestBrowser.screenshot(form, "office-stored-risks");
+    TestBrowser.checkAccessibility(form);
+    ShowForms.open(form, "Owl2");
+    assertThat(form.locator(".risks")).containsText("'Season' can");
   }
 
   /** Lets something happen after the page has read the store, and before its save arrives. */
@@ -436,5 +451,58 @@ class ShowOfficeTest {
     ShowForms.submit(page);
     assertThat(page.locator(".outcome")).containsText("nothing has changed");
     assertThat(free("AidaSeat2")).isEqualTo("9");
+  }
+
+  @Test
+  @DisplayName("A show enters its places once, says when it closes, and gets rules after a sale")
+  void showNeedsNoConsent() {
+    Page page = open("show");
+    fill(
+        page,
+        Map.of(
+            "title", "Carmen",
+            "starts-0", "2099-11-06T20:00",
+            "places-0", "6",
+            "kind-0", "Adult",
+            "price-0", "30"));
+    button(page, "Add the show").click();
+    assertThat(page.locator("dialog")).containsText("Its sale closes on 7 Nov 2099, 20:00");
+    button(page, "Add it now").click();
+    assertThat(page.locator(".outcome")).containsText("is added");
+    String evening = "Carmen, 2099-11-06 20:00";
+    assertThat(shop.show(ApiPaths.pool(evening), "closes_at")).isEqualTo("2099-11-07T19:00:00Z");
+    data(shop.order(evening + ": Adult", 1, "ada"));
+
+    ShowForms.open(page, evening).getByLabel("begins").fill("2099-11-13T20:00");
+    fill(page, Map.of("limit", "4"));
+    button(page, "Save changes").click();
+    assertThat(page.locator("dialog")).containsText("closes on 14 Nov 2099, 20:00");
+    button(page, "Change it now").click();
+    assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
+    assertThat(shop.show(ApiPaths.pool(evening), "closes_at")).isEqualTo("2099-11-14T19:00:00Z");
+    assertThat(shop.show(ApiPaths.pool("Carmen, queue"), "quantity limit door"))
+        .isEqualTo("1000000000000 4 false");
+
+    ShowForms.open(page, evening).getByLabel("Sale closes").fill("");
+    ShowForms.save(page);
+    assertThat(shop.show(ApiPaths.pool(evening), "closes_at")).isEqualTo("-");
+    assertThat(open("product?name=" + ApiPaths.encode(evening + ": Adult")).locator("main"))
+        .containsText("Unlimited, as far as its pools allow");
+  }
+
+  @Test
+  @DisplayName("The form of a pool adds an unlimited one, and the pages show that word")
+  void poolIsUnlimited() {
+    Page page = open("add-pool");
+    fill(page, Map.of("name", "Drop", "limit", "2"));
+    page.getByLabel("Unlimited").check();
+    TestBrowser.screenshot(page, "office-unlimited");
+    button(page, "Add the pool").click();
+    assertThat(OfficeSuite.tile(page, "Free")).containsText("unlimited");
+    link(page, "Change").click();
+    assertThat(page.locator("form")).containsText("It is unlimited.");
+    fill(page, Map.of("limit", "3"));
+    button(page, "Save changes").click();
+    assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
   }
 }

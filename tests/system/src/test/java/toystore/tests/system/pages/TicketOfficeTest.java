@@ -488,7 +488,8 @@ class TicketOfficeTest {
     Page page = open(manager, "orders");
     callOff(page, "show-200-0", "\u20ac33.33");
     go(page, "order?number=" + pass);
-    assertThat(row(page, "Ticket 1")).containsText("Valid\u20ac66.67");
+    assertThat(row(page, "Ticket 1"))
+        .containsText(Pattern.compile("Valid.* is called off.\u20ac66.67"));
     button(page, "Review the refund").click();
     assertThat(button(page, "Refund \u20ac66.67")).isVisible();
     go(page, "tickets?number=" + pass);
