@@ -3,6 +3,8 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,7 +29,13 @@ public final class PastEvents {
   public static void end(Toyctl toyctl) {
     for (JsonNode pool : toyctl.succeeds("pool", "list", "-o=json").json()) {
       if (!pool.hasNonNull("part_of")) {
-        toyctl.succeeds("pool", "set", pool.get("name").asText(), "--starts-at=2001-01-01T19:00Z");
+        List<String> set = new ArrayList<>(List.of("pool", "set", pool.get("name").asText()));
+        set.add("--starts-at=2001-01-01T19:00Z");
+        if (pool.hasNonNull("opens_at")) {
+          // The default close of that evening would come before this opening.
+          set.add("--closes-at=" + pool.path("closes_at").asText("none"));
+        }
+        toyctl.succeeds(set.toArray(String[]::new));
       }
     }
   }
