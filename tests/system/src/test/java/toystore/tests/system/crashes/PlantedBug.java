@@ -89,7 +89,7 @@ enum PlantedBug {
   COPY_ADMITS(
       PlantedFault.in(
           "sales/order/ticket/TicketRules.java",
-          "scan != null && ticket.isAdmitted(scan.at())",
+          "scan != null && ticket.isAdmitted(scan.at(), null)",
           "false")),
 
   /** The report counts the price of the cancelled units, whatever was refunded. */

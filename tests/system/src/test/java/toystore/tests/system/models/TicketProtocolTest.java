@@ -44,7 +44,11 @@ class TicketProtocolTest extends SaleProtocolSuite {
 
   static Stream<Arguments> faults() {
     return Stream.of(
-        fault(DOOR, "scan != null && ticket.isAdmitted(scan.at())", "false", "=already_admitted]"),
+        fault(
+            DOOR,
+            "scan != null && ticket.isAdmitted(scan.at(), null)",
+            "false",
+            "=already_admitted]"),
         fault(DOOR, "scan.replacements() != ticket.replacements().size()", "false", "=replaced]"),
         fault(DOOR, "if (ticket.cancelled())", "if (false)", "=cancelled]"),
         fault(DOOR, "if (first != null)", "if (false)", "key 0: Scan"),
