@@ -93,7 +93,7 @@ class RandomSetupsTest {
   private void step() throws IOException {
     boolean isPool = random.nextBoolean();
     String name = any(isPool ? pools : products);
-    Map<String, Object> fields = isPool ? poolFields() : productFields();
+    Map<String, Object> fields = isPool ? poolFields(name) : productFields(name);
     Object quantity = quantity();
     switch (random.nextInt(12)) {
       case 0 -> importRow(name, isPool, quantity, fields);
@@ -117,12 +117,13 @@ class RandomSetupsTest {
     }
   }
 
-  private Map<String, Object> poolFields() {
+  /** The first two pools are mostly evenings, and the other two mostly their shares. */
+  private Map<String, Object> poolFields(String name) {
     Map<String, Object> fields = commonFields();
     draw(fields, 8, "queue", true, false);
     draw(fields, 8, "pace", 0, 6_000);
     draw(fields, 5, "door", true, false);
-    if (random.nextBoolean()) {
+    if ((pools.indexOf(name) < 2) == (random.nextInt(8) > 0)) {
       draw(
           fields,
           1,
@@ -132,18 +133,22 @@ class RandomSetupsTest {
           "2099-03-08T20:00Z",
           "none");
     } else {
-      draw(fields, 2, "part_of", any(pools), any(pools), any(pools), "");
+      draw(fields, 1, "part_of", pools.get(0), pools.get(1), any(pools), "");
     }
     return fields;
   }
 
-  private Map<String, Object> productFields() {
+  /** Half of the draws add places to the present uses, which is how a seller changes them. */
+  private Map<String, Object> productFields(String name) {
     Map<String, Object> fields = commonFields();
     draw(fields, 6, "listed", true, false);
     draw(fields, 8, "restock", "auto", "never");
     Map<String, Integer> uses = new LinkedHashMap<>();
-    for (int i = random.nextInt(3); i >= 0; i--) {
-      uses.put(any(pools), random.nextInt(4) == 0 ? 2 : 1);
+    if (random.nextBoolean()) {
+      uses.putAll(uses(get("/products/" + name + "?view=full").json().path("data")));
+    }
+    for (int i = uses.isEmpty() ? random.nextInt(3) : 0; i >= 0; i--) {
+      uses.merge(any(pools), 1, Integer::sum);
     }
     if (random.nextInt(5) > 0) {
       fields.put("uses", uses);
@@ -179,7 +184,7 @@ class RandomSetupsTest {
   private void addSomehow(String name, boolean isPool) {
     boolean added = false;
     for (int tries = 0; tries < 4 && !added; tries++) {
-      added = add(name, isPool, quantity(), isPool ? poolFields() : productFields());
+      added = add(name, isPool, quantity(), isPool ? poolFields(name) : productFields(name));
     }
   }
 
@@ -254,7 +259,7 @@ class RandomSetupsTest {
   }
 
   private static Map<String, Integer> uses(JsonNode product) {
-    Map<String, Integer> uses = new HashMap<>();
+    Map<String, Integer> uses = new LinkedHashMap<>();
     product
         .path("uses")
         .forEach(use -> uses.put(use.get("name").asText(), use.get("quantity").asInt()));
