@@ -90,7 +90,8 @@ test('A new or moved evening closes a day after it begins, unless its close was 
   assert.deepEqual([add('pool', moved).changes[0].closes_at, add('pool', moved, true).changes[0].closes_at], [close, close]);
   assert.match(add('pool', moved).notes.join(), /closes on 6 Mar 2037, 20:00/);
   for (const [fields, sent] of [
-    [{}, close], [{closes_at: '2037-03-02T19:00:00Z'}, close], [{closes_at: '2037-04-01T00:00:00Z'}, close],
+    [{}, close], [{closes_at: '2037-03-02T19:00:00Z'}, close], [{closes_at: '2037-04-01T00:00:00Z'}, undefined],
+    [{starts_at: '2037-03-30T19:00:00Z', closes_at: '2037-04-01T00:00:00Z'}, close],
     [{closes_at: '2037-03-01T18:00:00Z'}, undefined], [{state: 'closed'}, undefined], [{called_off: 'done', closes_at: '2037-03-02T19:00:00Z'}, undefined],
   ]) {
     assert.equal(save(pool('Hall', {starts_at: '2037-03-01T19:00:00Z', ...fields}), moved).changes[0].closes_at, sent, JSON.stringify(fields));

@@ -1,5 +1,6 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
@@ -197,7 +198,13 @@ final class ProductEdits {
         return CatalogCommand.Result.refused(
             new ApiProblem(400, risk.message(), risk.name(), null), null);
       }
-      if (isGuarded(edit, risk.name())) {
+      // The change of a pool can bring a risk for a product that the request does not name.
+      boolean isAccepted =
+          changed.containsKey(risk.name())
+              ? !isGuarded(edit, risk.name())
+              : requireNonNull(products.get(risk.name())).saleSetup().uses().stream()
+                  .anyMatch(use -> !isGuarded(edit, use.name()));
+      if (!isAccepted) {
         return CatalogCommand.Result.refused(
             new ApiProblem(409, risk.message() + CONSENT, risk.name(), null),
             Refusal.Reason.WOULD_OVERSELL);

@@ -148,6 +148,25 @@ class SetupRisksTest {
   }
 
   @Test
+  @DisplayName("The consent for a pool covers the risk that its change brings for a product")
+  void consentOfAPool() {
+    catalog.level = FeatureLevel.SAFE_DEFAULTS;
+    catalog.edit("add-pool Hall 5, add-pool Season 5, add Seat 2 uses=Hall:1+Season:1");
+    catalog.level = FeatureLevel.NEWEST;
+
+    assertThat(refusal("set Hall starts=7000")).startsWith("409 'Seat' gets in at its evening");
+    assertThat(refusal("set Hall starts=7000", "Hall")).isEqualTo("none");
+  }
+
+  @Test
+  @DisplayName("Sections that fill an evening hold nothing back, whatever the number of guests")
+  void sections() {
+    catalog.edit("add-pool Stalls 3 part=Sat, add Friend 2 uses=Sat:1 listed=false, price Friend");
+
+    assertThat(refusal("add Seat 2 uses=Sat:1+Box:1")).isEqualTo("none");
+  }
+
+  @Test
   @DisplayName("A new or moved evening closes a day after its beginning, unless told otherwise")
   void defaultClose() {
     assertThat(close("Fri")).isEqualTo(5_000 + DAY_MS);
@@ -161,6 +180,9 @@ class SetupRisksTest {
     catalog.edit("set Tent starts=8000, set Fri closes=" + 9 * DAY_MS + ", set Fri starts=2000");
     assertThat(close("Tent")).as("a sale that the seller has ended stays so").isEqualTo(4_000);
     assertThat(close("Fri")).isEqualTo(2_000 + DAY_MS);
+
+    catalog.edit("set Fri closes=" + 9 * DAY_MS + ", set Fri starts=3000");
+    assertThat(close("Fri")).as("a festival that begins later").isEqualTo(9 * DAY_MS);
   }
 
   private @Nullable Long close(String pool) {

@@ -3,11 +3,10 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import toystore.internal.stored.catalog.Unlimited;
 
 /** Ends the events of a store, so that a test can archive their orders. */
 public final class PastEvents {
@@ -25,17 +24,16 @@ public final class PastEvents {
 
   private PastEvents() {}
 
-  /** Moves all pools into the past. A share follows its evening. */
+  /** Moves all pools into the past, and keeps their sale times. A share follows its evening. */
   public static void end(Toyctl toyctl) {
     for (JsonNode pool : toyctl.succeeds("pool", "list", "-o=json").json()) {
-      if (!pool.hasNonNull("part_of")) {
-        List<String> set = new ArrayList<>(List.of("pool", "set", pool.get("name").asText()));
-        set.add("--starts-at=2001-01-01T19:00Z");
-        if (pool.hasNonNull("opens_at")) {
-          // The default close of that evening would come before this opening.
-          set.add("--closes-at=" + pool.path("closes_at").asText("none"));
-        }
-        toyctl.succeeds(set.toArray(String[]::new));
+      if (!pool.hasNonNull("part_of") && !Unlimited.is(pool.get("quantity").asLong())) {
+        toyctl.succeeds(
+            "pool",
+            "set",
+            pool.get("name").asText(),
+            "--starts-at=2001-01-01T19:00Z",
+            "--closes-at=" + pool.path("closes_at").asText("none"));
       }
     }
   }

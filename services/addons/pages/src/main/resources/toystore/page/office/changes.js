@@ -38,7 +38,7 @@ function closeWithEvening(present, settings) {
     return [];
   }
   const [close, chosen] = [defaultClose(settings.starts_at), present.closes_at];
-  if (chosen !== 'none' && (present.starts_at === 'none' || (chosen !== defaultClose(present.starts_at) && chosen <= close))) {
+  if (chosen !== 'none' && (present.starts_at === 'none' || (chosen !== defaultClose(present.starts_at) && (settings.starts_at > present.starts_at || chosen <= close)))) {
     return [];
   }
   settings.closes_at = close;

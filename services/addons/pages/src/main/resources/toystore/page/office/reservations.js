@@ -18,7 +18,7 @@ const PAGE = 20;
 
 /** @type {(pool: string | undefined, product: string) => Promise<Held[]>} the largest first */
 async function readHeld(pool, product) {
-  const names = new Set(pool ? (await readAll('/products', {pool})).map(({name}) => name) : [product]);
+  const names = new Set(pool ? (await readAll('/products', {pool, view: 'full'})).map(({name}) => name) : [product]);
   /** @type {import('../common/api.js').Checkout[]} */
   const checkouts = await readAll('/checkouts', {state: 'reserved'});
   return checkouts

@@ -101,7 +101,10 @@ enum PlantedBug {
 
   /** An exchange cancels nothing. */
   OLD_TICKETS_STAY(
-      PlantedFault.in("sales/order/checkout/ExchangeRules.java", "writer.append(handedIn);", ";")
+      PlantedFault.in(
+              "sales/order/checkout/ExchangeRules.java",
+              "credit.in(link, paidBy));\n    writer.append(last);",
+              "credit.in(link, paidBy));")
           .and("sales/order/checkout/ExchangeRules.java", "count() + 1", "count()")
           .and("sales/order/checkout/ExchangeRules.java", "book.exchangedBy(swap)", "old")),
 

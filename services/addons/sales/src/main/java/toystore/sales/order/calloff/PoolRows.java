@@ -88,10 +88,11 @@ final class PoolRows {
     return setup(name).described().startsAtMs() != null;
   }
 
-  /** Whether people still get in at a pool that the fair share does not count. */
+  /** Whether a pool that the fair share does not count may be an evening that lacks its date. */
   boolean isUndatedDoor(String name) {
     return pools.get(name) instanceof Stock row
-        && Door.of(row.stocked(), row.saleSetup()) == Door.FOR_ALL
+        && Door.of(row.stocked(), row.saleSetup()).admits()
+        && !isEvening(name)
         && row.saleSetup().calledOff() == null;
   }
 

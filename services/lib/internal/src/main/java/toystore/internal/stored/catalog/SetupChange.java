@@ -59,7 +59,7 @@ public record SetupChange(
 
   /**
    * This change with a close, if it makes or moves an evening and names no close. A close that the
-   * seller has chosen stays, unless the evening moves to more than a day before it.
+   * seller has chosen stays, unless the evening is brought forward to more than a day before it.
    *
    * @param storedStartMs the pool's beginning before the change, or null
    * @param storedCloseMs its close before the change, or null
@@ -76,7 +76,7 @@ public record SetupChange(
         storedCloseMs != null
             && (storedStartMs == null
                 || (storedCloseMs != storedStartMs + EVENING_MS
-                    && storedCloseMs <= startMs + EVENING_MS));
+                    && (startMs > storedStartMs || storedCloseMs <= startMs + EVENING_MS)));
     return keepsClose ? this : withClose(startMs + EVENING_MS);
   }
 

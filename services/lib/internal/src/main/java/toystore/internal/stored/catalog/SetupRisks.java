@@ -258,7 +258,8 @@ public final class SetupRisks {
   /**
    * The shares of an evening that stand for its public places, so that the rest is held back for
    * guests. No field marks such a share. It has the name or the title that the box office gives it,
-   * or it leaves exactly as many places as the guests have tickets.
+   * or it leaves exactly as many places as the guests have tickets. Shares that together fill the
+   * evening are its sections, such as stalls and balcony, and hold nothing back.
    */
   public List<Stock> publicShares(Stock evening) {
     if (sharesByEvening == null) {
@@ -269,14 +270,16 @@ public final class SetupRisks {
     }
     List<Stock> shares = sharesByEvening.getOrDefault(evening.name(), List.of());
     return publicShares.computeIfAbsent(
-        evening.name(), _ -> shares.stream().filter(share -> isPublic(share, evening)).toList());
+        evening.name(),
+        _ -> shares.stream().filter(share -> isPublic(share, evening, shares)).toList());
   }
 
-  private boolean isPublic(Stock share, Stock evening) {
+  private boolean isPublic(Stock share, Stock evening, List<Stock> shares) {
+    boolean areSections = shares.stream().mapToLong(Stock::stocked).sum() == evening.stocked();
     long heldBack = evening.stocked() - share.stocked();
     return "Public".equals(share.saleSetup().described().title())
         || share.name().equals(evening.name() + ", public")
-        || (heldBack > 0 && heldBack == guestTickets(evening));
+        || (!areSections && heldBack > 0 && heldBack == guestTickets(evening));
   }
 
   /** The number of an evening's free tickets for guests, as the box office makes them. */
