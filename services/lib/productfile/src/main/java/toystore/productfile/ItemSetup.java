@@ -12,6 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
@@ -65,9 +66,18 @@ public final class ItemSetup {
   public static Item withDefaultClose(Item row, @Nullable Item stored) {
     SetupChange now = after(stored);
     Long closes = Objects.equals(now.closesAtMs(), SetupChange.NO_TIME) ? null : now.closesAtMs();
-    return row.setup() == null
-        ? row
-        : row.withSetup(row.setup().withDefaultClose(now.described().startsAtMs(), closes));
+    SetupChange given = row.setup();
+    if (given == null) {
+      return row;
+    }
+    // An export has the stored close, which the seller has not chosen anew by leaving it there.
+    boolean repeatsClose = closes != null && closes.equals(given.closesAtMs());
+    SetupChange chosen =
+        repeatsClose
+            ? SetupField.read(field -> field == SetupField.CLOSES_AT ? null : field.in(given))
+            : given;
+    Long close = chosen.withDefaultClose(now.described().startsAtMs(), closes).closesAtMs();
+    return close == null ? row : row.withSetup(given.withClose(close));
   }
 
   public static List<PoolUse> uses(SetupChange setup) {

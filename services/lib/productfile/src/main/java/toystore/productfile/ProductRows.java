@@ -311,7 +311,7 @@ final class ProductRows {
   /** No list has all the titles that people give to an opening, so the values decide. */
   private @Nullable String foreignProblem(String title, String cell) {
     if (FutureDate.isIn(cell, now, store.zone()) || FutureDate.isDayNumber(title, cell, now)) {
-      return "the column %s is not read, but '%s' looks like a future date; if it opens or closes the sale, read it with --columns 'opens_at=%1$s' or 'closes_at=%1$s'"
+      return "the column %s is not read, but '%s' looks like a future date; if it opens or closes the sale, read it with --columns 'opens_at=%1$s' or 'closes_at=%1$s', and if an evening begins then, with 'starts_at=%1$s'"
           .formatted(title, cell);
     }
     try {

@@ -99,7 +99,7 @@ public final class DoctorCommand extends ToyctlCommand {
         Json.fromJson(answer.bytes(), Risks.class).data().stream()
             .map(risk -> TextTable.printable(risk.message()))
             .toList();
-    return Optional.of(finding("products", messages, "no set-up can oversell or admit twice"));
+    return Optional.of(finding("products", messages, "the store would accept each set-up today"));
   }
 
   private static Finding backups(@Nullable BackupStatus status) {

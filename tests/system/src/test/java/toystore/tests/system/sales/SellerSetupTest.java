@@ -51,6 +51,9 @@ class SellerSetupTest {
     assertThat(says("product", "import", write(exported), "--set-quantities", "--dry-run"))
         .doesNotContain("quantity changed", "rule changed");
 
+    String postponed = write(exported.replace("2099-03-06T20:00", "2099-03-20T20:00"));
+    assertThat(says("product", "import", postponed)).contains("closes at 2099-03-21T20:00");
+
     String capped = write("name,price,quantity\nAdult,30,0\n");
     assertThat(store.toyctl().run("product", "import", capped).err())
         .contains("'Adult' has unlimited");
@@ -63,7 +66,7 @@ class SellerSetupTest {
       "product", "add", "Season", "--price=9", "--quantity=unlimited", "--uses=Gala"
     };
     assertThat(store.toyctl().run(season).err()).contains("holds back for guests");
-    assertThat(store.toyctl().run("doctor").out()).contains("no set-up can oversell");
+    assertThat(store.toyctl().run("doctor").out()).contains("would accept each set-up");
     says(Stream.concat(Stream.of(season), Stream.of("--allow-oversell")).toArray(String[]::new));
     assertThat(store.toyctl().run("doctor").out()).contains("'Season' can take the places");
     store.assertExact();
