@@ -36,7 +36,8 @@ CROWD_READS = {
 SALES = ("purchase", "checkout")
 OTHER_READS = """
     /products?after={product}&limit=100 /products?pool={pool}&view=full /products?search={product}
-    /pools /pools/{pool} /product-changes?limit=100 /orders?after={order} /orders?newest=100
+    /pools /pools/{pool} /setup-risks /product-changes?limit=100
+    /orders?after={order} /orders?newest=100
     /orders?after={order}&view=full /orders/{order}/origin /orders/{order}/cancellations
     /orders/{order}/payouts /orders/{order}/tickets /cancelled-units?orders={order}
     /checkouts?customer=buyer-{buyer} /checkouts?reference=cart-{buyer} /checkouts?state=waiting

@@ -974,12 +974,14 @@ export interface components {
             /** @description The new price. Required for `add` and `price`, and not allowed otherwise. */
             price?: components["schemas"]["Price"];
             /**
+             * Format: int64
              * @description The additional units for `restock` and `adjust`, or the own units on hand after `add`,
              *     `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
-             *     `adjust` takes a number below 0. `add`, `add-pool` and `count` also take `unlimited`,
-             *     which the store shows as 1000000000000 units less those that are taken.
+             *     `adjust` takes a number below 0. One change moves at most 1000000000 units. For an
+             *     unlimited stock, give `add`, `add-pool` or `count` the number 1000000000000, or the text
+             *     `unlimited` in its place. The store shows that number less the units that are taken.
              */
-            quantity?: number | "unlimited";
+            quantity?: number;
             /**
              * @description Only for `add` and `set` of a product. Without it, `add` sets `never`. A product that
              *     uses a pool cannot have `auto`.
@@ -1554,7 +1556,10 @@ export interface components {
                 at: components["schemas"]["Place"];
                 time: components["schemas"]["LeaderTime"];
                 by?: components["schemas"]["By"];
-                /** @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0. */
+                /**
+                 * Format: int64
+                 * @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0.
+                 */
                 number?: number;
             }[];
             places?: components["schemas"]["Places"];
@@ -1587,7 +1592,10 @@ export interface components {
                 at: components["schemas"]["Place"];
                 time: components["schemas"]["LeaderTime"];
                 by?: components["schemas"]["By"];
-                /** @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0. */
+                /**
+                 * Format: int64
+                 * @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0.
+                 */
                 number?: number;
             }[];
             places?: components["schemas"]["Places"];

@@ -2461,11 +2461,13 @@ components:
           description: |
             The additional units for `restock` and `adjust`, or the own units on hand after `add`,
             `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
-            `adjust` takes a number below 0. `add`, `add-pool` and `count` also take `unlimited`,
-            which the store shows as 1000000000000 units less those that are taken.
-          oneOf:
-            - {type: integer, minimum: -1000000000, maximum: 1000000000}
-            - {type: string, enum: [unlimited]}
+            `adjust` takes a number below 0. One change moves at most 1000000000 units. For an
+            unlimited stock, give `add`, `add-pool` or `count` the number 1000000000000, or the text
+            `unlimited` in its place. The store shows that number less the units that are taken.
+          type: integer
+          format: int64
+          minimum: -1000000000
+          maximum: 1000000000000
         restock:
           description: |
             Only for `add` and `set` of a product. Without it, `add` sets `never`. A product that
@@ -3013,6 +3015,7 @@ components:
               number:
                 description: Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0.
                 type: integer
+                format: int64
                 minimum: 1
         places: {$ref: "#/components/schemas/Places"}
     OrderTicket:

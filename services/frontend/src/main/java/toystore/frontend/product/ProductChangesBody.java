@@ -140,8 +140,10 @@ final class ProductChangesBody {
   }
 
   private static long quantity(Action action, BodyFields change) {
+    // A generated client can send only the number.
+    String given = change.object().path("quantity").asText();
     if ((action.adds() || action == Action.COUNT)
-        && Unlimited.WORD.equals(change.object().path("quantity").textValue())) {
+        && (given.equals(Unlimited.WORD) || given.equals(Long.toString(Unlimited.UNITS)))) {
       return Unlimited.UNITS;
     }
     long least =

@@ -3,6 +3,7 @@ package toystore.frontend.product;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,7 @@ import toystore.internal.http.ApiException;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.ProductChanges.Action;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.Unlimited;
 
 class ProductChangesBodyTest {
   private static final UUID ID = new UUID(1, 2);
@@ -46,6 +48,19 @@ class ProductChangesBodyTest {
                     new ProductChanges.Change(Action.RESTOCK, "Tux", 0, 3),
                     new ProductChanges.Change(Action.RETIRE, "Fox", 0, 0)),
                 null));
+  }
+
+  @Test
+  @DisplayName("A stock is unlimited by the word or by its number, and a restock never is")
+  void unlimited() {
+    String body =
+        "{\"user\":\"ada\",\"changes\":[{\"action\":\"%s\",\"name\":\"Run\",\"quantity\":%s}]}";
+    for (String quantity : List.of("\"unlimited\"", "1000000000000")) {
+      assertThat(parse(body.formatted("add-pool", quantity)).changes().getFirst().quantity())
+          .isEqualTo(Unlimited.UNITS);
+      assertThatThrownBy(() -> parse(body.formatted("restock", quantity)))
+          .hasMessageContaining("quantity");
+    }
   }
 
   @Test
