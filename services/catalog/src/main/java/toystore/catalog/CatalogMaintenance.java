@@ -135,7 +135,12 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   private void every(Duration period, String name, PeriodicTask.Step step) {
-    schedule(period, asLeader(name, step)::getAsBoolean);
+    BooleanSupplier task = asLeader(name, step);
+    schedule(
+        period,
+        () -> {
+          var _ = task.getAsBoolean();
+        });
   }
 
   private void schedule(Duration period, Runnable task) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -22,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -272,10 +274,8 @@ class RandomSetupsTest {
     for (Sale sale : sales) {
       boolean hasEvening =
           sale.uses().keySet().stream()
-              .anyMatch(name ->
-                  stored.getOrDefault(name, retired.get(name)) instanceof JsonNode pool
-                      && pool.has("starts_at")
-                      && pool.get("door").asBoolean());
+              .flatMap(name -> Stream.ofNullable(stored.getOrDefault(name, retired.get(name))))
+              .anyMatch(pool -> pool.has("starts_at") && pool.get("door").asBoolean());
       stored.forEach((name, pool) -> {
         boolean isOwn = sale.uses().containsKey(name);
         boolean admits =
@@ -318,10 +318,8 @@ class RandomSetupsTest {
       for (Sale sale : sales) {
         int places = places(sale.uses(), name, stored);
         // A buyer believes what the product says today, too.
-        int promised =
-            onSale.get(sale.product()) instanceof JsonNode product
-                ? places(uses(product), name, stored)
-                : 0;
+        JsonNode product = onSale.get(sale.product());
+        int promised = product == null ? 0 : places(uses(product), name, stored);
         people += Math.max(places, promised);
       }
       int guests = people;
@@ -362,8 +360,11 @@ class RandomSetupsTest {
     return uses.entrySet().stream()
         .filter(use ->
             use.getKey().equals(evening)
-                || (stored.get(use.getKey()) instanceof JsonNode pool
-                    && pool.path("part_of").asText().equals(evening)))
+                || stored
+                    .getOrDefault(use.getKey(), MissingNode.getInstance())
+                    .path("part_of")
+                    .asText()
+                    .equals(evening))
         .mapToInt(Map.Entry::getValue)
         .max()
         .orElse(0);

@@ -99,7 +99,7 @@ final class ImportEffects {
     }
     if (isEvent) {
       compareTimes(row, line, was, will);
-      comparePools(row, line, was, will);
+      comparePools(row, was, will);
       compareRules(row, was, will);
     }
     if (mode.quantities() == Quantities.KEPT && !was.retired()) {
@@ -225,7 +225,7 @@ final class ImportEffects {
         : "closes at once" + (hasQueue ? EXPIRE : "");
   }
 
-  private void comparePools(Item row, int line, StoredProduct was, StoredProduct will) {
+  private void comparePools(Item row, StoredProduct was, StoredProduct will) {
     if (Set.copyOf(was.uses()).equals(Set.copyOf(will.uses()))) {
       return;
     }

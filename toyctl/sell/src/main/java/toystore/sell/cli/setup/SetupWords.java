@@ -71,7 +71,7 @@ public final class SetupWords {
             null,
             ms(pool.startsAt()),
             pool.partOf(),
-            usual.equals(pool.door()) && pool.doorForAll() == null ? null : pool.door()));
+            (usual.equals(pool.door()) && pool.doorForAll() == null) ? null : pool.door()));
   }
 
   /** A description in one cell of a table, or null if it is empty. */

@@ -180,13 +180,13 @@ public final class NeededOrders {
   }
 
   private SaleSetup setup(String pool) {
-    return pools.get(pool) instanceof Stock row ? row.saleSetup() : SaleSetup.NONE;
+    Stock row = pools.get(pool);
+    return row != null ? row.saleSetup() : SaleSetup.NONE;
   }
 
   private Door door(String pool) {
-    return pools.get(pool) instanceof Stock row
-        ? Door.of(row.stocked(), row.saleSetup())
-        : Door.FOR_ALL;
+    Stock row = pools.get(pool);
+    return row != null ? Door.of(row.stocked(), row.saleSetup()) : Door.FOR_ALL;
   }
 
   /** Reads these products from the catalog, with all pools and their products. */

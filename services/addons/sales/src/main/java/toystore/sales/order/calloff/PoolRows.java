@@ -90,7 +90,8 @@ final class PoolRows {
 
   /** Whether a pool that the fair share does not count may be an evening that lacks its date. */
   boolean isUndatedDoor(String name) {
-    return pools.get(name) instanceof Stock row
+    Stock row = pools.get(name);
+    return row != null
         && Door.of(row.stocked(), row.saleSetup()).admits()
         && !isEvening(name)
         && row.saleSetup().calledOff() == null;

@@ -193,10 +193,7 @@ public final class SetupRisks {
 
   /** A pool counts a unit when it is sold, and never later. A retired pool sells nothing. */
   private List<Risk> ofNewUses(SetupRisks before, Stock old, Stock product) {
-    List<PoolUse> from =
-        uses(old).stream()
-            .filter(use -> before.rows.get(use.name()) instanceof Stock pool && !pool.retired())
-            .toList();
+    List<PoolUse> from = uses(old).stream().filter(use -> before.isOnSale(use.name())).toList();
     List<PoolUse> to =
         uses(product).stream().filter(use -> places(old, use.name()) > 0 || counts(use)).toList();
     List<Risk> risks = new ArrayList<>();
@@ -295,7 +292,13 @@ public final class SetupRisks {
   }
 
   private boolean counts(PoolUse use) {
-    return !(rows.get(use.name()) instanceof Stock pool && Unlimited.is(pool.stocked()));
+    Stock pool = rows.get(use.name());
+    return pool == null || !Unlimited.is(pool.stocked());
+  }
+
+  private boolean isOnSale(String name) {
+    Stock row = rows.get(name);
+    return row != null && !row.retired();
   }
 
   private static Door door(Stock pool) {
