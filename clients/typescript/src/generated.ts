@@ -1556,11 +1556,6 @@ export interface components {
                 at: components["schemas"]["Place"];
                 time: components["schemas"]["LeaderTime"];
                 by?: components["schemas"]["By"];
-                /**
-                 * Format: int64
-                 * @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0.
-                 */
-                number?: number;
             }[];
             places?: components["schemas"]["Places"];
         };
@@ -1592,11 +1587,6 @@ export interface components {
                 at: components["schemas"]["Place"];
                 time: components["schemas"]["LeaderTime"];
                 by?: components["schemas"]["By"];
-                /**
-                 * Format: int64
-                 * @description Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0.
-                 */
-                number?: number;
             }[];
             places?: components["schemas"]["Places"];
         };
@@ -3893,11 +3883,11 @@ export interface operations {
                      */
                     undo?: boolean;
                     /**
-                     * @description Only with `undo`. The `number` of the admission that you mean. If the ticket has
+                     * @description Only with `undo`. The `time` of the admission that you mean, as the store showed it. If the ticket has
                      *     got in again since, the undo gets `not_admitted`. Without this field, it takes
                      *     back the present admission.
                      */
-                    admission?: number;
+                    admission?: string;
                 };
             };
         };

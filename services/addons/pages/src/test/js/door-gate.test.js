@@ -5,7 +5,8 @@ import {load} from './page.js';
 
 const {DOUBT_MS, Gate, PATIENCE_MS, SHOWN_MS} = await load('door/gate');
 
-const TICKET = {order_number: 41, unit: 2, name: 'Adult', state: 'valid', places: 1, admissions: [{at: 'Friday', time: '2027-01-08T18:02:11Z'}]};
+const TIME = '2027-01-08T18:02:11Z';
+const TICKET = {order_number: 41, unit: 2, name: 'Adult', state: 'valid', places: 1, admissions: [{at: 'Friday', time: TIME}]};
 const ADMITTED = {status: 200, data: TICKET};
 const UNDONE = {status: 200, data: {...TICKET, admissions: []}};
 const COPY = {status: 409, error: {reason: 'already_admitted', ticket: TICKET}};
@@ -215,20 +216,20 @@ test('An undo asks first, has a key of its own, and the camera admits the code o
   assert.equal(gate.answer, null);
   takeAway(gate, 2200);
   gate.see('A', 2300);
-  assert.deepEqual(sent, ['A key1', 'undo A key2', 'undo A key2', 'A key3']);
+  assert.deepEqual(sent, ['A key1', `undo ${TIME} of A key2`, `undo ${TIME} of A key2`, 'A key3']);
 });
 
 test('An undo names the admission that this door has shown, also after a reload', async (t) => {
   const {gate: before, sent, reply, reload} = door(t);
-  const numbered = (number) => ({...TICKET, admissions: [{at: 'Thursday', number: 1}, {...TICKET.admissions[0], number}]});
+  const admitted = (time) => ({...TICKET, admissions: [{at: 'Thursday', time: '2027-01-07T18:00:00Z'}, {at: 'Friday', time}]});
   before.scan('A');
-  await reply({status: 200, data: numbered(2)});
+  await reply({status: 200, data: admitted(TIME)});
   before.next();
   before.askToUndo();
   before.undo();
   const gate = reload();
-  await reply({status: 409, error: {reason: 'not_admitted', ticket: numbered(3)}});
-  assert.deepEqual([sent, gate.answer.word, gate.last], [['A key1', 'undo 2 of A key2', 'undo 2 of A key2'], 'Not undone', null]);
+  await reply({status: 409, error: {reason: 'not_admitted', ticket: admitted('2027-01-08T18:30:00Z')}});
+  assert.deepEqual([sent, gate.answer.word, gate.last], [['A key1', `undo ${TIME} of A key2`, `undo ${TIME} of A key2`], 'Not undone', null]);
 });
 
 test('The undo of a guest who leaves concerns that ticket, not the last admission', async (t) => {
@@ -240,7 +241,7 @@ test('The undo of a guest who leaves concerns that ticket, not the last admissio
   gate.askToUndo();
   gate.undo();
   await reply(UNDONE);
-  assert.deepEqual([sent.at(-1), gate.last.code], ['undo B key3', 'A']);
+  assert.deepEqual([sent.at(-1), gate.last.code], [`undo ${TIME} of B key3`, 'A']);
 });
 
 test('The next reading of a scan is tried only if no ticket has the first, also after a reload', async (t) => {

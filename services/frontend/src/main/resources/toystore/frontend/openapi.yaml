@@ -1392,12 +1392,11 @@ paths:
                   default: false
                 admission:
                   description: |
-                    Only with `undo`. The `number` of the admission that you mean. If the ticket has
+                    Only with `undo`. The `time` of the admission that you mean, as the store showed it. If the ticket has
                     got in again since, the undo gets `not_admitted`. Without this field, it takes
                     back the present admission.
-                  type: integer
-                  minimum: 1
-                  maximum: 2000
+                  type: string
+                  maxLength: 40
       responses:
         "200": {$ref: "#/components/responses/ChangedTicket"}
         "400": {$ref: "#/components/responses/Invalid"}
@@ -3012,11 +3011,6 @@ components:
               at: {$ref: "#/components/schemas/Place"}
               time: {$ref: "#/components/schemas/LeaderTime"}
               by: {$ref: "#/components/schemas/By"}
-              number:
-                description: Counts the admissions of the ticket from 1, also undone ones. Absent until all replicas run release 2.1.0.
-                type: integer
-                format: int64
-                minimum: 1
         places: {$ref: "#/components/schemas/Places"}
     OrderTicket:
       description: |

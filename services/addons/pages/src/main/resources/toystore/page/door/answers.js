@@ -5,7 +5,7 @@ import {wallClock} from '../common/zone.js';
 import {inGroups} from './codes.js';
 
 /**
- * @typedef {{at: string, time: string, by?: string, number?: number}} Admission
+ * @typedef {{at: string, time: string, by?: string}} Admission
  * @typedef {{order_number: number, unit: number, name: string, state: string, admissions: Admission[], places?: number}} Ticket
  * @typedef {object} Reply
  * @property {number} status 0 if no whole reply has arrived
@@ -17,7 +17,7 @@ import {inGroups} from './codes.js';
  * @property {string} code
  * @property {string[]} [others] what the scan can also mean, if no ticket has this code
  * @property {boolean} undo
- * @property {number} [admission] the number of the one to undo, because another door may have made a newer one
+ * @property {string} [admission] the time of the one to undo, because another door may have made a newer one
  * @property {string} key
  * @property {number} sinceMs
  * @property {boolean} [setAside] whether this key was sent for an earlier scan, which got no answer

@@ -21,7 +21,7 @@ const MAX_OPEN_KEYS = 500;
  * @typedef {import('./answers.js').Reply} Reply
  * @typedef {{attempt: Attempt | null, openKeys: [string, string][], last: Answer | null}} Saved
  * @typedef {object} Surroundings
- * @property {(body: {code: string, at: string, undo?: true, admission?: number}, key: string) => Promise<Reply>} post never fails
+ * @property {(body: {code: string, at: string, undo?: true, admission?: string}, key: string) => Promise<Reply>} post never fails
  * @property {() => boolean} mayAdmit false until staff have answered a warning
  * @property {() => string} newKey
  * @property {() => number} storeNow
@@ -122,7 +122,7 @@ export class Gate {
 
   undo() {
     if (this.answer?.actions.includes('undo')) {
-      const admission = this.answer.ticket?.admissions.find(({at}) => at === this.#at)?.number;
+      const admission = this.answer.ticket?.admissions.find(({at}) => at === this.#at)?.time;
       this.#send({code: this.answer.code, undo: true, admission, key: this.#around.newKey(), sinceMs: Date.now()});
     }
   }

@@ -28,8 +28,7 @@ public sealed interface TicketRequest extends CborRecord {
   /**
    * Admits the holder of a code at a place, or undoes that.
    *
-   * @param admission the number of the admission that an undo means, or null for the present one.
-   *     Clients learn such numbers only once every replica can read this field
+   * @param admission the time of the admission that an undo means, or null for the present one
    */
   @CborTag(0)
   record Scan(
@@ -38,7 +37,7 @@ public sealed interface TicketRequest extends CborRecord {
       String at,
       boolean undo,
       @Nullable String by,
-      @Added @Nullable Integer admission)
+      @Added @Nullable String admission)
       implements TicketRequest {
     @Override
     public long order() {

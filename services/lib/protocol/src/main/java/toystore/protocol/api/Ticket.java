@@ -69,11 +69,8 @@ public record Ticket(
    * @param at the pool, or the ticket's product if it took no units of a pool
    * @param time by the leader's wall clock, as an RFC 3339 time in UTC
    * @param by the name of the token or certificate, if the request had one
-   * @param number counts all admissions of the ticket from 1, also undone ones. It is null until
-   *     all replicas can check the number in an undo
    */
-  public record Admission(
-      String at, String time, @Added @Nullable String by, @Added @Nullable Integer number) {}
+  public record Admission(String at, String time, @Added @Nullable String by) {}
 
   /** A ticket stays valid when it is admitted. */
   public enum State implements Coded {

@@ -49,7 +49,7 @@ class TicketCommandsTest {
           2,
           "Family",
           Ticket.State.VALID,
-          List.of(new Ticket.Admission("Friday", TIME, "door-north", 1)),
+          List.of(new Ticket.Admission("Friday", TIME, "door-north")),
           4,
           null,
           null,

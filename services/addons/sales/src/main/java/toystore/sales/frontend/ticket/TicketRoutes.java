@@ -21,6 +21,8 @@ import toystore.sales.message.TicketRequest;
 
 /** The requests that admit a ticket, undo that, or replace its code. */
 public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBodyBytes) {
+  private static final int MAX_TIME = 40;
+
   public void admit(ServerRequest request, ServerResponse response) throws InterruptedException {
     metrics.measure(() -> {
       TicketRequest.Scan scan = scan(request);
@@ -35,8 +37,7 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
     UUID keyId = IdempotencyKey.id(request, ApiPaths.ADMISSIONS);
     String at = place(body.text("at"));
     boolean undo = body.isSet("undo");
-    Integer admission =
-        body.has("admission") ? (int) body.number("admission", 1, Ticket.MAX_CHANGES) : null;
+    String admission = body.optionalText("admission", MAX_TIME);
     if (admission != null && !undo) {
       throw ApiException.badRequest("admission says what an undo takes back, so it needs undo");
     }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.RefundRow;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.OrderCancelled;
@@ -78,16 +77,15 @@ public final class OrderTickets {
     List<Long> numbers = list(TicketIndex.ofUnit(names, unit));
     List<Ticket.Admission> admissions = new ArrayList<>();
     List<String> replacements = new ArrayList<>();
-    int admitted = 0;
+    boolean used = false;
     boolean named = false;
     for (long number : numbers) {
       JournalRecord record = requireNonNull(journal.record(number));
       switch (record.entry()) {
         case TicketEntry.TicketAdmitted made -> {
           String time = Instant.ofEpochMilli(TicketEntry.Original.of(record).wallMs()).toString();
-          admitted++;
-          Integer shown = journal.level() >= FeatureLevel.SAFE_RESCUES ? admitted : null;
-          admissions.add(new Ticket.Admission(made.at(), time, made.by(), shown));
+          admissions.add(new Ticket.Admission(made.at(), time, made.by()));
+          used = true;
         }
         case TicketEntry.TicketUndone made ->
             admissions.removeIf(each -> each.at().equals(made.at()));
@@ -97,7 +95,6 @@ public final class OrderTickets {
         default -> throw new IllegalStateException("record " + number + " concerns no ticket");
       }
     }
-    boolean used = admitted > 0;
     boolean cancelled = named || unit >= (used ? allFrom() : unusedFrom());
     return new TicketState(cancelled, admissions, used, replacements, numbers.size());
   }

@@ -163,13 +163,9 @@ public final class TicketService {
     return found;
   }
 
-  /** An older replica would halt at an entry with this field. */
-  private @Nullable Integer admissionOf(TicketRequest.Scan scan) {
-    if (scan.admission() != null && log.journal().level() < FeatureLevel.SAFE_RESCUES) {
-      throw ApiException.badRequest(
-          "admissions have no numbers until all replicas are upgraded; leave out admission");
-    }
-    return scan.admission();
+  /** An older replica would halt at this field, so until then an undo means the present one. */
+  private @Nullable String admissionOf(TicketRequest.Scan scan) {
+    return log.journal().level() < FeatureLevel.SAFE_RESCUES ? null : scan.admission();
   }
 
   private LoggedOrder orderOf(TicketRequest request) {

@@ -21,10 +21,10 @@ public record TicketState(
     boolean used,
     List<String> replacements,
     int changes) {
-  /** Whether the ticket has an admission at this place. With a number, only that one counts. */
-  boolean isAdmitted(String at, @Nullable Integer number) {
+  /** Whether the ticket has an admission at this place. With a time, only that one counts. */
+  boolean isAdmitted(String at, @Nullable String time) {
     return admissions.stream()
-        .anyMatch(made -> made.at().equals(at) && (number == null || number.equals(made.number())));
+        .anyMatch(made -> made.at().equals(at) && (time == null || time.equals(made.time())));
   }
 
   /** What clients see. The first release stored names as they were typed. */

@@ -99,7 +99,10 @@ class TicketRoutesTest {
         .contains("\"code\":400", "at must name a pool");
     assertThat(server.post("/admissions", "{\"code\":7,\"at\":\"Friday\"}").statusCode())
         .isEqualTo(400);
-    assertThat(server.post("/admissions", SCAN.replace("}", ",\"admission\":1}")).body())
+    assertThat(
+            server
+                .post("/admissions", SCAN.replace("}", ",\"admission\":\"2027-01-08T19:02:00Z\"}"))
+                .body())
         .contains("\"code\":400", "needs undo");
     assertThat(server.post("/orders/1/tickets/0/replace", "").statusCode()).isEqualTo(404);
     assertThat(server.post("/orders/1/tickets/4294967297/replace", "").statusCode()).isEqualTo(404);

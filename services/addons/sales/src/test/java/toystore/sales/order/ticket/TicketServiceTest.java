@@ -139,7 +139,7 @@ class TicketServiceTest {
     return new TicketRequest.Scan(Uuids.fresh(), code, at, true, "north", null);
   }
 
-  private static TicketRequest undo(TicketCode code, String at, int admission) {
+  private static TicketRequest undo(TicketCode code, String at, String admission) {
     return new TicketRequest.Scan(Uuids.fresh(), code, at, true, "north", admission);
   }
 
@@ -242,28 +242,19 @@ class TicketServiceTest {
   @DisplayName("An undo that names its admission takes back no other, once all replicas know that")
   void undoNamesItsAdmission() throws Exception {
     TicketCode pass = code(0, 1);
-    assertThat(((TicketAnswer.Done) decide(admit(pass, "Friday"))).ticket().admissions())
-        .extracting(Ticket.Admission::number)
-        .containsOnlyNulls();
-    assertThat(answers(undo(pass, "Friday", 1), admit(pass, "Saturday")))
-        .containsExactly("400", "done");
+    String older = "2001-01-01T19:00:00Z";
+    assertThat(answers(admit(pass, "Friday"), undo(pass, "Friday", older)))
+        .containsExactly("done", "done");
     log.commit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.SAFE_RESCUES));
-
-    TicketRequest first = undo(pass, "Friday", 1);
-    assertThat(
-            answers(
-                first,
-                admit(pass, "Friday"),
-                undo(pass, "Friday", 1),
-                undo(pass, "Friday", 2),
-                first))
-        .containsExactly("done", "done", "not_admitted", "not_admitted", "again");
+    String present =
+        ((TicketAnswer.Done) decide(admit(pass, "Friday"))).ticket().admissions().getFirst().time();
     log.restart();
-    var refused = (TicketAnswer.Refused) decide(undo(pass, "Friday", 1));
+
+    var refused = (TicketAnswer.Refused) decide(undo(pass, "Friday", older));
     assertThat(refused.error("Friday")).hasMessageContaining("another admission");
-    assertThat(refused.ticket().admissions().stream().map(each -> each.at() + " " + each.number()))
-        .containsExactly("Saturday 2", "Friday 3");
-    assertThat(answers(undo(pass, "Friday", 3))).containsExactly("done");
+    TicketRequest meant = undo(pass, "Friday", present);
+    assertThat(answers(meant, admit(pass, "Friday"), meant))
+        .containsExactly("done", "done", "again");
   }
 
   @Test
@@ -578,7 +569,7 @@ class TicketServiceTest {
     TicketState worn =
         new TicketState(
             false,
-            List.of(new Ticket.Admission("Friday", "", null, null)),
+            List.of(new Ticket.Admission("Friday", "", null)),
             true,
             List.of(),
             Ticket.MAX_CHANGES);

@@ -26,8 +26,8 @@ public record TicketStep(
    *
    * @param replacements how many replacements came before the code that was shown
    * @param places the units that the ticket took of this place, or 0 if it is not valid there
-   * @param admission the number of the admission that an undo means, or null for the present one
+   * @param admission the time of the admission that an undo means, or null for the present one
    */
   public record Scan(
-      int replacements, String at, int places, boolean undo, @Added @Nullable Integer admission) {}
+      int replacements, String at, int places, boolean undo, @Added @Nullable String admission) {}
 }
