@@ -17,8 +17,8 @@ import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ShortOrder;
 import toystore.internal.http.ShortProduct;
-import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.time.Deadline;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Purchase;
@@ -154,13 +154,13 @@ public final class StoreClient {
    * @param key the value of the Idempotency-Key header
    * @return the states of the changed products
    */
-  public StoreResult<List<ProductChanges.State>> changeProducts(
+  public StoreResult<List<ChangedProduct>> changeProducts(
       String user, List<Map<String, Object>> changes, String key, Deadline deadline)
       throws InterruptedException {
     byte[] body = Json.toJson(new ChangesBody(user, changes));
     return transport.attempt(
         frontEnd -> http.post(frontEnd + ApiPaths.PRODUCT_CHANGES, body, key, deadline.timeLimit()),
-        listOf(ProductChanges.State.class));
+        listOf(ChangedProduct.class));
   }
 
   /**
@@ -198,7 +198,7 @@ public final class StoreClient {
   public PurchaseOutcome buyUntilDecided(
       String name, long quantity, String key, Deadline deadline, BooleanSupplier worthWaiting)
       throws InterruptedException {
-    return transport.buyUntilDecided(name, quantity, key, deadline.left(), worthWaiting);
+    return transport.buyUntilDecided(name, quantity, key, Map.of(), deadline.left(), worthWaiting);
   }
 
   private <T> StoreResult<T> get(String path, Transport.Decode<T> content, Deadline deadline)

@@ -21,12 +21,12 @@ import toystore.client.UndecidedPurchaseException;
 import toystore.client.internal.PurchaseOutcome;
 import toystore.client.internal.StoreResult;
 import toystore.internal.http.ShortProduct;
-import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.journal.WentBack;
 import toystore.internal.text.FailureText;
 import toystore.internal.text.Spelling;
 import toystore.internal.time.Deadline;
 import toystore.productfile.NameAppearance;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Purchase;
@@ -151,11 +151,11 @@ public final class ThrowingStoreClient {
    *
    * @param change the fields of the change in the API, without the name
    */
-  public ProductChanges.State changeProduct(String name, Map<String, Object> change, Duration limit)
+  public ChangedProduct changeProduct(String name, Map<String, Object> change, Duration limit)
       throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
     return switch (sendChanges(List.of(named(name, change)), deadline)) {
-      case StoreResult.Answered<List<ProductChanges.State>>(var products) -> products.getFirst();
+      case StoreResult.Answered<List<ChangedProduct>>(var products) -> products.getFirst();
       // With "uses", the missing one can also be a pool.
       case StoreResult.Refused<?> refused
           when refused.status() == NOT_FOUND && !change.containsKey("uses") ->
@@ -170,13 +170,13 @@ public final class ThrowingStoreClient {
    *
    * @param what names the pool in an error
    */
-  public ProductChanges.State changePool(
+  public ChangedProduct changePool(
       String name, String what, Map<String, Object> change, Duration limit)
       throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
     Topic topic = change.containsValue("retire") ? Topic.RETIRING_POOL : Topic.POOL;
     return switch (sendChanges(List.of(named(name, change)), deadline)) {
-      case StoreResult.Answered<List<ProductChanges.State>>(var pools) -> pools.getFirst();
+      case StoreResult.Answered<List<ChangedProduct>>(var pools) -> pools.getFirst();
       case StoreResult.Failed<?> failed -> throw changeFailure(topic, what, failed, deadline);
     };
   }
@@ -200,7 +200,7 @@ public final class ThrowingStoreClient {
     }
   }
 
-  private StoreResult<List<ProductChanges.State>> sendChanges(
+  private StoreResult<List<ChangedProduct>> sendChanges(
       List<Map<String, Object>> changes, Deadline deadline) throws InterruptedException {
     String user = System.getProperty("user.name", "unknown");
     String key = UUID.randomUUID().toString();

@@ -7,10 +7,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.times.Setups;
 import toystore.internal.http.ShortProduct;
-import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.protocol.api.Availability;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
@@ -80,9 +80,9 @@ public record EffectiveProduct(
   }
 
   /** The state after a change that a person requested. */
-  public ProductChanges.State changed() {
+  public ChangedProduct changed() {
     boolean pooled = own.shared() && !own.pool();
-    return new ProductChanges.State(
+    return new ChangedProduct(
         own.name(),
         new Price(own.priceCents()),
         quantity,

@@ -27,6 +27,7 @@ import toystore.internal.stored.order.OrdersSince;
 import toystore.internal.stored.step.BasketHold;
 import toystore.productfile.ProductCsv;
 import toystore.protocol.api.Added;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.RestockPolicy;
 
@@ -307,7 +308,7 @@ public sealed interface CatalogCommand extends CborRecord {
       @Nullable ApiProblem refusal,
       Refusal.@Nullable Reason reason,
       List<BasketHold.Answer> baskets,
-      List<ProductChanges.State> edited) {
+      List<ChangedProduct> edited) {
     static final Result EMPTY = new Result(List.of(), Map.of());
 
     public Result {
@@ -328,7 +329,7 @@ public sealed interface CatalogCommand extends CborRecord {
       return new Result(List.of(), Set.of(), visible, null, null, baskets, List.of());
     }
 
-    static Result ofEdit(List<ProductChanges.State> edited, Map<String, ProductRow> visible) {
+    static Result ofEdit(List<ChangedProduct> edited, Map<String, ProductRow> visible) {
       return new Result(List.of(), Set.of(), visible, null, null, List.of(), edited);
     }
 

@@ -38,6 +38,7 @@ import toystore.internal.stored.checkout.PoolShare;
 import toystore.internal.stored.checkout.StockMove;
 import toystore.internal.stored.step.BasketHold;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.PoolUse;
 import toystore.replica.MissedStateFetcher;
 import toystore.tests.support.disk.FileTemplate;
@@ -236,7 +237,7 @@ public class CatalogFixture implements AutoCloseable {
             level >= FeatureLevel.SAFE_RESCUES));
   }
 
-  public List<ProductChanges.State> edit(String changes) {
+  public List<ChangedProduct> edit(String changes) {
     CatalogCommand.Result result = tryEdit(changes);
     assertThat(result.refusal()).isNull();
     return result.edited();

@@ -21,12 +21,12 @@ import toystore.internal.id.Uuids;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.catalog.Hold;
-import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.checkout.PoolShare;
 import toystore.internal.stored.checkout.StockMove;
 import toystore.internal.stored.step.BasketHold;
 import toystore.node.requestlog.RequestLog;
 import toystore.protocol.api.Availability;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
@@ -69,7 +69,8 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "A basket is added up for each pool, takes all or none, and a short pool blocks only its products")
+      "A basket is added up for each pool, takes all or none, and a short pool blocks only its"
+          + " products")
   void allOrNone() {
     assertThat(catalog.hold("Tux:1 Adult:3 Family:2").denied()).isEqualTo(lacks("Hall", 11, 10));
     assertThat(catalog.state.holds().openCount()).isZero();
@@ -123,9 +124,9 @@ class PoolStockTest {
         .isEqualTo(Refusal.Reason.VERSION_CHANGED);
     assertThat(catalog.edit("count Family 0 version=1, restock Hall 1, restock Tux 1"))
         .containsExactly(
-            new ProductChanges.State("Family", new Price(100), 0, 4, false, 0L, 2L, false),
-            new ProductChanges.State("Hall", new Price(0), 8, 3, false, null, null, true),
-            new ProductChanges.State("Tux", new Price(100), 6, 2, false));
+            new ChangedProduct("Family", new Price(100), 0, 4, false, 0L, 2L, false),
+            new ChangedProduct("Hall", new Price(0), 8, 3, false, null, null, true),
+            new ChangedProduct("Tux", new Price(100), 6, 2, false));
 
     catalog.edit("set Family uses=, set Tux uses=");
     assertThat(catalog.seen("Family").version()).isEqualTo(5);
@@ -183,7 +184,8 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "No hold passes pools, times or a queue: neither a plain one, nor one of an order log that is behind")
+      "No hold passes pools, times or a queue: neither a plain one, nor one of an order log that is"
+          + " behind")
   void everyWayObeys() {
     catalog.edit("add Timed 5 closes=9000, add Few 5 limit=1 uses=Hall:1");
     List<Hold> holds =
@@ -236,7 +238,8 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "The pools in the answers to one command are bounded, and a basket without room holds nothing")
+      "The pools in the answers to one command are bounded, and a basket without room holds"
+          + " nothing")
   void boundsItsAnswers() {
     String pool = "P".repeat(128);
     catalog.edit("add-pool " + pool + " 1000, add Pass 1000 uses=" + pool + ":1");
@@ -279,7 +282,8 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "In random histories each pool adds up, and a product's version grows with its quantity's changes")
+      "In random histories each pool adds up, and a product's version grows with its quantity's"
+          + " changes")
   void randomHistories() {
     long seed = Seeds.printed();
     Random random = new Random(seed);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,17 +32,44 @@ import toystore.protocol.api.UnsendableTextException;
  * @param timeLimit how long each request may take, with all its retries
  * @param waitForStart whether to retry if no front end accepts a connection, and to repeat reads
  *     that get status 503
+ * @param ofShop supplies the headers that the program adds
  */
-record Calls(Transport transport, Duration timeLimit, boolean waitForStart) {
+record Calls(
+    Transport transport,
+    Duration timeLimit,
+    boolean waitForStart,
+    Supplier<? extends Map<String, ? extends @Nullable String>> ofShop) {
   private static final Pattern NEXT = Pattern.compile("[?&]after=([^&>]+)");
+
+  Calls(Transport transport, Duration timeLimit, boolean waitForStart) {
+    this(transport, timeLimit, waitForStart, Map::<String, String>of);
+  }
+
+  Calls within(Duration limit) {
+    return new Calls(transport, limit, waitForStart, ofShop);
+  }
+
+  Calls with(Supplier<? extends Map<String, ? extends @Nullable String>> headers) {
+    return new Calls(transport, timeLimit, waitForStart, headers);
+  }
+
+  /**
+   * The further headers of all attempts of one request. If the program's code ran between two
+   * attempts, its exception could hide that the first one has bought.
+   */
+  Map<String, String> headers(@Nullable String proof) {
+    return HeaderText.headers(ofShop.get(), proof);
+  }
 
   <T> T get(String path, Decode<T> content) throws InterruptedException {
     return get(path, null, content);
   }
 
   <T> T get(String path, @Nullable String proof, Decode<T> content) throws InterruptedException {
+    Map<String, String> headers = headers(proof);
     Transport.Attempt<T> read =
-        limit -> transport.attempt(frontEnd -> http().get(frontEnd + path, proof, limit), content);
+        limit ->
+            transport.attempt(frontEnd -> http().get(frontEnd + path, headers, limit), content);
     return value(
         path,
         waitForStart
@@ -66,10 +94,11 @@ record Calls(Transport transport, Duration timeLimit, boolean waitForStart) {
   }
 
   <T> List<T> report(String path, Class<T> type) throws InterruptedException {
+    Map<String, String> headers = headers(null);
     TimeLimit end = TimeLimit.of(timeLimit);
     // A first report can take seconds, and the next front end would begin again. So each attempt
     // gets all the time that is left.
-    Transport.Send send = frontEnd -> http().getSlow(frontEnd + path, end.forRequest());
+    Transport.Send send = frontEnd -> http().getSlow(frontEnd + path, headers, end.forRequest());
     StoreResult<Page<T>> result =
         transport.sendUntilAnswered(
             limit -> transport.attempt(send, page(type)), timeLimit, waitForStart);
@@ -121,9 +150,10 @@ record Calls(Transport transport, Duration timeLimit, boolean waitForStart) {
   private <T> Transport.Attempt<T> attempt(
       String path, Object body, @Nullable String proof, @Nullable String key, Decode<T> content) {
     byte[] json = ApiJson.write(required(body));
+    Map<String, String> headers = headers(proof);
     return limit ->
         transport.attempt(
-            frontEnd -> http().post(frontEnd + path, json, key, proof, limit), content);
+            frontEnd -> http().post(frontEnd + path, json, key, headers, limit), content);
   }
 
   static <T> T required(@Nullable T body) {
@@ -196,7 +226,8 @@ record Calls(Transport transport, Duration timeLimit, boolean waitForStart) {
   private static String encode(String text) {
     if (!UTF_8.newEncoder().canEncode(text)) {
       throw new UnsendableTextException(
-          "a name, id, customer or reference must not contain half of a surrogate pair; cut texts only between whole characters");
+          "a name, id, customer or reference must not contain half of a surrogate pair; cut texts"
+              + " only between whole characters");
     }
     return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }

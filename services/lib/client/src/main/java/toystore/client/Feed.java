@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -110,7 +111,10 @@ public final class Feed {
     String next = Calls.next(response);
     FutureTask<ApiHttpClient.Response> request = null;
     if (next != null && response.body().length >= LONG_PAGE_BYTES) {
-      request = new FutureTask<>(() -> calls.get(path(next, limit), whole -> whole));
+      // The program's headers may depend on its thread.
+      Map<String, String> headers = calls.headers(null);
+      request =
+          new FutureTask<>(() -> calls.with(() -> headers).get(path(next, limit), whole -> whole));
       Thread thread = new Thread(request, "toystore-feed");
       thread.setDaemon(true);
       thread.start();

@@ -83,9 +83,7 @@ public final class Sales {
         break;
       }
       try {
-        Duration limit = end.atMost(calls.timeLimit());
-        checkout =
-            new Sales(new Calls(calls.transport(), limit, calls.waitForStart())).checkout(id);
+        checkout = new Sales(calls.within(end.atMost(calls.timeLimit()))).checkout(id);
       } catch (StoreException e) {
         if (!e.temporary() || !calls.pause(Duration.ZERO)) {
           throw e;

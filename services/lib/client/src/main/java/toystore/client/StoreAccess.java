@@ -2,6 +2,7 @@ package toystore.client;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import toystore.client.internal.Credentials;
 import toystore.protocol.api.UnsendableTextException;
@@ -21,6 +22,17 @@ public final class StoreAccess {
    */
   public StoreAccess(Path authority, @Nullable String token) throws IOException {
     this.credentials = new Credentials(authority, token);
+  }
+
+  /**
+   * Connects with the program's own context, which decides whom the client trusts, and which
+   * certificate it shows. The client still checks the name of each front end's host.
+   *
+   * @param token as for {@link #StoreAccess(Path, String)}
+   * @throws UnsendableTextException if the token would arrive changed
+   */
+  public StoreAccess(SSLContext tls, @Nullable String token) {
+    this.credentials = new Credentials(tls, token);
   }
 
   Credentials credentials() {

@@ -34,6 +34,14 @@ public class StoreException extends RuntimeException {
     return failure.refusal();
   }
 
+  /**
+   * The id under which the store knows the request, or null if the store has not answered. It is
+   * the header {@code X-Request-Id} of the request, if that was valid.
+   */
+  public @Nullable String requestId() {
+    return failure.requestId();
+  }
+
   /** Whether the store was down or busy. A write may then still happen, so repeat it later. */
   public boolean temporary() {
     return failure.temporary();

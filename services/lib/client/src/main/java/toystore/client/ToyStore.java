@@ -6,14 +6,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.ApiJson;
 import toystore.client.internal.PurchaseOutcome;
+import toystore.client.internal.StoreResult;
+import toystore.client.internal.TimeLimit;
 import toystore.client.internal.Transport;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.ProductSummary;
 import toystore.protocol.api.Purchase;
 import toystore.protocol.api.Restore;
@@ -45,6 +53,7 @@ import toystore.protocol.api.UnsendableTextException;
  */
 public final class ToyStore implements AutoCloseable {
   private static final Duration DEFAULT_TIME_LIMIT = Duration.ofSeconds(15);
+  private static final Duration HEALTH_LIMIT = Duration.ofSeconds(2);
 
   private final Calls calls;
 
@@ -80,7 +89,11 @@ public final class ToyStore implements AutoCloseable {
    */
   @SuppressWarnings("InvalidBlockTag") // Error Prone does not know this tag of Javadoc.
   public ToyStore(Transport transport, Duration timeLimit, boolean waitForStart) {
-    this.calls = new Calls(transport, timeLimit, waitForStart);
+    this(new Calls(transport, timeLimit, waitForStart));
+  }
+
+  private ToyStore(Calls calls) {
+    this.calls = calls;
   }
 
   private static Transport transport(List<String> frontEnds, @Nullable StoreAccess access) {
@@ -114,6 +127,76 @@ public final class ToyStore implements AutoCloseable {
               + text);
     }
     return uri.getScheme() + "://" + uri.getAuthority() + uri.getRawPath().replaceFirst("/$", "");
+  }
+
+  /**
+   * Returns a client that adds headers to each request, such as {@code traceparent} and {@code
+   * X-Request-Id}. It shares the connections of this client, so {@link #close} closes both.
+   *
+   * <p>A header that would change the meaning of a request, such as {@code Idempotency-Key} or
+   * {@code Authorization}, causes an {@link UnsendableTextException} before the request is sent.
+   *
+   * @param headers runs in the calling thread, once for a request with all its retries. A null
+   *     value leaves its header out. These headers replace those of this client with the same name
+   */
+  public ToyStore withHeaders(Supplier<? extends Map<String, ? extends @Nullable String>> headers) {
+    return new ToyStore(
+        calls.with(() -> {
+          Map<String, @Nullable String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+          all.putAll(calls.ofShop().get());
+          all.putAll(headers.get());
+          return all;
+        }));
+  }
+
+  /**
+   * Says whether people can buy, for a health check. It asks each front end at most once, for at
+   * most 2 s, until one says yes. It throws no {@link StoreException}, because a store that does
+   * not answer sells nothing.
+   */
+  public Health health() throws InterruptedException {
+    Transport transport = calls.transport();
+    Map<String, String> headers = calls.headers(null);
+    TimeLimit end = TimeLimit.of(calls.timeLimit());
+    StoreResult<Health> result =
+        transport.askInTurn(
+            frontEnd ->
+                transport.http().get(frontEnd + "/cluster", headers, end.atMost(HEALTH_LIMIT)),
+            response -> ApiJson.read(response.data().path("verdict"), Health.class),
+            Health::canBuy);
+    return switch (result) {
+      case StoreResult.Answered<Health>(Health health) -> health;
+      case StoreResult.Failed<Health> failed -> new Health(false, failed.message());
+    };
+  }
+
+  /** Like {@link #change(List, String)}, with a new key. */
+  public List<ChangedProduct> change(ProductChange... changes) throws InterruptedException {
+    return change(List.of(changes), UUID.randomUUID().toString());
+  }
+
+  /** Like {@link #change(List, String, String)}, for the user {@code shop}. */
+  public List<ChangedProduct> change(List<ProductChange> changes, String key)
+      throws InterruptedException {
+    return change(changes, key, "shop");
+  }
+
+  /**
+   * Adds or changes products and pools, once for each key. The store makes all changes or none, and
+   * every front end shows them when this method returns. It needs the role {@code operate}.
+   *
+   * @param changes 1 to 1,000 changes, which the store makes in this order
+   * @param key as for {@link #buy(String, long, String)}. After a {@link StoreException#temporary}
+   *     failure the changes may still happen, so repeat them with the same key
+   * @param user whom the history names, unless the client has a token
+   * @return the new states of the changed products and pools
+   */
+  public List<ChangedProduct> change(List<ProductChange> changes, String key, String user)
+      throws InterruptedException {
+    var body = Calls.given("user", user, "changes", Calls.required(changes));
+    return calls
+        .write("/product-changes", body, null, key, Calls.page(ChangedProduct.class))
+        .items();
   }
 
   /** Checkouts, pools, refunds, the feed and the reports, on the connections of this client. */
@@ -247,7 +330,10 @@ public final class ToyStore implements AutoCloseable {
   public Purchase buy(String name, long quantity, String key) throws InterruptedException {
     String what = "the purchase of " + quantity + " " + name;
     PurchaseOutcome outcome =
-        calls.transport().buyUntilDecided(name, quantity, key, calls.timeLimit(), () -> true);
+        calls
+            .transport()
+            .buyUntilDecided(
+                name, quantity, key, calls.headers(null), calls.timeLimit(), () -> true);
     return switch (outcome) {
       case PurchaseOutcome.Placed placed -> placed.purchase();
       case PurchaseOutcome.Failed(var failure) ->

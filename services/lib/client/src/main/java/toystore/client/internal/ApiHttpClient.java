@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
@@ -123,18 +124,19 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   public Response get(String url, Duration limit) throws IOException, InterruptedException {
-    return get(url, null, limit);
+    return get(url, Map.of(), limit);
   }
 
-  /** Also sends the proof of an order, unless it is null. */
-  public Response get(String url, @Nullable String proof, Duration limit)
+  /** Also sends headers from {@link HeaderText#headers}. */
+  public Response get(String url, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {
-    return send(request(url, proof).GET(), limit, false, RequestCopy.READ);
+    return send(request(url, headers).GET(), limit, false, RequestCopy.READ);
   }
 
   /** Like {@link #get}, for a request that may wait for long. It avoids a dropped connection. */
-  public Response getSlow(String url, Duration limit) throws IOException, InterruptedException {
-    return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit, expectsDrops, null);
+  public Response getSlow(String url, Map<String, String> headers, Duration limit)
+      throws IOException, InterruptedException {
+    return send(request(url, headers).GET(), limit, expectsDrops, null);
   }
 
   /**
@@ -145,15 +147,15 @@ public final class ApiHttpClient implements AutoCloseable {
    */
   public Response post(String url, byte[] json, @Nullable String key, Duration limit)
       throws IOException, InterruptedException {
-    return post(url, json, key, null, limit);
+    return post(url, json, key, Map.of(), limit);
   }
 
-  /** Also sends the proof of an order, unless it is null. */
+  /** Also sends headers from {@link HeaderText#headers}. */
   public Response post(
-      String url, byte[] json, @Nullable String key, @Nullable String proof, Duration limit)
+      String url, byte[] json, @Nullable String key, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
-        request(url, proof)
+        request(url, headers)
             .POST(HttpRequest.BodyPublishers.ofByteArray(json))
             .header("Content-Type", "application/json");
     if (key != null) {
@@ -162,11 +164,10 @@ public final class ApiHttpClient implements AutoCloseable {
     return send(request, limit, false, expectsDrops ? RequestCopy.ofPost(url, json) : null);
   }
 
-  private static HttpRequest.Builder request(String url, @Nullable String proof) {
+  private static HttpRequest.Builder request(String url, Map<String, String> headers) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
-    return proof == null
-        ? request
-        : request.header(ORDER_PROOF, HeaderText.exact("the proof of an order", proof));
+    headers.forEach(request::setHeader);
+    return request;
   }
 
   private synchronized HttpClient client(boolean encrypt) throws IOException {

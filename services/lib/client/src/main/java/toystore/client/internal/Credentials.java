@@ -1,5 +1,7 @@
 package toystore.client.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,8 +20,12 @@ public final class Credentials {
   private final @Nullable String token;
 
   public Credentials(Path authority, @Nullable String token) throws IOException {
+    this(trusting(authority), token);
+  }
+
+  public Credentials(SSLContext tls, @Nullable String token) {
+    this.tls = requireNonNull(tls, "tls");
     this.token = token == null ? null : HeaderText.exact("an access token", token.strip());
-    this.tls = trusting(authority);
   }
 
   private static SSLContext trusting(Path authority) throws IOException {

@@ -1,5 +1,8 @@
 package toystore.client.internal;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.UnsendableTextException;
 
@@ -8,7 +11,48 @@ import toystore.protocol.api.UnsendableTextException;
  * letter, and HTTP removes spaces at the ends, so two texts would arrive as one.
  */
 public final class HeaderText {
+  private static final Pattern NAME = Pattern.compile("[-!#$%&'*+.^_`|~0-9A-Za-z]+");
+
+  /** The headers that decide what a request does, who sends it, or how its answer is encoded. */
+  private static final Pattern RESERVED =
+      Pattern.compile(
+          "authorization|idempotency-key|order-proof|last-event-id|accept|accept-encoding|range"
+              + "|content-.*|if-.*|host|connection|keep-alive|expect|upgrade|te|trailer"
+              + "|transfer-encoding",
+          Pattern.CASE_INSENSITIVE);
+
   private HeaderText() {}
+
+  /**
+   * Returns the further headers of a request.
+   *
+   * @param ofShop those that the program adds. A null value leaves its header out
+   * @param proof the proof of an order, or null
+   * @throws UnsendableTextException if a header would arrive changed, or would change the request
+   */
+  public static Map<String, String> headers(
+      Map<String, ? extends @Nullable String> ofShop, @Nullable String proof) {
+    Map<String, String> all = new LinkedHashMap<>();
+    ofShop.forEach((name, value) -> {
+      if (!NAME.matcher(name).matches()) {
+        throw new UnsendableTextException(
+            "the name of a header must be one word of ASCII, such as X-Request-Id");
+      }
+      if (RESERVED.matcher(name).matches()) {
+        throw new UnsendableTextException(
+            "only the client may send the header "
+                + name
+                + "; give a key or a proof to the method, and a token to StoreAccess");
+      }
+      if (value != null) {
+        all.put(name, exact("the header " + name, value));
+      }
+    });
+    if (proof != null) {
+      all.put(ApiHttpClient.ORDER_PROOF, exact("the proof of an order", proof));
+    }
+    return all;
+  }
 
   /** Without a key, each repetition of a write would take effect. */
   public static void requireKey(@Nullable String key) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Refusal;
@@ -26,6 +27,9 @@ public sealed interface StoreResult<T> {
 
     /** Says what the store answered, or why no answer came. */
     String message();
+
+    /** The id in the store's last answer, or null if the store has not answered. */
+    @Nullable String requestId();
 
     /** Whether the store has judged the request itself, so that it had no effect. */
     default boolean judged() {
@@ -64,6 +68,12 @@ public sealed interface StoreResult<T> {
     public boolean temporary() {
       return status == 503 || status == 429;
     }
+
+    @Override
+    public @Nullable String requestId() {
+      JsonNode id = error.path("request_id");
+      return id.isTextual() ? id.textValue() : null;
+    }
   }
 
   /** The client received no usable answer, or status 502 or 504 from a proxy. */
@@ -72,8 +82,11 @@ public sealed interface StoreResult<T> {
     static final class LastAnswer extends IOException {
       private static final long serialVersionUID = 1L;
 
+      private final @Nullable String requestId;
+
       LastAnswer(Refused<?> answer) {
         super("; the last answer was: " + answer.message());
+        this.requestId = answer.requestId();
       }
     }
 
@@ -97,11 +110,19 @@ public sealed interface StoreResult<T> {
 
     /** A semicolon and what the store last answered if the request was repeated, or nothing. */
     public String lastAnswer() {
+      return earlier().map(LastAnswer::getMessage).orElse("");
+    }
+
+    @Override
+    public @Nullable String requestId() {
+      return earlier().map(answer -> answer.requestId).orElse(null);
+    }
+
+    private Optional<LastAnswer> earlier() {
       return Stream.of(cause.getSuppressed())
           .filter(LastAnswer.class::isInstance)
-          .map(earlier -> String.valueOf(earlier.getMessage()))
-          .findFirst()
-          .orElse("");
+          .map(LastAnswer.class::cast)
+          .findFirst();
     }
   }
 

@@ -7,7 +7,9 @@ import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Purchase;
 
@@ -68,7 +70,31 @@ public final class Transport {
 
   /** Sends one request to the selected front end. */
   public <T> StoreResult<T> attempt(Send send, Decode<T> decode) throws InterruptedException {
-    int used = current;
+    return attempt(current, send, decode);
+  }
+
+  /**
+   * Asks each front end at most once, beginning with the selected one, until one gives a wanted
+   * answer. Without one, the result is an unwanted answer if there was one, or else a failure.
+   */
+  public <T> StoreResult<T> askInTurn(Send send, Decode<T> decode, Predicate<T> wanted)
+      throws InterruptedException {
+    int first = current;
+    StoreResult<T> best = attempt(first, send, decode);
+    for (int i = 1; i < frontEnds.size(); i++) {
+      if (best instanceof StoreResult.Answered<T>(T value) && wanted.test(value)) {
+        break;
+      }
+      StoreResult<T> next = attempt((first + i) % frontEnds.size(), send, decode);
+      if (next instanceof StoreResult.Answered || best instanceof StoreResult.Unanswered) {
+        best = next;
+      }
+    }
+    return best;
+  }
+
+  private <T> StoreResult<T> attempt(int used, Send send, Decode<T> decode)
+      throws InterruptedException {
     ApiHttpClient.Response response;
     try {
       response = send.to(frontEnds.get(used));
@@ -185,8 +211,15 @@ public final class Transport {
    */
   public StoreResult<Purchase> buy(byte[] body, @Nullable String key, Duration limit)
       throws InterruptedException {
+    return buy(body, key, Map.of(), limit);
+  }
+
+  private StoreResult<Purchase> buy(
+      byte[] body, @Nullable String key, Map<String, String> headers, Duration limit)
+      throws InterruptedException {
     return attempt(
-        frontEnd -> http.post(frontEnd + "/orders", body, key, limit), Transport::purchase);
+        frontEnd -> http.post(frontEnd + "/orders", body, key, headers, limit),
+        Transport::purchase);
   }
 
   /** Reads the answer to a purchase. */
@@ -210,7 +243,12 @@ public final class Transport {
    *     sent yet; if false, the outcome is {@link PurchaseOutcome.Failed}
    */
   public PurchaseOutcome buyUntilDecided(
-      String name, long quantity, String key, Duration limit, BooleanSupplier worthWaiting)
+      String name,
+      long quantity,
+      String key,
+      Map<String, String> headers,
+      Duration limit,
+      BooleanSupplier worthWaiting)
       throws InterruptedException {
     HeaderText.requireKey(key);
     byte[] body = purchaseBody(name, quantity);
@@ -219,7 +257,7 @@ public final class Transport {
     boolean lost = false;
     StoreResult.Failed<Purchase> untrusted = null;
     for (int attempt = 1; ; attempt++) {
-      StoreResult<Purchase> result = buy(body, key, retries.nextAttempt());
+      StoreResult<Purchase> result = buy(body, key, headers, retries.nextAttempt());
       if (result instanceof StoreResult.Answered<Purchase> answered) {
         return new PurchaseOutcome.Placed(answered.value(), attempt);
       }

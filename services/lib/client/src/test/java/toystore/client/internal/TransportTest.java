@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -115,7 +116,7 @@ class TransportTest {
     Transport client =
         client(frontEnds.start(answer(503, UNAVAILABLE)), frontEnds.start(answer(200, PLACED)));
 
-    assertThat(client.buyUntilDecided("Tux", 1, "k", LONG, () -> false))
+    assertThat(client.buyUntilDecided("Tux", 1, "k", Map.of(), LONG, () -> false))
         .isEqualTo(new PurchaseOutcome.Placed(new Purchase(7, null, false, null), 2));
     assertThat(keys).containsExactly("k", "k");
   }
@@ -130,7 +131,7 @@ class TransportTest {
     assertThat(read(client, LONG)).isInstanceOf(StoreResult.Refused.class);
     keys.clear();
 
-    assertThat(client.buyUntilDecided("Tux", 1, "k", Duration.ofSeconds(3), () -> false))
+    assertThat(client.buyUntilDecided("Tux", 1, "k", Map.of(), Duration.ofSeconds(3), () -> false))
         .isInstanceOf(PurchaseOutcome.Undecided.class);
     assertThat(keys).isNotEmpty().containsOnly("k");
   }
@@ -139,7 +140,8 @@ class TransportTest {
   @DisplayName("A purchase fails at once if no front end is reachable and the caller does not wait")
   void purchaseFailsIfNothingListens() throws Exception {
     PurchaseOutcome outcome =
-        client(unreachable(), unreachable()).buyUntilDecided("Tux", 1, "k", LONG, () -> false);
+        client(unreachable(), unreachable())
+            .buyUntilDecided("Tux", 1, "k", Map.of(), LONG, () -> false);
 
     assertThat(outcome).isInstanceOf(PurchaseOutcome.Failed.class);
   }

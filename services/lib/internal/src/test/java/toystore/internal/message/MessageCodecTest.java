@@ -31,6 +31,7 @@ import toystore.internal.stored.catalog.Hold;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.order.OrdersSince;
 import toystore.internal.text.ProductName;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Price;
 
 class MessageCodecTest {
@@ -147,7 +148,7 @@ class MessageCodecTest {
         .isEqualTo(changes);
     ProductChanges.Changed changed =
         new ProductChanges.Changed(
-            List.of(new ProductChanges.State("Tux", new Price(1250), 3, number(), true)));
+            List.of(new ChangedProduct("Tux", new Price(1250), 3, number(), true)));
     assertThat(MessageCodec.fromCbor(MessageCodec.toCbor(changed), ProductChanges.Changed.class))
         .isEqualTo(changed);
   }

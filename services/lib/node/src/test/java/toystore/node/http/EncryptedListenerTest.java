@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.client.StoreAccess;
+import toystore.client.StoreException;
 import toystore.client.ToyStore;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.Credentials;
@@ -333,5 +335,23 @@ class EncryptedListenerTest {
     }
     assertThatThrownBy(() -> new ToyStore(List.of("http://127.0.0.1:1"), MAX_IDLE, access).close())
         .hasMessageContaining("https://");
+  }
+
+  @Test
+  @DisplayName("A shop's own SSLContext decides whom its client trusts")
+  void clientUsesTheShopsContext() throws Exception {
+    List<String> address = List.of(config.url(config.node("frontend")));
+    SSLContext distrusting = SSLContext.getInstance("TLS");
+    distrusting.init(null, null, null);
+
+    try (ToyStore trusts =
+            new ToyStore(address, Duration.ofMinutes(1), new StoreAccess(client, null));
+        ToyStore refuses =
+            new ToyStore(address, Duration.ofMinutes(1), new StoreAccess(distrusting, null))) {
+      assertThatThrownBy(() -> trusts.buy("Tux", 1))
+          .isInstanceOfSatisfying(StoreException.class, e -> assertThat(e.requestId()).isNotNull());
+      assertThatThrownBy(() -> refuses.buy("Tux", 1))
+          .hasCauseInstanceOf(SSLHandshakeException.class);
+    }
   }
 }

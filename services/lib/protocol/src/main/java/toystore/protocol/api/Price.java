@@ -42,6 +42,11 @@ public record Price(long cents) {
     }
   }
 
+  /** Like {@link #of(BigDecimal)}, for a text such as {@code "15.99"}. */
+  public static Price of(String amount) {
+    return of(new BigDecimal(amount));
+  }
+
   @JsonValue
   public BigDecimal amount() {
     return BigDecimal.valueOf(cents, 2);

@@ -13,9 +13,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.Sales;
 import toystore.internal.stored.catalog.Description;
-import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.Unlimited;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Pool;
 import toystore.sell.cli.calloff.CallOffCommand;
 import toystore.sell.cli.product.ProductChangeCommands;
@@ -155,7 +155,8 @@ public final class PoolCommand {
     @Option(
         names = "--allow-oversell",
         description =
-            "Accept the risk for which the store has refused this set-up, such as the old tickets of a retired pool.")
+            "Accept the risk for which the store has refused this set-up, such as the old tickets"
+                + " of a retired pool.")
     private @Nullable Boolean allowOversell;
 
     Map<String, Object> withOptions(Map<String, Object> fields) {
@@ -201,7 +202,7 @@ public final class PoolCommand {
     }
 
     @Override
-    protected List<String> warnings(ProductChanges.State pool) {
+    protected List<String> warnings(ChangedProduct pool) {
       return warningsOfAdd(pool);
     }
   }

@@ -27,6 +27,7 @@ import toystore.productfile.ItemSetup;
 import toystore.productfile.NameAppearance;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Product;
@@ -79,7 +80,7 @@ public final class ProductChangeCommands {
     }
 
     /** What may surprise the user about the changed product. */
-    protected List<String> warnings(ProductChanges.State product) throws InterruptedException {
+    protected List<String> warnings(ChangedProduct product) throws InterruptedException {
       return List.of();
     }
 
@@ -93,7 +94,7 @@ public final class ProductChangeCommands {
         var _ = PoolReader.read(context, use.name());
       }
       ThrowingStoreClient store = context.clients().store();
-      ProductChanges.State product = send(store, fields);
+      ChangedProduct product = send(store, fields);
       output.outcome(product, () -> text(product));
       if (!setup.equals(SetupChange.NONE)) {
         output.progress(
@@ -148,7 +149,7 @@ public final class ProductChangeCommands {
 
     /** The change is made, so a store that does not answer only costs the warnings. */
     private List<String> unbuyable(
-        ThrowingStoreClient store, ProductChanges.State changed, Map<String, Object> fields)
+        ThrowingStoreClient store, ChangedProduct changed, Map<String, Object> fields)
         throws InterruptedException {
       String action = String.valueOf(fields.get("action"));
       boolean isPool = subject != Subject.PRODUCT;
@@ -171,7 +172,7 @@ public final class ProductChangeCommands {
       return requireNonNullElse(warnings, List.of());
     }
 
-    private ProductChanges.State send(ThrowingStoreClient store, Map<String, Object> fields)
+    private ChangedProduct send(ThrowingStoreClient store, Map<String, Object> fields)
         throws InterruptedException {
       return subject == Subject.PRODUCT
           ? store.changeProduct(name, fields, context.timeout())
@@ -179,13 +180,13 @@ public final class ProductChangeCommands {
     }
 
     /** What may surprise a user who has added a product or pool. */
-    public static List<String> warningsOfAdd(ProductChanges.State added) {
+    public static List<String> warningsOfAdd(ChangedProduct added) {
       return NameAppearance.hasStrayCharacter(added.name())
           ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(added.name()) + "'")
           : List.of();
     }
 
-    private static String text(ProductChanges.State product) {
+    private static String text(ChangedProduct product) {
       if (product.pool()) {
         return "pool "
             + product.name()
@@ -241,7 +242,7 @@ public final class ProductChangeCommands {
     }
 
     @Override
-    protected List<String> warnings(ProductChanges.State product) {
+    protected List<String> warnings(ChangedProduct product) {
       return warningsOfAdd(product);
     }
 
@@ -276,7 +277,7 @@ public final class ProductChangeCommands {
 
     /** Names the pools that keep all new units from being sold. */
     @Override
-    protected List<String> warnings(ProductChanges.State product) throws InterruptedException {
+    protected List<String> warnings(ChangedProduct product) throws InterruptedException {
       Long own = product.ownQuantity();
       if (own == null || product.quantity() > own - quantity) {
         return List.of();
@@ -289,7 +290,7 @@ public final class ProductChangeCommands {
       return requireNonNullElse(warnings, List.of());
     }
 
-    private static List<String> limitingPools(ToyStore shop, ProductChanges.State product)
+    private static List<String> limitingPools(ToyStore shop, ChangedProduct product)
         throws InterruptedException {
       List<String> warnings = new ArrayList<>();
       for (PoolUse use : SetupWords.uses(ThrowingStoreClient.fullProduct(shop, product.name()))) {

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ShortProduct;
-import toystore.internal.stored.catalog.ProductChanges;
 import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
@@ -143,8 +143,7 @@ class PoolCommandsTest {
       case "/products/Adult" -> Reply.data(adult);
       case "/product-changes" ->
           Reply.data(
-              List.of(
-                  new ProductChanges.State("Hall", new Price(0), 3, 1, false, null, null, true)));
+              List.of(new ChangedProduct("Hall", new Price(0), 3, 1, false, null, null, true)));
       case "/checkouts" ->
           new Reply(
               409,
@@ -168,7 +167,8 @@ class PoolCommandsTest {
 
   @Test
   @DisplayName(
-      "A time without an offset is in the store's zone, is sent in UTC, and is printed with its offset")
+      "A time without an offset is in the store's zone, is sent in UTC, and is printed with its"
+          + " offset")
   void localTimeIsPrintedBack() throws IOException {
     String local = "2030-01-31T18:00:00+09:00";
     assertThat(

@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ShortProduct;
-import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.productfile.ProductCsv;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
@@ -54,7 +54,7 @@ class ImportCommandTest {
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private final List<FakeServer> servers = new ArrayList<>();
   private CliHarness cli = new CliHarness(directory, 1);
-  private volatile List<ProductChanges.State> answer = List.of();
+  private volatile List<ChangedProduct> answer = List.of();
   private volatile RestockPolicy restock = RestockPolicy.NEVER;
   private volatile long limit = 4;
   private final AtomicInteger reads = new AtomicInteger();
@@ -488,7 +488,7 @@ class ImportCommandTest {
   @DisplayName("Commands show the hidden characters of a name where they matter")
   void hiddenCharactersAreShown() {
     has("Day\u00a0pass", 5, 0, false);
-    answer = List.of(new ProductChanges.State("Bus\u00a0pass", PRICE, 0, 1, false));
+    answer = List.of(new ChangedProduct("Bus\u00a0pass", PRICE, 0, 1, false));
 
     assertThat(cli.run("product", "add", "Bus\u00a0pass", "--price=20").err())
         .contains("'Bus\\u00a0pass'");

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.RecordShape;
 import toystore.protocol.api.Added;
+import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Coded;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
@@ -129,32 +130,9 @@ public record ProductChanges(
   }
 
   /** The states of the changed products after the changes. */
-  public record Changed(List<State> products) {
+  public record Changed(List<ChangedProduct> products) {
     public Changed {
       products = List.copyOf(products);
-    }
-  }
-
-  /**
-   * The state of one product or pool, also of a retired one.
-   *
-   * @param price 0 for a pool, because released clients need a price
-   * @param quantity what is left of a product, given its pools
-   * @param ownQuantity the own stock of a product that has ever used a pool, otherwise null
-   * @param ownVersion the version of that stock
-   * @param pool whether it is a pool
-   */
-  public record State(
-      String name,
-      Price price,
-      long quantity,
-      long version,
-      boolean retired,
-      @Added @Nullable Long ownQuantity,
-      @Added @Nullable Long ownVersion,
-      @Added boolean pool) {
-    public State(String name, Price price, long quantity, long version, boolean retired) {
-      this(name, price, quantity, version, retired, null, null, false);
     }
   }
 

@@ -5,12 +5,13 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
+import toystore.protocol.api.ProductChange;
 
 /** Reads and writes the times at which a sale opens and closes. */
 public final class SaleTimes {
 
   /** The text that removes a time. */
-  public static final String NONE = "none";
+  public static final String NONE = ProductChange.NO_TIME;
 
   private static final Instant END = Instant.parse("9999-12-31T23:59:59.999Z");
 

@@ -1,5 +1,7 @@
 package toystore.internal.stored.catalog;
 
+import toystore.protocol.api.ProductChange;
+
 /**
  * The quantity {@code unlimited}. The store keeps it as a number that no sale reaches, so that all
  * rules of stock apply to it unchanged, and the API returns integers.
@@ -8,7 +10,7 @@ public final class Unlimited {
   public static final String WORD = "unlimited";
 
   /** A thousand times the most that one change can add. */
-  public static final long UNITS = 1_000_000_000_000L;
+  public static final long UNITS = ProductChange.UNLIMITED;
 
   private Unlimited() {}
 
