@@ -38,6 +38,16 @@ public final class TestStore implements AutoCloseable {
   public static final String LEADER = "order-3";
   public static final List<String> ORDER_NODES = List.of("order-1", "order-2", "order-3");
 
+  /** The settings of the cheapest store: one node of each role, and all in one process. */
+  public static final String ONE_SERVER =
+      """
+      jvm: {one-process: true}
+      nodes:
+        - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
+        - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
+        - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
+      """;
+
   /** The difference between the observe port of a node and its API port. */
   public static final int OBSERVE_OFFSET = 200;
 

@@ -38,14 +38,6 @@ import toystore.tests.system.ToyctlProcess;
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 public class LostServerTest {
   private static final Duration PROMISED = Duration.ofSeconds(3);
-  static final String ONE_SERVER =
-      """
-      jvm: {one-process: true}
-      nodes:
-        - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
-        - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
-        - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
-      """;
 
   @TempDir private Path temp = Path.of("");
 
@@ -73,7 +65,8 @@ public class LostServerTest {
     List<Duration> lost = new ArrayList<>();
     try (S3Server s3 = bucket ? new S3Server(temp.resolve("s3")) : null;
         TestStore store =
-            TestStore.startWithSettings(ONE_SERVER + TestStore.engineSetting(engine), "Poster")) {
+            TestStore.startWithSettings(
+                TestStore.ONE_SERVER + TestStore.engineSetting(engine), "Poster")) {
       List<String> place =
           s3 == null
               ? List.of()

@@ -53,7 +53,7 @@ class TimeTravelTest {
 
   private final long seed = Long.getLong("seed", System.nanoTime());
   private final Random random = new Random(seed);
-  private final TestStore store = TestStore.startWithSettings(LostServerTest.ONE_SERVER, "Tux");
+  private final TestStore store = TestStore.startWithSettings(TestStore.ONE_SERVER, "Tux");
   private final ToyStore client = new ToyStore(List.of(store.frontEnd()), Duration.ofMinutes(1));
   private final long begunMs = System.currentTimeMillis();
 

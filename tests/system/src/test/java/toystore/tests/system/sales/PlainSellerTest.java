@@ -37,14 +37,7 @@ import toystore.tests.system.sales.SellersLedger.Sale;
 @Tag("slow")
 class PlainSellerTest {
   private static final String SETTINGS =
-      """
-      catalog: {restock-interval: 200ms, rehearse-before: 0s}
-      jvm: {one-process: true}
-      nodes:
-        - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
-        - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
-        - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
-      """;
+      TestStore.ONE_SERVER + "catalog: {restock-interval: 200ms, rehearse-before: 0s}";
 
   @AutoClose private final TestStore store = TestStore.startWithShippedProducts(SETTINGS);
   private final Random random = Seeds.random();

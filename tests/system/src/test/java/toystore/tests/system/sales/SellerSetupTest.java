@@ -1,9 +1,12 @@
 package toystore.tests.system.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -14,15 +17,7 @@ import toystore.tests.system.TestStore;
 /** What a seller reads while setting up a sale with {@code toyctl}. */
 @Tag("slow")
 class SellerSetupTest {
-  private static final String SETTINGS =
-      """
-      catalog: {rehearse-before: 0s}
-      jvm: {one-process: true}
-      nodes:
-        - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
-        - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
-        - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
-      """;
+  private static final String SETTINGS = TestStore.ONE_SERVER + "catalog: {rehearse-before: 0s}";
 
   @AutoClose private final TestStore store = TestStore.startWithShippedProducts(SETTINGS);
 
@@ -70,6 +65,52 @@ class SellerSetupTest {
     says(Stream.concat(Stream.of(season), Stream.of("--allow-oversell")).toArray(String[]::new));
     assertThat(store.toyctl().run("doctor").out()).contains("'Season' can take the places");
     store.assertExact();
+  }
+
+  @Test
+  @DisplayName("Nobody gets in at a called-off evening or at its shares, until it opens again")
+  void calledOffEveningAdmitsNobody() throws IOException {
+    String file =
+        """
+        name,is_pool,price,quantity,uses,starts_at,part_of,door
+        Fri,yes,,5,,2099-03-06T20:00Z,,
+        Sat,yes,,5,,2099-03-07T20:00Z,,no
+        Box,yes,,5,,,Sat,yes
+        Sun,yes,,5,,2099-03-08T20:00Z,,
+        Quota,yes,,5,,,,
+        Pass,no,30,5,Fri+Sat+Box+Sun,,,
+        Single,no,30,5,Fri+Quota,,,
+        """;
+    says("product", "import", write(file));
+    String pass = code(store.buy("Pass", 1));
+    String single = code(store.buy("Single", 1));
+
+    says("pool", "call-off", "Fri", "--fair-share", "--refund=Single=5", "--yes");
+    says("pool", "call-off", "Sat", "--fair-share", "--yes");
+
+    awaitScan(pass, "Box", "wrong_place");
+    assertThat(List.of(scan(pass, "Fri"), scan(single, "Fri"), scan(single, "Quota")))
+        .containsOnly("wrong_place");
+    assertThat(scan(pass, "Sun")).isEqualTo("admitted");
+
+    says("pool", "set", "Fri", "--closes-at=none");
+    awaitScan(pass, "Fri", "admitted");
+  }
+
+  private String code(long order) {
+    String tickets = store.frontEnd() + "/orders/" + order + "/tickets";
+    return store.get(tickets).json().at("/data/0/code").asText();
+  }
+
+  private String scan(String code, String at) {
+    String body = "{\"code\":\"%s\",\"at\":\"%s\"}".formatted(code, at);
+    var answer = store.post("/admissions", body, "Idempotency-Key", UUID.randomUUID().toString());
+    return answer.status() == 200 ? "admitted" : answer.json().at("/error/reason").asText();
+  }
+
+  /** The doors learn of a change of a pool within two seconds. */
+  private void awaitScan(String code, String at, String outcome) {
+    await().until(() -> scan(code, at), outcome::equals);
   }
 
   private String write(String text) throws IOException {

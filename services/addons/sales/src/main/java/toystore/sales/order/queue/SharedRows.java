@@ -39,6 +39,8 @@ public final class SharedRows {
       SaleSetup terms)
       implements Article {}
 
+  private record Entrance(Door door, @Nullable String evening, boolean calledOff) {}
+
   /** Sends one request to the catalog leader. */
   @FunctionalInterface
   public interface Source {
@@ -52,7 +54,7 @@ public final class SharedRows {
   private final Set<String> opened = new LinkedHashSet<>();
 
   /** Outlasts {@link #clear}, because the last known value counts while the catalog is down. */
-  private final Map<String, Door> doors = new ConcurrentHashMap<>();
+  private final Map<String, Entrance> entrances = new ConcurrentHashMap<>();
 
   private @Nullable UUID epoch;
   private long last;
@@ -101,7 +103,9 @@ public final class SharedRows {
   private void put(Stock stock) {
     SaleSetup all = stock.saleSetup();
     if (all.pool()) {
-      doors.put(stock.name(), Door.of(stock.stocked(), all));
+      Door door = Door.of(stock.stocked(), all);
+      entrances.put(
+          stock.name(), new Entrance(door, all.described().partOf(), all.calledOff() != null));
     }
     SaleSetup setup =
         known(
@@ -179,7 +183,12 @@ public final class SharedRows {
   }
 
   Door door(String pool) {
-    return doors.getOrDefault(pool, Door.FOR_ALL);
+    Entrance own = entrances.get(pool);
+    if (own == null) {
+      return Door.FOR_ALL;
+    }
+    Entrance evening = own.evening() == null ? own : entrances.getOrDefault(own.evening(), own);
+    return own.calledOff() || evening.calledOff() ? own.door().calledOff() : own.door();
   }
 
   boolean hasQueue(String product) {

@@ -12,6 +12,8 @@ public enum Door {
   UNLIMITED,
   /** The pool is an evening, and admits all its tickets. */
   EVENING,
+  /** The pool is an evening that is called off. It admits nobody; see {@link #calledOff}. */
+  CALLED_OFF,
   /** The pool is no evening, and admits all its tickets. */
   FOR_ALL,
   /** The pool admits only the tickets that have no evening. */
@@ -31,8 +33,16 @@ public enum Door {
     return described.door() == null && pool.yieldsToEvenings() ? WITHOUT_EVENING : FOR_ALL;
   }
 
+  /**
+   * This door while its pool, or the evening of its share, is called off. The tickets of such an
+   * evening still have an evening, so the call-off opens no other door for them.
+   */
+  public Door calledOff() {
+    return this == EVENING ? CALLED_OFF : NONE;
+  }
+
   public boolean admits() {
-    return this != NONE && this != UNLIMITED;
+    return this == EVENING || this == FOR_ALL || this == WITHOUT_EVENING;
   }
 
   /**
@@ -46,10 +56,11 @@ public enum Door {
     if (all.stream().allMatch(door -> door == UNLIMITED)) {
       return List.of(new PoolUse(product, 1));
     }
+    boolean hasEvening = all.contains(EVENING) || all.contains(CALLED_OFF);
     return uses.stream()
         .filter(use -> {
           Door door = doors.apply(use.name());
-          return door.admits() && !(door == WITHOUT_EVENING && all.contains(EVENING));
+          return door.admits() && !(door == WITHOUT_EVENING && hasEvening);
         })
         .toList();
   }
