@@ -30,6 +30,9 @@ public final class PoolIndex {
   /** For each pool, the names of the products on sale that use it, by their places in listings. */
   private final Map<String, NavigableMap<Integer, String>> users = new HashMap<>();
 
+  /** Likewise for the shares of each evening, also the retired ones. */
+  private final Map<String, NavigableMap<Integer, String>> shares = new HashMap<>();
+
   /** Each row under the number of its last change. */
   private final NavigableMap<Long, ProductRow> byChange = new TreeMap<>();
 
@@ -46,16 +49,41 @@ public final class PoolIndex {
     byChange.put(changes, row);
     if (row.pool()) {
       pools.put(row.place(), row);
+      // Most changes are sales, which need no work on the indexes.
+      if (before == null || !before.saleSetup().described().equals(row.saleSetup().described())) {
+        move(shares, row, evening(before), evening(row));
+      }
     } else if (!usesOnSale(before).equals(usesOnSale(row))) {
-      usesOnSale(before).forEach(use -> requireNonNull(users.get(use.name())).remove(row.place()));
-      usesOnSale(row)
-          .forEach(use ->
-              users.computeIfAbsent(use.name(), _ -> new TreeMap<>()).put(row.place(), row.name()));
+      move(users, row, names(usesOnSale(before)), names(usesOnSale(row)));
     }
+  }
+
+  /** Lists a row under other pools than before. */
+  private static void move(
+      Map<String, NavigableMap<Integer, String>> index,
+      ProductRow row,
+      Stream<String> from,
+      Stream<String> to) {
+    from.forEach(pool -> requireNonNull(index.get(pool)).remove(row.place()));
+    to.forEach(
+        pool -> index.computeIfAbsent(pool, _ -> new TreeMap<>()).put(row.place(), row.name()));
+  }
+
+  private static Stream<String> evening(@Nullable ProductRow pool) {
+    return Stream.ofNullable(pool == null ? null : pool.saleSetup().described().partOf());
   }
 
   private static List<PoolUse> usesOnSale(@Nullable ProductRow product) {
     return product == null || product.retired() ? List.of() : product.saleSetup().uses();
+  }
+
+  private static Stream<String> names(List<PoolUse> uses) {
+    return uses.stream().map(PoolUse::name);
+  }
+
+  /** The names of an evening's shares in listing order, also those of the retired ones. */
+  public Stream<String> shares(String evening) {
+    return shares.getOrDefault(evening, Collections.emptyNavigableMap()).values().stream();
   }
 
   /** The names of the products on sale that use a pool, after a place in listing order. */

@@ -113,7 +113,8 @@ public final class SetupRules {
               + SaleTimes.format(opens)
               + " and close at "
               + SaleTimes.format(closes)
-              + "; closes_at must be after opens_at, so change the other time too, or remove it with none");
+              + "; closes_at must be after opens_at, so change the other time too, or remove it"
+              + " with none");
     }
     String ofShare = setup.described().shareProblem(given.described(), this::isEvening);
     if (ofShare != null) {
@@ -152,11 +153,9 @@ public final class SetupRules {
           }
 
           @Override
-          public Stream<Stock> pools() {
-            return withChanged(
-                    products.shared().poolsAfter(-1, Integer.MAX_VALUE).stream()
-                        .map(ProductRow::name))
-                .filter(ProductRow::pool)
+          public Stream<Stock> shares(String evening) {
+            return withChanged(products.shared().shares(evening))
+                .filter(row -> evening.equals(row.saleSetup().described().partOf()))
                 .map(ProductRow::stock);
           }
         });
@@ -215,15 +214,14 @@ public final class SetupRules {
   /** The products on sale that use a pool, in the same order on all replicas. */
   public Stream<ProductRow> users(String pool) {
     return withChanged(products.shared().usersAfter(pool, -1))
-        .filter(row -> UsesChange.places(row.saleSetup().uses(), pool) > 0);
+        .filter(row -> !row.retired() && UsesChange.places(row.saleSetup().uses(), pool) > 0);
   }
 
-  /** The named rows and the changed ones, each once, without the retired ones. */
+  /** The named rows and the changed ones, each once. */
   private Stream<ProductRow> withChanged(Stream<String> names) {
     return Stream.concat(names, changed.keySet().stream())
         .distinct()
-        .map(name -> requireNonNull(row(name)))
-        .filter(row -> !row.retired());
+        .map(name -> requireNonNull(row(name)));
   }
 
   public static ApiProblem notFound(String pool, @Nullable String suggestion) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -12,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.catalog.pool.PoolIndex;
+import toystore.catalog.pool.SetupRules;
 import toystore.catalog.product.ProductRow;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.stored.FeatureLevel;
@@ -105,10 +110,70 @@ class SetupRisksTest {
           add Seat 2 uses=Box:1, set Seat uses=Box:1+Sat:1
           count Adult 2, restock Adult 1
           count Camper unlimited
+          set Open door=true, set Fri door=false
+          set Sat door=false, set Box door=true, add-pool Row 2 part=Sat door=true
+          set Tent door=true, add Dinner 2 uses=Sat:1+Tent:1
           """)
   @DisplayName("Only the set-up at the end of a request counts, and a safe one needs no consent")
   void safe(String changes) {
     assertThat(refusal(changes)).isEqualTo("none");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          price Tux                                    | set Open door=true           | Adult
+          set Box door=true                            | add Seat 2 uses=Sat:1+Box:1  | Seat
+          set Fri door=false, set Open door=true       | set Fri door=true            | Adult
+          add Seat 2 uses=Sat:1+Box:1, set Sat starts=none | set Box door=true        | Seat
+          add-pool Bar 5 door=true, add Seat 2 uses=Sat:1+Bar:1 \
+              | set Bar part=Sat | Seat
+          set Sat door=false, set Box door=true, add-pool Row 2 part=Sat door=true \
+              | add Seat 2 uses=Sat:1+Box:1+Row:1 | Seat
+          retire Adult                                 | set Open door=true           | Open
+          set Fri door=false, set Open door=true, retire Adult, retire Open | set Fri door=true | Fri
+          """)
+  @DisplayName("A second door on one evening needs consent, also for the tickets of past products")
+  void secondDoor(String before, String change, String name) {
+    catalog.edit(before);
+
+    assertThat(refusal(change)).startsWith("409 '" + name + "' ").contains("twice on one evening");
+    assertThat(refusal(change, change.split(" ", -1)[1])).isEqualTo("none");
+  }
+
+  @Test
+  @DisplayName("The rows that a request reads do not grow with the pools that it does not concern")
+  void readsOnlyItsOwnPools() {
+    catalog.edit("add Seat 2 uses=Fri:1+Open:1");
+    ProductTable table = new ProductTable();
+    catalog.state.products().all().stream()
+        .filter(row -> !row.name().equals("Seat"))
+        .forEach(table::put);
+    Set<String> read = new HashSet<>();
+    var watched =
+        new SetupRules.Rows() {
+          @Override
+          public @Nullable ProductRow get(String name) {
+            read.add(name);
+            return table.get(name);
+          }
+
+          @Override
+          public @Nullable String similarPool(String name) {
+            return null;
+          }
+
+          @Override
+          public PoolIndex shared() {
+            return table.shared();
+          }
+        };
+
+    assertThat(new SetupRules(watched, Map.of("Seat", catalog.row("Seat"))).newRisks()).isEmpty();
+    assertThat(read).containsExactlyInAnyOrder("Seat", "Fri", "Open");
   }
 
   @Test

@@ -39,15 +39,7 @@ import toystore.tests.system.TestStore.Answer;
  */
 @Tag("slow")
 class RandomSetupsTest {
-  private static final String SETTINGS =
-      """
-      catalog: {rehearse-before: 0s}
-      jvm: {one-process: true}
-      nodes:
-        - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
-        - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
-        - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
-      """;
+  private static final String SETTINGS = TestStore.ONE_SERVER + "catalog: {rehearse-before: 0s}";
   private static final int ROUNDS = 10;
   private static final int STEPS = 40;
 
@@ -124,7 +116,7 @@ class RandomSetupsTest {
     Map<String, Object> fields = commonFields();
     draw(fields, 8, "queue", true, false);
     draw(fields, 8, "pace", 0, 6_000);
-    draw(fields, 5, "door", true, false);
+    draw(fields, 3, "door", true, false);
     if ((pools.indexOf(name) < 2) == (random.nextInt(8) > 0)) {
       draw(
           fields,
@@ -276,6 +268,7 @@ class RandomSetupsTest {
           sale.uses().keySet().stream()
               .flatMap(name -> Stream.ofNullable(stored.getOrDefault(name, retired.get(name))))
               .anyMatch(pool -> pool.has("starts_at") && pool.get("door").asBoolean());
+      Set<String> visited = new HashSet<>();
       stored.forEach((name, pool) -> {
         boolean isOwn = sale.uses().containsKey(name);
         boolean admits =
@@ -284,6 +277,9 @@ class RandomSetupsTest {
         assertThat(admit(sale.code(), name)).as("%s at %s", sale, pool).isEqualTo(isOwn && admits);
         if (isOwn && admits && noted("admission")) {
           assertThat(admit(sale.code(), name)).as("%s again at %s", sale, pool).isFalse();
+          assertThat(visited.add(pool.path("part_of").asText(name)))
+              .as("%s once on the evening of %s", sale, pool)
+              .isTrue();
         }
       });
     }

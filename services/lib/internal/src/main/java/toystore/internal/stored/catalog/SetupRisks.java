@@ -1,10 +1,11 @@
 package toystore.internal.stored.catalog;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.groupingBy;
+import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,8 +32,8 @@ public final class SetupRisks {
     /** The products on sale that use a pool. */
     Stream<Stock> users(String pool);
 
-    /** The pools that are not retired. */
-    Stream<Stock> pools();
+    /** The shares of an evening, also the retired ones, whose tickets stay valid. */
+    Stream<Stock> shares(String evening);
   }
 
   /**
@@ -49,7 +50,6 @@ public final class SetupRisks {
 
   private final Rows rows;
   private final Map<String, List<Stock>> publicShares = new HashMap<>();
-  private @Nullable Map<String, List<Stock>> sharesByEvening;
 
   public SetupRisks(Rows rows) {
     this.rows = rows;
@@ -59,8 +59,13 @@ public final class SetupRisks {
   public static SetupRisks among(Collection<Stock> all) {
     Map<String, Stock> byName = new HashMap<>();
     Map<String, List<Stock>> users = new HashMap<>();
+    Map<String, List<Stock>> shares = new HashMap<>();
     for (Stock row : all) {
       byName.put(row.name(), row);
+      String evening = partOf(row);
+      if (evening != null) {
+        shares.computeIfAbsent(evening, _ -> new ArrayList<>()).add(row);
+      }
       for (PoolUse use : row.retired() ? List.<PoolUse>of() : uses(row)) {
         users.computeIfAbsent(use.name(), _ -> new ArrayList<>()).add(row);
       }
@@ -78,8 +83,8 @@ public final class SetupRisks {
           }
 
           @Override
-          public Stream<Stock> pools() {
-            return all.stream().filter(row -> row.saleSetup().pool() && !row.retired());
+          public Stream<Stock> shares(String evening) {
+            return shares.getOrDefault(evening, List.of()).stream();
           }
         });
   }
@@ -102,11 +107,16 @@ public final class SetupRisks {
         continue;
       }
       risks.addAll(ofChangedPool(old, row));
-      if (door(old) != door(row) || !Objects.equals(partOf(old), partOf(row))) {
+      if (concernsUsers(old, row)) {
         rows.users(name).forEach(user -> risks.addAll(newSince(before, user.name())));
       }
     }
     return List.copyOf(risks);
+  }
+
+  /** Whether the change of a pool can bring a risk for its products. */
+  public static boolean concernsUsers(Stock old, Stock pool) {
+    return door(old) != door(pool) || !Objects.equals(partOf(old), partOf(pool));
   }
 
   private List<Risk> newSince(SetupRisks before, String name) {
@@ -154,7 +164,8 @@ public final class SetupRisks {
       risks.add(
           new Risk(
               name,
-              "is unlimited, so it needs a pool that counts; give it such a pool, or a number as its quantity",
+              "is unlimited, so it needs a pool that counts; give it such a pool, or a number as"
+                  + " its quantity",
               false));
     }
     boolean hasEvening = pools.stream().anyMatch(pool -> door(pool) == Door.EVENING);
@@ -176,6 +187,10 @@ public final class SetupRisks {
                 "gets in at its evening, and once more at '%s'; set the door of that pool to yes or no"
                     .formatted(pool.name()),
                 true));
+      }
+      Stock other = otherDoor(pool, pools.stream());
+      if (other != null && other.name().compareTo(pool.name()) > 0) {
+        risks.add(admitsTwice(name, pool, other));
       }
       for (Stock share : isGuest(product) ? List.<Stock>of() : publicShares(pool)) {
         if (places(product, share.name()) < places) {
@@ -221,7 +236,8 @@ public final class SetupRisks {
       risks.add(
           new Risk(
               pool.name(),
-              "is a retired pool with sales, whose tickets would get in again, and be refunded by a call-off; choose another name",
+              "is a retired pool with sales, whose tickets would get in again, and be refunded by a"
+                  + " call-off; choose another name",
               true));
     }
     if (Unlimited.is(old.stocked()) != Unlimited.is(pool.stocked())
@@ -229,27 +245,53 @@ public final class SetupRisks {
       risks.add(
           new Risk(
               pool.name(),
-              "cannot change between unlimited and a number; add another pool, and let the products use it",
+              "cannot change between unlimited and a number; add another pool, and let the products"
+                  + " use it",
               false));
     }
+    // The products on sale are judged by their uses, but nobody knows those of former products.
+    long former = concernsUsers(old, pool) ? takenByFormerProducts(old) : 0;
     String evening = partOf(pool);
-    if (evening != null && !evening.equals(partOf(old))) {
-      // The products on sale must use the evening. The other units are those of former products.
-      long uncounted =
-          taken(old)
-              - rows.users(pool.name())
-                  .mapToLong(user -> taken(user) * places(user, pool.name()))
-                  .sum();
-      if (uncounted > 0) {
-        risks.add(
-            new Risk(
-                pool.name(),
-                "could oversell '%s', which may not count %d of its earlier sales and reservations"
-                    .formatted(evening, uncounted),
-                true));
+    if (former > 0 && evening != null && !evening.equals(partOf(old))) {
+      risks.add(
+          new Risk(
+              pool.name(),
+              "could oversell '%s', which may not count %d of its earlier sales and reservations"
+                  .formatted(evening, former),
+              true));
+    }
+    if (former > 0 && !door(old).admits()) {
+      String whole = eveningOf(pool);
+      Stock other =
+          otherDoor(pool, Stream.concat(Stream.ofNullable(rows.get(whole)), rows.shares(whole)));
+      if (other != null) {
+        risks.add(admitsTwice(pool.name(), pool, other));
       }
     }
     return risks;
+  }
+
+  private long takenByFormerProducts(Stock pool) {
+    return taken(pool)
+        - rows.users(pool.name()).mapToLong(user -> taken(user) * places(user, pool.name())).sum();
+  }
+
+  /** If a pool admits, one of these pools that admits on the same evening too, or else null. */
+  private static @Nullable Stock otherDoor(Stock pool, Stream<Stock> pools) {
+    return pools
+        .filter(other -> door(pool).admits() && door(other).admits())
+        .filter(other -> !other.name().equals(pool.name()))
+        .filter(other -> eveningOf(other).equals(eveningOf(pool)))
+        .max(Comparator.comparing(Stock::name))
+        .orElse(null);
+  }
+
+  private static Risk admitsTwice(String name, Stock pool, Stock other) {
+    return new Risk(
+        name,
+        "could let a ticket in twice on one evening, at '%s' and at '%s'; set the door of one of them to no"
+            .formatted(pool.name(), other.name()),
+        true);
   }
 
   /**
@@ -259,16 +301,12 @@ public final class SetupRisks {
    * evening are its sections, such as stalls and balcony, and hold nothing back.
    */
   public List<Stock> publicShares(Stock evening) {
-    if (sharesByEvening == null) {
-      sharesByEvening =
-          rows.pools()
-              .filter(pool -> partOf(pool) != null)
-              .collect(groupingBy(pool -> requireNonNull(partOf(pool))));
-    }
-    List<Stock> shares = sharesByEvening.getOrDefault(evening.name(), List.of());
     return publicShares.computeIfAbsent(
         evening.name(),
-        _ -> shares.stream().filter(share -> isPublic(share, evening, shares)).toList());
+        name -> {
+          List<Stock> shares = rows.shares(name).filter(share -> !share.retired()).toList();
+          return shares.stream().filter(share -> isPublic(share, evening, shares)).toList();
+        });
   }
 
   private boolean isPublic(Stock share, Stock evening, List<Stock> shares) {
@@ -307,6 +345,11 @@ public final class SetupRisks {
 
   private static @Nullable String partOf(Stock pool) {
     return pool.saleSetup().described().partOf();
+  }
+
+  /** The evening of a share. Any other pool stands for itself. */
+  private static String eveningOf(Stock pool) {
+    return requireNonNullElse(partOf(pool), pool.name());
   }
 
   /** The units that are held, reserved or sold. */
