@@ -15,7 +15,6 @@ final class Replacements {
           "java.net.Socket", SimulatedSocket.class,
           "java.net.ServerSocket", SimulatedServerSocket.class,
           "java.util.concurrent.ThreadPoolExecutor", SimulatedExecutor.class,
-          "java.util.concurrent.ScheduledThreadPoolExecutor", SimulatedScheduler.class,
           "java.util.concurrent.LinkedBlockingQueue", SimulatedQueue.class);
 
   /** The methods that {@link SimulatedJdk} replaces. */
