@@ -10,9 +10,9 @@ import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.internal.http.ApiException;
 import toystore.internal.stored.FeatureLevel;
-import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
+import toystore.internal.stored.catalog.SetupField;
 import toystore.internal.stored.catalog.SetupRisks;
 import toystore.internal.stored.catalog.Unlimited;
 import toystore.internal.stored.checkout.KeyIds;
@@ -117,14 +117,9 @@ final class ProductEditor {
   /** Whether a change can bring one of the {@link SetupRisks}, or gets a default from the level. */
   private boolean isSetup(ProductChanges.Change change) {
     SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
-    Description described = setup.described();
     ProductRow row = state.products().get(change.name());
     return change.action() == ProductChanges.Action.ADD_POOL
-        || setup.uses() != null
-        || described.listed() != null
-        || described.startsAtMs() != null
-        || described.partOf() != null
-        || described.door() != null
+        || SetupField.givenIn(setup).keySet().stream().anyMatch(SetupField::isJudged)
         || Unlimited.is(change.quantity())
         || (row != null && row.shared() && (row.retired() || Unlimited.is(row.stocked())));
   }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.call.CatalogCalls;
 import toystore.internal.message.ArchivedOrders;
+import toystore.internal.message.PoolChanges;
 import toystore.internal.message.checkout.CheckoutAnswer;
 import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.checkout.CheckoutRequest;
@@ -54,6 +56,7 @@ final class OrderSales implements OrderAddOn.Sales {
   private final OrderLeader leader;
   private final Duration timeout;
   private final int unitCents;
+  private final PoolChanges.Source rows;
   private final CheckoutBook book;
   private final WaitingRoom room;
   private final TicketService tickets;
@@ -74,7 +77,8 @@ final class OrderSales implements OrderAddOn.Sales {
 
     BasketClient baskets = new BasketClient(leader.catalog(), leader.holds(), log.journal());
     replica.onLeadership(baskets);
-    var rows = SharedRows.from(leader.catalog());
+    rows =
+        (since, deadline) -> leader.catalog().ask(CatalogCalls.POOL_CHANGES.with(since), deadline);
     QueueService queues = new QueueService(log, proposer, baskets, new SharedRows(rows));
     queues.start(leader.tasks());
     QueueMetrics.bind(node.metrics(), log);
@@ -91,8 +95,7 @@ final class OrderSales implements OrderAddOn.Sales {
     CheckoutMaintenance maintenance = new CheckoutMaintenance(leader.tasks(), log, proposer);
     maintenance.start(baskets);
     ReplicaCheckoutMetrics.bind(node.metrics(), log, maintenance);
-    callOffs =
-        new CallOffService(log, proposer, rows::changes, baskets::update, room::length, unitCents);
+    callOffs = new CallOffService(log, proposer, rows, baskets::update, room::length, unitCents);
     gaps = node.onStop("feed gaps", new FeedGaps(log.journal()));
     gaps.start();
   }
@@ -149,7 +152,6 @@ final class OrderSales implements OrderAddOn.Sales {
 
   @Override
   public ArchivedOrders.@Nullable Needed firstNeeded(long from, long end) throws IOException {
-    CallOffService.Rows rows = SharedRows.from(leader.catalog())::changes;
     long wallMs = System.currentTimeMillis();
     return new NeededOrders(
             replica.state(), book::checkout, rows, wallMs, Deadline.in(timeout.dividedBy(2)))

@@ -1,11 +1,14 @@
 package toystore.internal.message;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.CborRecord;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.checkout.ByteBudget;
+import toystore.internal.time.Deadline;
 
 /**
  * The messages with which the order leader keeps a copy of the <em>shared rows</em>: the pools, and
@@ -48,4 +51,57 @@ public final class PoolChanges {
    */
   public record Page(UUID epoch, long last, boolean complete, List<Stock> rows, List<Stock> asked)
       implements CborRecord {}
+
+  /** Sends one request to the catalog leader. */
+  @FunctionalInterface
+  public interface Source {
+    Page changes(Since since, Deadline deadline) throws IOException;
+  }
+
+  /** Keeps one copy of the shared rows current. Not thread-safe. */
+  public static final class Reader {
+    private final Source catalog;
+    private final Runnable clear;
+    private final Consumer<Stock> put;
+    private @Nullable UUID epoch;
+    private long last;
+
+    /** Creates a reader that empties its copy with {@code clear}, and fills it with {@code put}. */
+    public Reader(Source catalog, Runnable clear, Consumer<Stock> put) {
+      this.catalog = catalog;
+      this.clear = clear;
+      this.put = put;
+    }
+
+    /**
+     * Reads all changes into the copy; see {@link Since} for the parameters.
+     *
+     * @return those of the asked rows that exist and are not shared
+     */
+    public List<Stock> read(
+        boolean current,
+        List<String> asked,
+        boolean contended,
+        @Nullable List<Length> lengths,
+        Deadline deadline)
+        throws IOException {
+      Page page;
+      do {
+        page =
+            catalog.changes(new Since(epoch, last, current, asked, contended, lengths), deadline);
+        if (!page.epoch().equals(epoch)) {
+          clear.run();
+        }
+        page.rows().forEach(put);
+        epoch = page.epoch();
+        last = page.last();
+      } while (!page.complete());
+      return page.asked();
+    }
+
+    /** Lets the next read begin with the first of all rows. */
+    public void rewind() {
+      epoch = null;
+    }
+  }
 }

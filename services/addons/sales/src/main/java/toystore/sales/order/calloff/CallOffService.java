@@ -2,7 +2,6 @@ package toystore.sales.order.calloff;
 
 import static java.util.Objects.requireNonNull;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -71,12 +70,6 @@ public final class CallOffService {
   /** A dry run that nobody has continued for this time begins anew. */
   private static final Duration KEEP_FORECAST = Duration.ofSeconds(15);
 
-  /** Sends one request for its pools and their products to the catalog leader. */
-  @FunctionalInterface
-  public interface Rows {
-    PoolChanges.Page changes(PoolChanges.Since since, Deadline deadline) throws IOException;
-  }
-
   /** Returns once the catalog has followed the whole journal. */
   @FunctionalInterface
   public interface CatalogUpdate {
@@ -105,7 +98,7 @@ public final class CallOffService {
 
   private final OrderLog log;
   private final OrderProposer proposer;
-  private final Rows catalog;
+  private final PoolChanges.Source catalog;
   private final CatalogUpdate catalogUpdate;
   private final ToIntFunction<String> queueLength;
   private final int unitCents;
@@ -114,7 +107,7 @@ public final class CallOffService {
   public CallOffService(
       OrderLog log,
       OrderProposer proposer,
-      Rows catalog,
+      PoolChanges.Source catalog,
       CatalogUpdate catalogUpdate,
       ToIntFunction<String> queueLength,
       int unitCents) {
@@ -134,8 +127,8 @@ public final class CallOffService {
   /** Like {@link #work(CallOffMessage)}, for this time, but with at least one step. */
   public CallOff work(CallOffMessage request, Duration time) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(request.budgetMs()));
-    PoolRows rows = new PoolRows(request.pool());
-    rows.refresh(catalog, false, deadline);
+    PoolRows rows = new PoolRows(request.pool(), catalog);
+    rows.refresh(false, deadline);
     Progress progress = progressOf(request.pool());
     Deadline enough = Deadline.in(time);
     if (!progress.turn.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
@@ -169,7 +162,7 @@ public final class CallOffService {
     long term = proposer.term();
     PoolCalledOff before = log.journal().callOffOf(request.pool());
     catalogUpdate.await(deadline);
-    rows.refresh(catalog, !request.dryRun() && rows.held() > 0, deadline);
+    rows.refresh(!request.dryRun() && rows.held() > 0, deadline);
     // From here on, the journal has each order and reservation that the rows no longer call held.
     proposer.confirmReads(term, deadline.timeLimit());
     var start =

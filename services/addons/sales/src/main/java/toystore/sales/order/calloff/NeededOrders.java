@@ -13,7 +13,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.message.ArchivedOrders;
 import toystore.internal.message.PoolChanges;
@@ -51,7 +50,7 @@ public final class NeededOrders {
 
   private final OrderLog log;
   private final Function<UUID, @Nullable CheckoutRow> checkouts;
-  private final CallOffService.Rows catalog;
+  private final PoolChanges.Reader catalog;
   private final long wallMs;
   private final Deadline deadline;
   private final Map<String, Stock> pools = new HashMap<>();
@@ -59,18 +58,15 @@ public final class NeededOrders {
   /** The close of each product that the catalog has described, or null if it has none. */
   private final Map<String, @Nullable Long> closes = new HashMap<>();
 
-  private @Nullable UUID epoch;
-  private long last;
-
   public NeededOrders(
       OrderLog log,
       Function<UUID, @Nullable CheckoutRow> checkouts,
-      CallOffService.Rows catalog,
+      PoolChanges.Source catalog,
       long wallMs,
       Deadline deadline) {
     this.log = log;
     this.checkouts = checkouts;
-    this.catalog = catalog;
+    this.catalog = new PoolChanges.Reader(catalog, pools::clear, this::put);
     this.wallMs = wallMs;
     this.deadline = deadline;
   }
@@ -149,9 +145,7 @@ public final class NeededOrders {
 
   /** Names a pool or product at which an order's tickets may still get in, and says why. */
   private @Nullable String stillValid(Sold order) throws IOException {
-    if (!closes.containsKey(order.product())) {
-      ask(List.of(order.product()));
-    }
+    ask(List.of(order.product()));
     List<PoolUse> places = Door.places(order.product(), order.uses(), this::door);
     for (PoolUse use : order.uses()) {
       Description pool = setup(use.name()).described();
@@ -189,23 +183,19 @@ public final class NeededOrders {
     return row != null ? Door.of(row.stocked(), row.saleSetup()) : Door.FOR_ALL;
   }
 
-  /** Reads these products from the catalog, with all pools and their products. */
+  /** Reads these products from the catalog, with all pools and their products, unless it has. */
   private void ask(List<String> products) throws IOException {
-    products.forEach(name -> closes.putIfAbsent(name, null));
-    PoolChanges.Page page;
-    do {
-      page =
-          catalog.changes(
-              new PoolChanges.Since(epoch, last, true, products, false, null), deadline);
-      for (Stock row : Stream.concat(page.rows().stream(), page.asked().stream()).toList()) {
-        if (row.saleSetup().pool()) {
-          pools.put(row.name(), row);
-        } else {
-          closes.put(row.name(), row.saleSetup().closesAtMs());
-        }
-      }
-      epoch = page.epoch();
-      last = page.last();
-    } while (!page.complete());
+    if (!closes.keySet().containsAll(products)) {
+      products.forEach(name -> closes.putIfAbsent(name, null));
+      catalog.read(true, products, false, null, deadline).forEach(this::put);
+    }
+  }
+
+  private void put(Stock row) {
+    if (row.saleSetup().pool()) {
+      pools.put(row.name(), row);
+    } else {
+      closes.put(row.name(), row.saleSetup().closesAtMs());
+    }
   }
 }

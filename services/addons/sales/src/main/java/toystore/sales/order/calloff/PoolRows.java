@@ -8,8 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.calloff.PoolOrder;
@@ -25,11 +23,11 @@ final class PoolRows {
   private final String pool;
   private final Map<String, Stock> pools = new HashMap<>();
   private final Map<String, SaleSetup> products = new HashMap<>();
-  private @Nullable UUID epoch;
-  private long last;
+  private final PoolChanges.Reader catalog;
 
-  PoolRows(String pool) {
+  PoolRows(String pool, PoolChanges.Source catalog) {
     this.pool = pool;
+    this.catalog = new PoolChanges.Reader(catalog, this::clear, this::put);
   }
 
   /**
@@ -38,25 +36,17 @@ final class PoolRows {
    * @param hurriesHolds lets the catalog ask at once what has become of its old holds
    * @throws ApiException with status 404 if it has no such pool
    */
-  void refresh(CallOffService.Rows catalog, boolean hurriesHolds, Deadline deadline)
-      throws IOException {
-    PoolChanges.Page page;
-    do {
-      page =
-          catalog.changes(
-              new PoolChanges.Since(epoch, last, true, List.of(), hurriesHolds, null), deadline);
-      if (!page.epoch().equals(epoch)) {
-        pools.clear();
-        products.clear();
-      }
-      page.rows().forEach(this::put);
-      epoch = page.epoch();
-      last = page.last();
-    } while (!page.complete());
+  void refresh(boolean hurriesHolds, Deadline deadline) throws IOException {
+    var _ = catalog.read(true, List.of(), hurriesHolds, null, deadline);
     if (!pools.containsKey(pool)) {
       throw ApiException.notFound(
           "pool not found", pool, Spelling.nearest(pool, List.copyOf(pools.keySet())));
     }
+  }
+
+  private void clear() {
+    pools.clear();
+    products.clear();
   }
 
   private void put(Stock row) {

@@ -6,18 +6,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.call.CatalogCalls;
 import toystore.internal.message.PoolChanges;
 import toystore.internal.stored.catalog.Article;
 import toystore.internal.stored.catalog.Door;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.time.Deadline;
-import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.PoolUse;
 
 /**
@@ -41,13 +38,7 @@ public final class SharedRows {
 
   private record Entrance(Door door, @Nullable String evening, boolean calledOff) {}
 
-  /** Sends one request to the catalog leader. */
-  @FunctionalInterface
-  public interface Source {
-    PoolChanges.Page changes(PoolChanges.Since since, Deadline deadline) throws IOException;
-  }
-
-  private final Source catalog;
+  private final PoolChanges.Reader catalog;
   private final Map<String, Article> rows = new ConcurrentHashMap<>();
   private final Map<SaleSetup, SaleSetup> knownSetups = new HashMap<>();
   private final Map<PoolUse, PoolUse> knownUses = new HashMap<>();
@@ -56,18 +47,11 @@ public final class SharedRows {
   /** Outlasts {@link #clear}, because the last known value counts while the catalog is down. */
   private final Map<String, Entrance> entrances = new ConcurrentHashMap<>();
 
-  private @Nullable UUID epoch;
-  private long last;
   private long changes;
   private Object allSetups = new Object();
 
-  public SharedRows(Source catalog) {
-    this.catalog = catalog;
-  }
-
-  /** Reads the changes from the catalog of a store. */
-  public static Source from(LeaderClient catalog) {
-    return (since, deadline) -> catalog.ask(CatalogCalls.POOL_CHANGES.with(since), deadline);
+  public SharedRows(PoolChanges.Source catalog) {
+    this.catalog = new PoolChanges.Reader(catalog, this::clear, this::put);
   }
 
   /**
@@ -82,22 +66,11 @@ public final class SharedRows {
       @Nullable List<PoolChanges.Length> lengths,
       Deadline deadline)
       throws IOException {
-    while (true) {
-      PoolChanges.Page page =
-          catalog.changes(
-              new PoolChanges.Since(epoch, last, current, asked, contended, lengths), deadline);
-      if (!page.epoch().equals(epoch)) {
-        clear();
-      }
-      page.rows().forEach(this::put);
-      epoch = page.epoch();
-      last = page.last();
-      if (page.complete()) {
-        Map<String, Article> others = new HashMap<>();
-        page.asked().forEach(row -> others.put(row.name(), row));
-        return name -> rows.getOrDefault(name, others.get(name));
-      }
+    Map<String, Article> others = new HashMap<>();
+    for (Stock row : catalog.read(current, asked, contended, lengths, deadline)) {
+      others.put(row.name(), row);
     }
+    return name -> rows.getOrDefault(name, others.get(name));
   }
 
   private void put(Stock stock) {
@@ -157,7 +130,7 @@ public final class SharedRows {
   void clear() {
     rows.clear();
     opened.clear();
-    epoch = null;
+    catalog.rewind();
     allSetups = new Object();
     changes++;
   }

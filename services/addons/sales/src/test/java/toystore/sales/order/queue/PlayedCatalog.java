@@ -30,7 +30,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 
 /** A catalog in maps, with a pool {@code Hall} that the products Adult (1) and Family (4) use. */
-final class PlayedCatalog implements SharedRows.Source, HoldIds {
+final class PlayedCatalog implements PoolChanges.Source, HoldIds {
 
   static final class Row {
     long priceCents = 100;

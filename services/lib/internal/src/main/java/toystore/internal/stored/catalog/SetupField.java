@@ -115,6 +115,14 @@ public enum SetupField {
     return compareTo(TITLE) >= 0;
   }
 
+  /** Whether a new value can bring one of the {@link SetupRisks}, or a default close. */
+  public boolean isJudged() {
+    return switch (this) {
+      case USES, LISTED, STARTS_AT, PART_OF, DOOR -> true;
+      case OPENS_AT, CLOSES_AT, QUEUE, PACE, TITLE, GROUP -> false;
+    };
+  }
+
   /** The name in the API and in product files. */
   @Override
   public String toString() {
