@@ -78,6 +78,7 @@ test('Consent goes to one change of the name that the store has refused, and onl
   const changes = [{action: 'price', name: 'A'}, {action: 'set', name: 'A'}, {action: 'add', name: 'B'}];
   assert.deepEqual(accepting(changes, 'A').map((change) => change.allow_oversell), [undefined, true, undefined]);
   assert.deepEqual([accepting(accepting(changes, 'A'), 'A'), accepting(changes, 'C')], [undefined, undefined]);
+  assert.deepEqual(accepting([{action: 'set', name: 'Box'}], 'Seat'), [{action: 'set', name: 'Box', allow_oversell: true}]);
 });
 
 test('An unlimited stock is sent as that word, and never beside a number', () => {

@@ -85,7 +85,9 @@ export function addition(kind, values, retired) {
  * @return {object[] | undefined} the changes with the user's consent, or undefined if none of them can carry it
  */
 export function accepting(changes, name) {
-  const carrier = changes.find((change) => change.name === name && ['add', 'add-pool', 'set'].includes(change.action));
+  const setups = changes.filter(({action}) => ['add', 'add-pool', 'set'].includes(action));
+  // The change of a pool can bring a risk for one of its products, and then carries the consent itself.
+  const carrier = setups.length === 1 ? setups[0] : setups.find((change) => change.name === name);
   return carrier && !carrier.allow_oversell ? changes.map((change) => (change === carrier ? {...change, allow_oversell: true} : change)) : undefined;
 }
 
