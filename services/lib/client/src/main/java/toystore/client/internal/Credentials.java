@@ -20,12 +20,17 @@ public final class Credentials {
   private final @Nullable String token;
 
   public Credentials(Path authority, @Nullable String token) throws IOException {
-    this(trusting(authority), token);
+    this.token = checked(token);
+    this.tls = trusting(authority);
   }
 
   public Credentials(SSLContext tls, @Nullable String token) {
     this.tls = requireNonNull(tls, "tls");
-    this.token = token == null ? null : HeaderText.exact("an access token", token.strip());
+    this.token = checked(token);
+  }
+
+  private static @Nullable String checked(@Nullable String token) {
+    return token == null ? null : HeaderText.exact("an access token", token.strip());
   }
 
   private static SSLContext trusting(Path authority) throws IOException {
