@@ -5,15 +5,15 @@ on:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # A test builds the last release from the history.
           fetch-depth: 0
       - uses: ./.github/actions/tools
       # With this, the script installs SeaweedFS.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # As root: some system tests mount file systems, and the script installs Prometheus.
       - run: >-
           sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"
@@ -33,7 +33,7 @@ jobs:
         # With this, a pipe fails if any of its commands does.
         shell: bash
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - name: Use the system's own bash and programs
         run: |

@@ -12,22 +12,22 @@ jobs:
         # The tests of CI run too, with a new seed.
         include: [{suite: ci}]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # Tests build the earlier releases from the history.
           fetch-depth: 0
       - uses: ./.github/actions/tools
       # With this, the script installs SeaweedFS.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # As root, for the same reasons as in ci.yml.
       - run: >-
           sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"
           "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" SEED=${{ github.run_id }}
           bash .ci/run ${{ matrix.suite != 'ci' && format('long {0}', matrix.suite) || '' }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.suite }}
           path: '**/target/surefire-reports'
@@ -37,7 +37,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - run: >-
           mvn -B -N org.codehaus.mojo:versions-maven-plugin:2.23.0:update-property

@@ -3,12 +3,12 @@ description: Installs the versions of Java, Maven and Node.js that the project r
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v4
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: '25'
         cache: maven
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v7
       with:
         node-version: '26'
     - shell: bash
