@@ -40,7 +40,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - run: >-
-          mvn -B -N org.codehaus.mojo:versions-maven-plugin:2.23.0:update-property
+          mvn -B -N org.codehaus.mojo:versions-maven-plugin:2.26.1:update-property
           -Dproperty=helidon.version -DallowMajorUpdates=false -DgenerateBackupPoms=false
       - run: grep '<helidon.version>' pom.xml
       - run: mvn -B verify
