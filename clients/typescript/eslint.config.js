@@ -4,7 +4,7 @@ import ts from 'typescript-eslint';
 const nodeTest = { from: 'package', package: 'node:test', name: ['suite', 'test'] };
 
 export default [
-  { ignores: ['build', 'dist', 'src/generated.ts'] },
+  { ignores: ['dist', 'src/generated.ts'] },
   js.configs.recommended,
   ...ts.configs.recommendedTypeChecked,
   {

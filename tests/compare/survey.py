@@ -17,7 +17,7 @@ from store import TOYCTL, Store
 from theatre import CALLED_OFF, RECENT, SPREAD
 
 HOME = TOYCTL.parents[1]
-TYPESCRIPT_CLIENT = HOME / "clients/typescript/dist/index.js"
+TYPESCRIPT_CLIENT = HOME / "clients/typescript/src/index.ts"
 BROWSER_CONNECTIONS = 6
 
 # The words in braces are those of `samples`.
@@ -193,14 +193,9 @@ def reads(store: Store) -> dict[str, Callable[[], object]]:
     found["the feed in Java"] = lambda: run(
         ["java", "-cp", f"{HOME}/toyctl/target/dist/lib/*", program, url]
     )
-    if TYPESCRIPT_CLIENT.exists():
-        found["the feed in TypeScript"] = lambda: run(
-            ["node", "--input-type=module", "-e", TYPESCRIPT_FEED, TYPESCRIPT_CLIENT, url]
-        )
-    else:
-        progress(
-            "the feed in TypeScript: skipped; run `npm ci && npm run build` in clients/typescript"
-        )
+    found["the feed in TypeScript"] = lambda: run(
+        ["node", "--input-type=module", "-e", TYPESCRIPT_FEED, TYPESCRIPT_CLIENT, url]
+    )
     return found
 
 

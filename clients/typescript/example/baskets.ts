@@ -2,8 +2,8 @@
 // payment has begun, and meanwhile nobody else can sell its places.
 
 import type { Checkout } from 'toystore-client';
-import type { Season } from './season.js';
-import { HttpError } from './web.js';
+import type { Season } from './season.ts';
+import { HttpError } from './web.ts';
 
 type Line = { name: string; quantity: number };
 

@@ -2,8 +2,8 @@
 
 import type { Resolver } from 'node:dns/promises';
 import { domainToASCII } from 'node:url';
-import type { Records } from './records.js';
-import type { History } from './sales.js';
+import type { Records } from './records.ts';
+import type { History } from './sales.ts';
 
 export type Dns = Pick<Resolver, 'resolveMx' | 'resolve4' | 'resolve6'>;
 

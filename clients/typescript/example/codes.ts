@@ -2,10 +2,10 @@
 // which is the usual reason to replace a code.
 
 import type { ToyStore } from 'toystore-client';
-import { digest } from './news.js';
-import type { Records } from './records.js';
-import type { Replacement, Sales } from './sales.js';
-import { numberOf, type SoldTicket } from './tickets.js';
+import { digest } from './news.ts';
+import type { Records } from './records.ts';
+import type { Replacement, Sales } from './sales.ts';
+import { numberOf, type SoldTicket } from './tickets.ts';
 
 /** In a rush the feed never ends. */
 const MOST_UNREAD_EVENTS = 10_000;
@@ -14,11 +14,15 @@ const MOST_UNREAD_EVENTS = 10_000;
 const proofOf = (tickets: SoldTicket[]) => digest(tickets.map(({ code }) => code).join());
 
 export class Codes {
-  constructor(
-    private readonly store: ToyStore,
-    private readonly records: Records,
-    private readonly sales: Sales,
-  ) {}
+  private readonly store: ToyStore;
+  private readonly records: Records;
+  private readonly sales: Sales;
+
+  constructor(store: ToyStore, records: Records, sales: Sales) {
+    this.store = store;
+    this.records = records;
+    this.sales = sales;
+  }
 
   /** A link without the present proof shows only the codes with which the basket was sold. */
   async forLink(basket: string, tickets: SoldTicket[], proof: string | null) {

@@ -47,4 +47,4 @@ await store.changeProducts('demo', [
 console.log(`Each evening has 7 places. ${STRINGS} opens in ${DEMO_OPENS_IN} s, with a draw.`);
 
 process.env.SHOP_NAME ||= 'Harbour Hall';
-await import('./trial.js');
+await import('./trial.ts');

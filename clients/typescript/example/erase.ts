@@ -1,10 +1,10 @@
 // Erases a buyer who has asked the seller for it, also while the shop runs:
 //
-//   SHOP_DATA=DIRECTORY node build/example/erase.js ada@example.org
+//   SHOP_DATA=DIRECTORY node example/erase.ts ada@example.org
 
 import { existsSync } from 'node:fs';
-import { basketsOf, erase, isAddress, withAsciiDomain } from './buyers.js';
-import { recordsIn } from './records.js';
+import { basketsOf, erase, isAddress, withAsciiDomain } from './buyers.ts';
+import { recordsIn } from './records.ts';
 
 const { SHOP_DATA = '' } = process.env;
 const [address = '', ...others] = process.argv.slice(2).map(withAsciiDomain);

@@ -3,13 +3,13 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { PlaceLostError, type ToyStore } from 'toystore-client';
-import type { News } from './news.js';
-import type { Payments } from './payments.js';
-import { report, type Records } from './records.js';
-import type { Refunds } from './refunds.js';
-import type { Repairs } from './repairs.js';
-import { exchangedFor, NO_RESTORE, remainder, ticketKey, unlessArchived } from './sales.js';
-import type { Sales } from './sales.js';
+import type { News } from './news.ts';
+import type { Payments } from './payments.ts';
+import { report, type Records } from './records.ts';
+import type { Refunds } from './refunds.ts';
+import type { Repairs } from './repairs.ts';
+import { exchangedFor, NO_RESTORE, remainder, ticketKey, unlessArchived } from './sales.ts';
+import type { Sales } from './sales.ts';
 
 /** In a rush the feed never ends, and repairs must get their turn. */
 const EVENTS_IN_A_ROUND = 1_000;
@@ -20,16 +20,31 @@ const PLACE_LOST =
 
 export class Follower {
   private hasLostPlace = false;
+  private readonly store: ToyStore;
+  private readonly records: Records;
+  private readonly sales: Sales;
+  private readonly payments: Payments;
+  private readonly refunds: Refunds;
+  private readonly repairs: Repairs;
+  private readonly news: News;
 
   constructor(
-    private readonly store: ToyStore,
-    private readonly records: Records,
-    private readonly sales: Sales,
-    private readonly payments: Payments,
-    private readonly refunds: Refunds,
-    private readonly repairs: Repairs,
-    private readonly news: News,
-  ) {}
+    store: ToyStore,
+    records: Records,
+    sales: Sales,
+    payments: Payments,
+    refunds: Refunds,
+    repairs: Repairs,
+    news: News,
+  ) {
+    this.store = store;
+    this.records = records;
+    this.sales = sales;
+    this.payments = payments;
+    this.refunds = refunds;
+    this.repairs = repairs;
+    this.news = news;
+  }
 
   /** After a restore, the places of those who have paid are on sale until this is true. */
   async isInStep(): Promise<boolean> {

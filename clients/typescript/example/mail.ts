@@ -4,17 +4,17 @@
 import { createHash } from 'node:crypto';
 import { createTransport, type NodemailerError, type SendMailOptions } from 'nodemailer';
 import { PlaceLostError, StoreError } from 'toystore-client';
-import { basketsOf, hasDeadDomain, isWellFormed, sendTo, type Dns } from './buyers.js';
-import type { Codes } from './codes.js';
-import type { Item, MoneyItem } from './news.js';
-import { AFTER_RESTORE, ending, hasEnded, NOT_PAID, notRefunded, ONE_ADDRESS } from './pages.js';
-import { report, workOff, type Records } from './records.js';
-import type { Refunds } from './refunds.js';
-import type { Sales } from './sales.js';
-import type { Catalog, Season } from './season.js';
-import { apology, headlineOf, letter, subjectOf } from './ticket-views.js';
-import type { Tickets } from './tickets.js';
-import { HttpError } from './web.js';
+import { basketsOf, hasDeadDomain, isWellFormed, sendTo, type Dns } from './buyers.ts';
+import type { Codes } from './codes.ts';
+import type { Item, MoneyItem } from './news.ts';
+import { AFTER_RESTORE, ending, hasEnded, NOT_PAID, notRefunded, ONE_ADDRESS } from './pages.ts';
+import { report, workOff, type Records } from './records.ts';
+import type { Refunds } from './refunds.ts';
+import type { Sales } from './sales.ts';
+import type { Catalog, Season } from './season.ts';
+import { apology, headlineOf, letter, subjectOf } from './ticket-views.ts';
+import type { Tickets } from './tickets.ts';
+import { HttpError } from './web.ts';
 
 /** Without a limit, a buyer could flood any address. */
 const MOST_COPIES = 5;
@@ -41,16 +41,30 @@ export class Mailer {
   /** The last refusal of each mail, and how many mails had gone out when it first came. */
   private readonly refusals = new Map<string, { why: string; accepted: number }>();
   private accepted = 0;
+  private readonly sales: Sales;
+  private readonly refunds: Refunds;
+  private readonly tickets: Tickets;
+  private readonly codes: Codes;
+  private readonly catalog: Catalog;
+  private readonly records: Records;
+  private readonly settings: MailSettings;
 
   constructor(
-    private readonly sales: Sales,
-    private readonly refunds: Refunds,
-    private readonly tickets: Tickets,
-    private readonly codes: Codes,
-    private readonly catalog: Catalog,
-    private readonly records: Records,
-    private readonly settings: MailSettings,
+    sales: Sales,
+    refunds: Refunds,
+    tickets: Tickets,
+    codes: Codes,
+    catalog: Catalog,
+    records: Records,
+    settings: MailSettings,
   ) {
+    this.sales = sales;
+    this.refunds = refunds;
+    this.tickets = tickets;
+    this.codes = codes;
+    this.catalog = catalog;
+    this.records = records;
+    this.settings = settings;
     const url = settings.server;
     this.server = url ? createTransport({ url, ...TIMEOUTS }) : undefined;
   }
@@ -227,7 +241,7 @@ export class Mailer {
 }
 
 const resend = (basket: string) =>
-  `run in clients/typescript: SHOP_DATA=DIRECTORY node build/example/resend.js ${basket} ADDRESS`;
+  `run in clients/typescript: SHOP_DATA=DIRECTORY node example/resend.ts ${basket} ADDRESS`;
 
 /** The code of RFC 3463 in a server's answer, such as 5.1.1. */
 const statusOf = (response = '') => /^\d{3}[ -]#?([45]\.\d+\.\d+)(?!\S)/.exec(response)?.[1] ?? '';

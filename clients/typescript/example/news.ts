@@ -4,10 +4,10 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Order, Pool, Refund } from 'toystore-client';
-import { report, type Records } from './records.js';
-import { isOfExchange, isSame, type Sales } from './sales.js';
-import { msOf, type Catalog, type Described, type Season } from './season.js';
-import { whyNotCharged } from './stripe.js';
+import { report, type Records } from './records.ts';
+import { isOfExchange, isSame, type Sales } from './sales.ts';
+import { msOf, type Catalog, type Described, type Season } from './season.ts';
+import { whyNotCharged } from './stripe.ts';
 
 /** The feed has no changes of pools, so the shop asks for them. */
 const WATCH_MS = 2_000;
@@ -52,11 +52,15 @@ export class News {
   /** Saves reading the record of each pool in each round. */
   private readonly seen = new Map<string, string>();
 
-  constructor(
-    private readonly catalog: Catalog,
-    private readonly records: Records,
-    private readonly sales: Sales,
-  ) {}
+  private readonly catalog: Catalog;
+  private readonly records: Records;
+  private readonly sales: Sales;
+
+  constructor(catalog: Catalog, records: Records, sales: Sales) {
+    this.catalog = catalog;
+    this.records = records;
+    this.sales = sales;
+  }
 
   /** The basket's history must already have the refund. */
   async noteRefund(refund: Refund): Promise<void> {

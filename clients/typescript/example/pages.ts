@@ -2,11 +2,11 @@
 
 import { randomUUID } from 'node:crypto';
 import { toCents, type Checkout, type Refusal } from 'toystore-client';
-import { decimal } from './currencies.js';
-import type { PaymentState } from './payments.js';
-import { labelOf, msOf, whenOf, type Season } from './season.js';
-import { USED } from './tickets.js';
-import { html, type Html, type Page } from './web.js';
+import { decimal } from './currencies.ts';
+import type { PaymentState } from './payments.ts';
+import { labelOf, msOf, whenOf, type Season } from './season.ts';
+import { USED } from './tickets.ts';
+import { html, type Html, type Page } from './web.ts';
 
 export const home = html`<p><a href=".">Back to the shop</a></p>`;
 

@@ -7,13 +7,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
 import { RefusedError, toCents, type Checkout, type ToyStore } from 'toystore-client';
-import { unitsOf } from './currencies.js';
-import { announce } from './news.js';
-import { FREE, reportOnce, type Records } from './records.js';
-import type { Refunds } from './refunds.js';
-import { isLost, isSubstitute, NO_RESTORE, type Sales } from './sales.js';
-import type { Season } from './season.js';
-import { lineItems } from './stripe.js';
+import { unitsOf } from './currencies.ts';
+import { announce } from './news.ts';
+import { FREE, reportOnce, type Records } from './records.ts';
+import type { Refunds } from './refunds.ts';
+import { isLost, isSubstitute, NO_RESTORE, type Sales } from './sales.ts';
+import type { Season } from './season.ts';
+import { lineItems } from './stripe.ts';
 
 /** Stripe refuses a session that would end less than 30 minutes after it has got the request. */
 export const SESSION_SECONDS = 31 * 60;
@@ -34,15 +34,29 @@ export type PaymentState =
   | 'unclear';
 
 export class Payments {
+  private readonly store: ToyStore;
+  private readonly stripe: Stripe;
+  private readonly records: Records;
+  private readonly sales: Sales;
+  private readonly refunds: Refunds;
+  private readonly holdSeconds: number;
+
   /** @param holdSeconds how long the places stay reserved once the buyer has begun to pay */
   constructor(
-    private readonly store: ToyStore,
-    private readonly stripe: Stripe,
-    private readonly records: Records,
-    private readonly sales: Sales,
-    private readonly refunds: Refunds,
-    private readonly holdSeconds: number,
-  ) {}
+    store: ToyStore,
+    stripe: Stripe,
+    records: Records,
+    sales: Sales,
+    refunds: Refunds,
+    holdSeconds: number,
+  ) {
+    this.store = store;
+    this.stripe = stripe;
+    this.records = records;
+    this.sales = sales;
+    this.refunds = refunds;
+    this.holdSeconds = holdSeconds;
+  }
 
   /** Returns the address at which the buyer pays, or nothing if there is nothing to pay now. */
   async begin(checkout: Checkout, season: Season, returnUrl: string): Promise<string | undefined> {

@@ -8,10 +8,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const [FIRST_PAUSE_MS, MAX_PAUSE_MS] = [1_000, 3_600_000];
 
 export class Table {
-  constructor(
-    private readonly directory: string,
-    private readonly suffix = '.txt',
-  ) {}
+  private readonly directory: string;
+  private readonly suffix: string;
+
+  constructor(directory: string, suffix = '.txt') {
+    this.directory = directory;
+    this.suffix = suffix;
+  }
 
   async get(key: string): Promise<string | undefined> {
     return readFile(this.file(key), 'utf8').catch(ignoring('ENOENT'));

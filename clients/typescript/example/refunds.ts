@@ -3,11 +3,11 @@
 
 import Stripe from 'stripe';
 import { toCents, type Refund } from 'toystore-client';
-import { decimal, unitsOf } from './currencies.js';
-import { announce } from './news.js';
-import { FREE, report, reportOnce, workOff, type Records } from './records.js';
-import { hasSameNumber, isSame, sum, unlessArchived, UUID } from './sales.js';
-import type { BasketRefund, Cancellation, Sales } from './sales.js';
+import { decimal, unitsOf } from './currencies.ts';
+import { announce } from './news.ts';
+import { FREE, report, reportOnce, workOff, type Records } from './records.ts';
+import { hasSameNumber, isSame, sum, unlessArchived, UUID } from './sales.ts';
+import type { BasketRefund, Cancellation, Sales } from './sales.ts';
 
 /** The purpose of the refund of a payment that has got no tickets, or has lost them. */
 const WHOLE = 'no-tickets';
@@ -38,11 +38,15 @@ interface Failure {
 }
 
 export class Refunds {
-  constructor(
-    private readonly sales: Sales,
-    private readonly stripe: Stripe,
-    private readonly records: Records,
-  ) {}
+  private readonly sales: Sales;
+  private readonly stripe: Stripe;
+  private readonly records: Records;
+
+  constructor(sales: Sales, stripe: Stripe, records: Records) {
+    this.sales = sales;
+    this.stripe = stripe;
+    this.records = records;
+  }
 
   /** From now on, the basket gets no tickets. */
   async oweWhole(basket: string, cents: number, before?: number): Promise<void> {

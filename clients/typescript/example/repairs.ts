@@ -12,9 +12,9 @@ import {
   type RefundRequest,
   type ToyStore,
 } from 'toystore-client';
-import { decimal } from './currencies.js';
-import { report, type Records } from './records.js';
-import { owedFor, type Refunds } from './refunds.js';
+import { decimal } from './currencies.ts';
+import { report, type Records } from './records.ts';
+import { owedFor, type Refunds } from './refunds.ts';
 import {
   exchangedFor,
   hasSameLine,
@@ -27,8 +27,8 @@ import {
   type Cancellation,
   type Copy,
   type Sales,
-} from './sales.js';
-import type { Tickets } from './tickets.js';
+} from './sales.ts';
+import type { Tickets } from './tickets.ts';
 
 /** How long the seller has to repeat a lost change of products, before the shop refunds. */
 const PATIENCE_MS = 3_600_000;
@@ -42,14 +42,19 @@ class Postponed extends Error {}
 export class Repairs {
   private readonly failures = new Map<string, { time: number; error: unknown }>();
   private restore = '';
+  private readonly store: ToyStore;
+  private readonly records: Records;
+  private readonly sales: Sales;
+  private readonly refunds: Refunds;
+  private readonly tickets: Tickets;
 
-  constructor(
-    private readonly store: ToyStore,
-    private readonly records: Records,
-    private readonly sales: Sales,
-    private readonly refunds: Refunds,
-    private readonly tickets: Tickets,
-  ) {}
+  constructor(store: ToyStore, records: Records, sales: Sales, refunds: Refunds, tickets: Tickets) {
+    this.store = store;
+    this.records = records;
+    this.sales = sales;
+    this.refunds = refunds;
+    this.tickets = tickets;
+  }
 
   /** @param restore names the last restore. A buyer gets one mail about each */
   async tryAll(restore: string): Promise<void> {

@@ -1,10 +1,10 @@
 // Gives a basket the buyer's right address. The running shop then mails all its codes there:
 //
-//   SHOP_DATA=DIRECTORY node build/example/resend.js BASKET ada@example.org
+//   SHOP_DATA=DIRECTORY node example/resend.ts BASKET ada@example.org
 
 import { randomUUID } from 'node:crypto';
-import { isWellFormed, sendTo, withAsciiDomain } from './buyers.js';
-import { recordsIn } from './records.js';
+import { isWellFormed, sendTo, withAsciiDomain } from './buyers.ts';
+import { recordsIn } from './records.ts';
 
 const { SHOP_DATA = '' } = process.env;
 const [id = '', address = '', ...others] = process.argv.slice(2).map(withAsciiDomain);

@@ -6,7 +6,7 @@
 // tickets of an exchange also belong to the basket, though the store gives them a new checkout.
 
 import { StoreError, toCents, type Checkout, type Refund, type ToyStore } from 'toystore-client';
-import type { Records } from './records.js';
+import type { Records } from './records.ts';
 
 export const NO_RESTORE = '0';
 export const UUID = /^[0-9a-f-]{36}$/;
@@ -52,10 +52,13 @@ export interface History {
 }
 
 export class Sales {
-  constructor(
-    private readonly store: ToyStore,
-    private readonly records: Records,
-  ) {}
+  private readonly store: ToyStore;
+  private readonly records: Records;
+
+  constructor(store: ToyStore, records: Records) {
+    this.store = store;
+    this.records = records;
+  }
 
   async keepCopy(checkout: Checkout, time = Date.now()): Promise<void> {
     await this.records.baskets.set(checkout.id, JSON.stringify({ ...checkout, time }));

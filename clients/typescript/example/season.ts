@@ -1,8 +1,8 @@
 // The shows, evenings and kinds of ticket, from the descriptions of the store's products and pools.
 
 import type { Money, Pool, Product, Seller, ToyStore } from 'toystore-client';
-import { pricesIn } from './currencies.js';
-import type { Programme } from './programme.js';
+import { pricesIn } from './currencies.ts';
+import type { Programme } from './programme.ts';
 
 export interface SeasonSettings {
   programme: Programme;
@@ -44,11 +44,13 @@ export interface Offer extends Words {
 export class Catalog {
   last?: Season;
   private lastBegan = 0;
+  private readonly store: ToyStore;
+  private readonly settings: SeasonSettings;
 
-  constructor(
-    private readonly store: ToyStore,
-    private readonly settings: SeasonSettings,
-  ) {}
+  constructor(store: ToyStore, settings: SeasonSettings) {
+    this.store = store;
+    this.settings = settings;
+  }
 
   async read(): Promise<Season> {
     // The products come first, so that none uses a pool which the shop does not know.
@@ -82,12 +84,15 @@ export class Season {
   /** The evenings that the store itself knows. */
   private readonly dated: Set<string>;
 
+  private readonly settings: SeasonSettings;
+
   constructor(
     products: Product[],
     pools: Pool[],
     { currency, zone }: Seller,
-    private readonly settings: SeasonSettings,
+    settings: SeasonSettings,
   ) {
+    this.settings = settings;
     const inFile = ({ name, starts_at }: Pool) =>
       !starts_at && settings.programme.evenings.find((one) => one.name === name);
     this.products = new Map(products.map((product) => [product.name, product]));

@@ -1,10 +1,10 @@
 // The list of shows, and the page on which a buyer chooses the tickets of one.
 
 import { toCents, type Availability, type Checkout, type Pool } from 'toystore-client';
-import { addressField, home, key, termsOfQueue } from './pages.js';
-import type { Programme } from './programme.js';
-import { msOf, whenOf, type Offer, type Season } from './season.js';
-import { html, type Html, type Page } from './web.js';
+import { addressField, home, key, termsOfQueue } from './pages.ts';
+import type { Programme } from './programme.ts';
+import { msOf, whenOf, type Offer, type Season } from './season.ts';
+import { html, type Html, type Page } from './web.ts';
 
 /** The shop says how many tickets are left once there are this few. */
 const FEW = 5;

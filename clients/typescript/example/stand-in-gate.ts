@@ -11,14 +11,16 @@ interface Answer {
 
 export class ApiError extends Error implements Answer {
   readonly json: string;
+  readonly status: number;
 
   constructor(
-    readonly status: number,
+    status: number,
     message: string,
     type = status >= 500 ? 'api_error' : 'invalid_request_error',
   ) {
     super(message);
     this.json = JSON.stringify({ error: { type, message } });
+    this.status = status;
   }
 }
 

@@ -10,9 +10,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
-import { decimal, pricesIn, unitsOf } from './currencies.js';
-import { ApiError, checkParameters, Gate } from './stand-in-gate.js';
-import { html, readForm, redirect, sendPage } from './web.js';
+import { decimal, pricesIn, unitsOf } from './currencies.ts';
+import { ApiError, checkParameters, Gate } from './stand-in-gate.ts';
+import { html, readForm, redirect, sendPage } from './web.ts';
 
 export type Session = Pick<
   Stripe.Checkout.Session,
@@ -62,11 +62,13 @@ export class StandIn {
   private readonly secretKey = newId('sk_test');
   private readonly webhookSecret = newId('whsec');
   private readonly intents = new Map<string, Stripe.PaymentIntent.Status>();
+  private readonly callbackUrl: string;
+  private readonly random: () => number;
 
-  constructor(
-    private readonly callbackUrl: string,
-    private readonly random = Math.random,
-  ) {}
+  constructor(callbackUrl: string, random = Math.random) {
+    this.callbackUrl = callbackUrl;
+    this.random = random;
+  }
 
   /** Returns the settings with which the shop uses this stand-in. */
   async listen(port = 0) {

@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
 import { toCents, type Checkout, type Money } from 'toystore-client';
-import { decimal, unitsOf } from './currencies.js';
-import type { Season } from './season.js';
+import { decimal, unitsOf } from './currencies.ts';
+import type { Season } from './season.ts';
 
 const MAX_LINES = 100;
 

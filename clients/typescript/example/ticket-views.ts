@@ -1,15 +1,15 @@
 // How tickets look: on their page, on paper and in a mail.
 
 import qrcode from 'qrcode-generator';
-import { decimal } from './currencies.js';
-import type { Item } from './news.js';
-import { addressField, ASK_THE_SELLER, home, key } from './pages.js';
-import { owedFor } from './refunds.js';
-import { isOfExchange, isSame, isStaffs, sum, type BasketRefund } from './sales.js';
-import { labelOf, msOf, type Evening, type Season } from './season.js';
-import { EVENINGS_ON_SMALL_PAPER } from './style.js';
-import { numberOf, whyKept, type SoldTicket } from './tickets.js';
-import { Html, html, type Page } from './web.js';
+import { decimal } from './currencies.ts';
+import type { Item } from './news.ts';
+import { addressField, ASK_THE_SELLER, home, key } from './pages.ts';
+import { owedFor } from './refunds.ts';
+import { isOfExchange, isSame, isStaffs, sum, type BasketRefund } from './sales.ts';
+import { labelOf, msOf, type Evening, type Season } from './season.ts';
+import { EVENINGS_ON_SMALL_PAPER } from './style.ts';
+import { numberOf, whyKept, type SoldTicket } from './tickets.ts';
+import { Html, html, type Page } from './web.ts';
 
 /** Mail servers refuse large mails. The link leads to all tickets. */
 const MOST_IN_A_MAIL = 10;

@@ -2,12 +2,12 @@
 
 import { RefusedError } from 'toystore-client';
 import type { Checkout, Money, Refund, RefundRequest, Ticket, ToyStore } from 'toystore-client';
-import { announcement, digest, type Announced, type NotedLine } from './news.js';
-import type { Records } from './records.js';
-import { BY_HAND, failuresOf, purposeOf } from './refunds.js';
-import { exchangedFor, isStaffs, ticketKey, type BasketRefund, type Sales } from './sales.js';
-import { hasBegun, type Catalog, type Season, type Words } from './season.js';
-import { HttpError } from './web.js';
+import { announcement, digest, type Announced, type NotedLine } from './news.ts';
+import type { Records } from './records.ts';
+import { BY_HAND, failuresOf, purposeOf } from './refunds.ts';
+import { exchangedFor, isStaffs, ticketKey, type BasketRefund, type Sales } from './sales.ts';
+import { hasBegun, type Catalog, type Season, type Words } from './season.ts';
+import { HttpError } from './web.ts';
 
 export interface SoldTicket extends Ticket, Words {
   /** Empty for somebody who must not get it. */
@@ -30,12 +30,17 @@ const RESTORED = 'The shop is recovering from a fault, so nothing was returned.'
 export const USED = 'This ticket has been used, so only the box office can take it back.';
 
 export class Tickets {
-  constructor(
-    private readonly store: ToyStore,
-    private readonly records: Records,
-    private readonly sales: Sales,
-    private readonly catalog: Catalog,
-  ) {}
+  private readonly store: ToyStore;
+  private readonly records: Records;
+  private readonly sales: Sales;
+  private readonly catalog: Catalog;
+
+  constructor(store: ToyStore, records: Records, sales: Sales, catalog: Catalog) {
+    this.store = store;
+    this.records = records;
+    this.sales = sales;
+    this.catalog = catalog;
+  }
 
   /** The shop keeps no codes, because the box office can replace one at any time. */
   async of(first: Checkout): Promise<SoldTicket[]> {

@@ -1,7 +1,7 @@
 // Runs the shop. With SHOP_PRETEND_PAYMENTS=yes and no key for Stripe, it also runs the stand-in.
 // Your shop does not need this file.
 
-import { priceOf, StandIn, type Refund } from './stand-in.js';
+import { priceOf, StandIn, type Refund } from './stand-in.ts';
 
 if (!process.env.STRIPE_SECRET_KEY) {
   if (process.env.SHOP_PRETEND_PAYMENTS !== 'yes') {
@@ -19,4 +19,4 @@ if (!process.env.STRIPE_SECRET_KEY) {
   console.log('No money moves, but the tickets are valid in the store.');
 }
 
-await import('./main.js');
+await import('./main.ts');

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { STYLE } from './style.js';
+import { STYLE } from './style.ts';
 
 const MAX_BODY_BYTES = 1 << 20;
 
@@ -25,7 +25,11 @@ const POLICY =
   `script-src 'sha256-${createHash('sha256').update(UPDATES).digest('base64')}'`;
 
 export class Html {
-  constructor(readonly text: string) {}
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
 }
 
 type Part = Html | Html[] | string | number | false | undefined;
@@ -43,13 +47,14 @@ export function html(markup: TemplateStringsArray, ...parts: Part[]): Html {
 
 /** An error whose message is for the visitor. */
 export class HttpError extends Error {
+  readonly status: number;
+  readonly form: Page | undefined;
+
   /** @param form the refused form with what the visitor has typed */
-  constructor(
-    readonly status: number,
-    message: string,
-    readonly form?: Page,
-  ) {
+  constructor(status: number, message: string, form?: Page) {
     super(message);
+    this.status = status;
+    this.form = form;
   }
 }
 

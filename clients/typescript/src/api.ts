@@ -1,10 +1,10 @@
-import { callOptions, checkedOptions, fields } from './arguments.js';
-import { Connections } from './connections.js';
-import { eventNames } from './generated.js';
-import { headerText, read, write, type Parts } from './request.js';
-import { Retries, type Reply } from './retries.js';
-import { serverEvents } from './server-events.js';
-import type * as T from './types.js';
+import { callOptions, checkedOptions, fields } from './arguments.ts';
+import { Connections } from './connections.ts';
+import { eventNames } from './generated.ts';
+import { headerText, read, write, type Parts } from './request.ts';
+import { Retries, type Reply } from './retries.ts';
+import { serverEvents } from './server-events.ts';
+import type * as T from './types.ts';
 
 export interface ClientOptions {
   /** The content of the store's `ca.pem`. The client then trusts no other authority. */

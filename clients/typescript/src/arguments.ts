@@ -2,7 +2,7 @@
 // Plain JavaScript can pass it. The types allow further fields in an object, so those are ignored.
 // No message contains a value, because it may be a secret.
 
-import type { CallOptions, OrderWriteOptions } from './types.js';
+import type { CallOptions, OrderWriteOptions } from './types.ts';
 
 /** Such as `Object`, `Map` or `Null`. Unlike `instanceof`, this also works in Jest's sandbox. */
 export function kindOf(value: unknown): string {

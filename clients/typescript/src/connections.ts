@@ -6,7 +6,7 @@ import http from 'node:http';
 import https from 'node:https';
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
-import { headerText, type Request } from './request.js';
+import { headerText, type Request } from './request.ts';
 
 /** How long a request waits before its host is checked. */
 const PATIENCE_MS = 300;
@@ -17,11 +17,9 @@ const TRUCE_MS = 10_000;
 
 /** A request got no answer. Only after `lost` can the front end have received it. */
 export class NoAnswer extends Error {
-  constructor(
-    readonly kind: 'unreachable' | 'untrusted' | 'lost',
-    frontEnd: URL,
-    cause: unknown,
-  ) {
+  readonly kind: 'unreachable' | 'untrusted' | 'lost';
+
+  constructor(kind: 'unreachable' | 'untrusted' | 'lost', frontEnd: URL, cause: unknown) {
     // The error for a name with several addresses has only a code.
     const { message, code } = Object(cause) as { message?: string; code?: string };
     const plain =
@@ -30,6 +28,7 @@ export class NoAnswer extends Error {
         : '';
     const help = kind === 'untrusted' ? "; give the store's ca.pem as the option ca" : plain;
     super(`${frontEnd.origin}: ${message || code || String(cause)}${help}`, { cause });
+    this.kind = kind;
   }
 }
 

@@ -1,4 +1,4 @@
-import type { ErrorDetails, Refusal, Restore } from './types.js';
+import type { ErrorDetails, Refusal, Restore } from './types.ts';
 
 interface Facts {
   status?: number | undefined;
@@ -40,29 +40,26 @@ export class UnavailableError extends StoreError {
 /** A write may have happened, or may still happen. Repeat it with the same key and body. */
 export class UnknownOutcomeError extends StoreError {
   override readonly name = 'UnknownOutcomeError';
+  readonly key: string;
 
-  constructor(
-    message: string,
-    readonly key: string,
-    cause: unknown,
-  ) {
+  constructor(message: string, key: string, cause: unknown) {
     super(`${message}; the outcome is unknown, so repeat the request with its key`, { cause });
+    this.key = key;
   }
 }
 
 /** The reader's place in the feed is gone. Read it all again, and compare with your records. */
 export class PlaceLostError extends StoreError {
   override readonly name = 'PlaceLostError';
+  readonly restores: readonly Restore[];
 
   /**
    * @param restores all restores of the store, oldest first; any of them can have lost the place.
    *   Without one, the orders after the place are archived, or it belongs to another store
    */
-  constructor(
-    gone: StoreError,
-    readonly restores: readonly Restore[],
-  ) {
+  constructor(gone: StoreError, restores: readonly Restore[]) {
     super(gone.message, { status: gone.status, details: gone.details });
+    this.restores = restores;
   }
 }
 

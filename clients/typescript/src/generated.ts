@@ -1,6 +1,6 @@
 // Generated from openapi.yaml by "npm run generate". Do not edit.
 
-import type { Money } from './money.js';
+import type { Money } from './money.ts';
 
 export const moneyFields: ReadonlySet<string> = new Set(["amount","by_card","by_hand","difference","each","expected_difference","expected_total","free","net","owed","price","refunded","refunded_amount","remaining_amount","revenue","shop_took","staff_took","total","unit_price","value"]);
 

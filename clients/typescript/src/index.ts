@@ -1,14 +1,14 @@
-export type { ClientOptions } from './api.js';
+export type { ClientOptions } from './api.ts';
 export {
   PlaceLostError,
   RefusedError,
   StoreError,
   UnavailableError,
   UnknownOutcomeError,
-} from './errors.js';
-export type { components, operations, paths } from './generated.js';
-export { fromCents, toCents, type Money } from './money.js';
-export { ToyStore, type FeedOptions } from './toy-store.js';
+} from './errors.ts';
+export type { components, operations, paths } from './generated.ts';
+export { fromCents, toCents, type Money } from './money.ts';
+export { ToyStore, type FeedOptions } from './toy-store.ts';
 export type {
   AdmissionCount,
   Answer,
@@ -51,4 +51,4 @@ export type {
   TakingsQuery,
   Ticket,
   WriteOptions,
-} from './types.js';
+} from './types.ts';

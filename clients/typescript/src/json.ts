@@ -1,8 +1,8 @@
 // JSON in which money is a number on the wire and a text in the program.
 
-import { kindOf } from './arguments.js';
-import { fieldNames, moneyFields } from './generated.js';
-import { fromCents, toCents, type Money } from './money.js';
+import { kindOf } from './arguments.ts';
+import { fieldNames, moneyFields } from './generated.ts';
+import { fromCents, toCents, type Money } from './money.ts';
 
 const JSON_KINDS = ['Object', 'Array', 'String', 'Number', 'Boolean', 'Null', 'Undefined'];
 

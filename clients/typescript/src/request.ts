@@ -2,9 +2,9 @@
 // TypeError before anything is sent.
 
 import { randomUUID } from 'node:crypto';
-import { fields, kindOf } from './arguments.js';
-import { stringify } from './json.js';
-import type { OrderWriteOptions } from './types.js';
+import { fields, kindOf } from './arguments.ts';
+import { stringify } from './json.ts';
+import type { OrderWriteOptions } from './types.ts';
 
 export interface Request {
   method: 'GET' | 'POST' | 'HEAD';

@@ -3,11 +3,11 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
-import { NoAnswer, type Connections, type Stall } from './connections.js';
-import { RefusedError, StoreError, UnavailableError, UnknownOutcomeError } from './errors.js';
-import { parse } from './json.js';
-import type { Request } from './request.js';
-import type { CallOptions, ErrorDetails } from './types.js';
+import { NoAnswer, type Connections, type Stall } from './connections.ts';
+import { RefusedError, StoreError, UnavailableError, UnknownOutcomeError } from './errors.ts';
+import { parse } from './json.ts';
+import type { Request } from './request.ts';
+import type { CallOptions, ErrorDetails } from './types.ts';
 
 /** If there are several front ends, the next one gets the request after this time. */
 const ATTEMPT_MS = 3_000;
@@ -33,11 +33,12 @@ export class Retries {
   readonly #closed = new AbortController();
   /** The front end at which the next call begins. */
   #current = 0;
+  private readonly connections: Connections;
+  readonly timeoutMs: number;
 
-  constructor(
-    private readonly connections: Connections,
-    readonly timeoutMs: number,
-  ) {
+  constructor(connections: Connections, timeoutMs: number) {
+    this.connections = connections;
+    this.timeoutMs = timeoutMs;
     checkTimeout(timeoutMs);
   }
 
@@ -149,8 +150,11 @@ class Attempts {
   #last?: Error;
   /** The last attempt may have too little time for an answer, and must not hide an earlier one. */
   #lastAnswer?: string;
+  private readonly request: Request;
 
-  constructor(private readonly request: Request) {}
+  constructor(request: Request) {
+    this.request = request;
+  }
 
   /** Returns a success, throws if the call has failed, and returns nothing if it goes on. */
   judge(result: Result): Reply | undefined {

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
-import { UnavailableError } from './errors.js';
-import { parse } from './json.js';
-import type { StreamEvent } from './types.js';
+import { UnavailableError } from './errors.ts';
+import { parse } from './json.ts';
+import type { StreamEvent } from './types.ts';
 
 /** A front end sends at least a comment every 10 s. */
 const SILENCE_MS = 30_000;

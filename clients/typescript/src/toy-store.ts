@@ -1,9 +1,9 @@
-import { Api } from './api.js';
-import { callOptions, checkedOptions, checkType, fields, kindOf } from './arguments.js';
-import { PlaceLostError, StoreError, UnavailableError } from './errors.js';
-import { eventNames } from './generated.js';
-import { jitter } from './retries.js';
-import type * as T from './types.js';
+import { Api } from './api.ts';
+import { callOptions, checkedOptions, checkType, fields, kindOf } from './arguments.ts';
+import { PlaceLostError, StoreError, UnavailableError } from './errors.ts';
+import { eventNames } from './generated.ts';
+import { jitter } from './retries.ts';
+import type * as T from './types.ts';
 
 /** How long the feed waits before it asks again, when it is up to date or the store is down. */
 const FEED_PAUSE_MS = 500;

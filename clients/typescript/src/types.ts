@@ -1,6 +1,6 @@
 // Short names for the generated types.
 
-import type { components, operations, paths } from './generated.js';
+import type { components, operations, paths } from './generated.ts';
 
 type Schemas = components['schemas'];
 type Json<T> = T extends { content: { 'application/json': infer Body } } ? Body : never;

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import { product } from './fake-store.js';
-import { visit, World } from './fake-world.js';
+import { product } from './fake-store.ts';
+import { visit, World } from './fake-world.ts';
 
 const REFUSED = /^409[^]*at most 4 places/;
 const ACCEPTED = /^303/;

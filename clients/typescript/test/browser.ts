@@ -6,9 +6,9 @@ import { test, type TestContext } from 'node:test';
 import jsqr from 'jsqr';
 import { chromium, type Page, type Route } from 'playwright-core';
 import Stripe from 'stripe';
-import { recordsIn } from '../example/records.js';
-import type { ExampleStore } from './example-store.js';
-import { PACKAGE, readable, until } from './support.js';
+import { recordsIn } from '../example/records.ts';
+import type { ExampleStore } from './example-store.ts';
+import { PACKAGE, readable, until } from './support.ts';
 
 const TITLE = 'Three Nights of Strings';
 const MARKUP = `<img src=x> "Box" & 'bar'`;

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Refund } from 'toystore-client';
-import { World } from './fake-world.js';
+import type { Refund } from '../src/index.ts';
+import { World } from './fake-world.ts';
 
 console.error = () => {};
 

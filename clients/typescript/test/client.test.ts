@@ -12,7 +12,7 @@ import {
   ToyStore,
   UnavailableError,
   UnknownOutcomeError,
-} from 'toystore-client';
+} from '../src/index.ts';
 import {
   collect,
   error,
@@ -26,7 +26,7 @@ import {
   reply,
   until,
   type Step,
-} from './support.js';
+} from './support.ts';
 
 const tux = { name: 'Tux', quantity: 1 };
 const bought = ok({ order_number: 7 });
@@ -103,7 +103,7 @@ suite('retries', { concurrency: true }, () => {
   });
 
   test('the errors of a second copy of the client are instances of their classes', async () => {
-    const copy = `${PACKAGE}dist/errors.js?second`;
+    const copy = `${PACKAGE}src/errors.ts?second`;
     const other = (await import(copy)) as { UnavailableError: typeof UnavailableError };
     class OwnError extends StoreError {}
     const classes = [Error, StoreError, UnavailableError, RefusedError, OwnError];

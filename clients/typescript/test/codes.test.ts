@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import { erase, type Dns } from '../example/buyers.js';
-import { visit, World } from './fake-world.js';
+import { erase, type Dns } from '../example/buyers.ts';
+import { visit, World } from './fake-world.ts';
 
 console.error = () => {};
 

@@ -9,12 +9,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { toCents, type FeedEvent, type ToyStore } from 'toystore-client';
-import { recordsIn, type Records } from '../example/records.js';
-import { StandIn, type Session } from '../example/stand-in.js';
-import type { ExampleStore } from './example-store.js';
-import { ShopProcess } from './shop-process.js';
-import { collect, randomOf, until } from './support.js';
+import { toCents, type FeedEvent, type ToyStore } from '../src/index.ts';
+import { recordsIn, type Records } from '../example/records.ts';
+import { StandIn, type Session } from '../example/stand-in.ts';
+import type { ExampleStore } from './example-store.ts';
+import { ShopProcess } from './shop-process.ts';
+import { collect, randomOf, until } from './support.ts';
 
 const PLANS = [
   'prompt',

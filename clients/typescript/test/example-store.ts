@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { ToyStore } from 'toystore-client';
-import { HOME, PACKAGE, until } from './support.js';
+import { ToyStore } from '../src/index.ts';
+import { HOME, PACKAGE, until } from './support.ts';
 
 /**
  * What `example/start` runs, here with certificates, a token and two front ends. A store is slow to

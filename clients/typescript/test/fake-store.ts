@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { fromCents, PlaceLostError, RefusedError, StoreError, toCents } from 'toystore-client';
-import type * as T from 'toystore-client';
+import { fromCents, PlaceLostError, RefusedError, StoreError, toCents } from '../src/index.ts';
+import type * as T from '../src/index.ts';
 
 const details = (code: number) => ({ code, message: `status ${code}`, request_id: 'r' });
 export const failed = (status: number) =>

@@ -11,17 +11,17 @@ import { createInterface } from 'node:readline';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import type Stripe from 'stripe';
-import { ToyStore } from 'toystore-client';
-import { erase, isAddress } from '../example/buyers.js';
-import { Codes } from '../example/codes.js';
-import { Mailer } from '../example/mail.js';
-import { parseProgramme } from '../example/programme.js';
-import { recordsIn } from '../example/records.js';
-import { Refunds } from '../example/refunds.js';
-import { Sales } from '../example/sales.js';
-import { Catalog } from '../example/season.js';
-import { Tickets } from '../example/tickets.js';
-import { frontEnd, ok, PACKAGE, readable } from './support.js';
+import { ToyStore } from '../src/index.ts';
+import { erase, isAddress } from '../example/buyers.ts';
+import { Codes } from '../example/codes.ts';
+import { Mailer } from '../example/mail.ts';
+import { parseProgramme } from '../example/programme.ts';
+import { recordsIn } from '../example/records.ts';
+import { Refunds } from '../example/refunds.ts';
+import { Sales } from '../example/sales.ts';
+import { Catalog } from '../example/season.ts';
+import { Tickets } from '../example/tickets.ts';
+import { frontEnd, ok, PACKAGE, readable } from './support.ts';
 
 const ADA = 'ada@example.org';
 const HOSTILE = '<b>"A", x@example.org\r\nBcc: eve@example.org';
@@ -215,13 +215,13 @@ test('the seller sends a replaced code to the right address', async (t) => {
   const history = { checkout: 'b', cancellations: [], replacements: [{ name: 'p', unit: 1 }] };
   await records.histories.set('b', JSON.stringify(history));
   const run = (...args: string[]) =>
-    promisify(execFile)(process.execPath, [`${PACKAGE}build/example/resend.js`, ...args], {
+    promisify(execFile)(process.execPath, [`${PACKAGE}example/resend.ts`, ...args], {
       env: { SHOP_DATA: directory },
     });
   await assert.rejects(run('b', 'bo@example'), { code: 2 });
   await assert.rejects(run('c', 'bo@example.org'), { code: 2 });
   await shop.sendAll();
-  assert.match((await records.problems.get('b-code')) ?? '', /order 7[^]*resend.js b ADDRESS/);
+  assert.match((await records.problems.get('b-code')) ?? '', /order 7[^]*resend\.ts b ADDRESS/);
   assert.doesNotMatch(readable(await shop.everything()), /ABCD-EFGH|image\/gif|bo@/);
 
   await run('b', 'bo@example.org');
@@ -245,7 +245,7 @@ test('tickets that reach a corrected address end their problem, but not that of 
   const { records, mailer, ...shop } = await start(t, server.url);
   await mailer.sendCopy('b', 'ob@example.org', 'k');
   await shop.sendAll();
-  assert.match((await records.problems.get('b-mail')) ?? '', /SHOP_DATA=.* node build/);
+  assert.match((await records.problems.get('b-mail')) ?? '', /SHOP_DATA=.* node example\/resend\.ts /);
   await records.problems.set('b-news-1-mail', 'a call-off');
 
   await mailer.sendCopy('b', 'bo@example.org', 'l');
@@ -310,7 +310,7 @@ test('the seller erases a buyer, with the mails and what a crash has left', asyn
   await shop.mailer.sendLost(ADA);
   await writeFile(join(shop.directory, 'addresses/b.txt.1.draft'), ADA);
   const run = (address: string) =>
-    promisify(execFile)(process.execPath, [`${PACKAGE}build/example/erase.js`, address], {
+    promisify(execFile)(process.execPath, [`${PACKAGE}example/erase.ts`, address], {
       env: { SHOP_DATA: shop.directory },
     });
 

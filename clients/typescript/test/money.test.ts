@@ -5,15 +5,15 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test, type TestContext } from 'node:test';
-import type { Money } from 'toystore-client';
-import { routes } from '../example/routes.js';
-import { ApiError } from '../example/stand-in-gate.js';
-import { StandIn } from '../example/stand-in.js';
-import { connectToStripe } from '../example/stripe.js';
-import { executablePath, open } from './browser.js';
-import { product } from './fake-store.js';
-import { World } from './fake-world.js';
-import { HOME, PACKAGE, readable, serve, until } from './support.js';
+import type { Money } from '../src/index.ts';
+import { routes } from '../example/routes.ts';
+import { ApiError } from '../example/stand-in-gate.ts';
+import { StandIn } from '../example/stand-in.ts';
+import { connectToStripe } from '../example/stripe.ts';
+import { executablePath, open } from './browser.ts';
+import { product } from './fake-store.ts';
+import { World } from './fake-world.ts';
+import { HOME, PACKAGE, readable, serve, until } from './support.ts';
 
 console.error = () => {};
 

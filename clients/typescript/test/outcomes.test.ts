@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import type { Checkout } from 'toystore-client';
-import { failed, product } from './fake-store.js';
-import { visit, World, type Buyer } from './fake-world.js';
+import type { Checkout } from '../src/index.ts';
+import { failed, product } from './fake-store.ts';
+import { visit, World, type Buyer } from './fake-world.ts';
 
 console.error = () => {};
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import { frontEnd, HOME, PACKAGE, reply } from './support.js';
+import { frontEnd, HOME, PACKAGE, reply } from './support.ts';
 
 const PROGRAM = `
 new client.ToyStore(ADDRESS, { timeoutMs: 60_000 }).product('Tux').then((product) => {

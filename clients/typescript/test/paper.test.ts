@@ -6,12 +6,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { chromium, type Page } from 'playwright-core';
-import type { Season } from '../example/season.js';
-import { STYLE } from '../example/style.js';
-import { letter, ticketsPage } from '../example/ticket-views.js';
-import type { SoldTicket } from '../example/tickets.js';
-import { executablePath, pixelsOf, type Picture } from './browser.js';
-import { PACKAGE } from './support.js';
+import type { Season } from '../example/season.ts';
+import { STYLE } from '../example/style.ts';
+import { letter, ticketsPage } from '../example/ticket-views.ts';
+import type { SoldTicket } from '../example/tickets.ts';
+import { executablePath, pixelsOf, type Picture } from './browser.ts';
+import { PACKAGE } from './support.ts';
 
 const DOOR_READER = `${PACKAGE}../../services/addons/pages/target/npm/node_modules/qr/decode.js`;
 const PAPERS = { A4: [210, 297], A6: [105, 148], 'A6 across': [148, 105], roll: [80, 150] };

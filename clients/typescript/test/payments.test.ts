@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import Stripe from 'stripe';
-import { StoreError, ToyStore } from 'toystore-client';
-import { Payments } from '../example/payments.js';
-import { recordsIn } from '../example/records.js';
-import { Refunds } from '../example/refunds.js';
-import { Sales } from '../example/sales.js';
-import { error, failure, frontEnd, ok, reply, type Step } from './support.js';
+import { StoreError, ToyStore } from '../src/index.ts';
+import { Payments } from '../example/payments.ts';
+import { recordsIn } from '../example/records.ts';
+import { Refunds } from '../example/refunds.ts';
+import { Sales } from '../example/sales.ts';
+import { error, failure, frontEnd, ok, reply, type Step } from './support.ts';
 
 /** A shop whose basket `b` has the session `cs_1`. Stripe always gives the same answer. */
 async function shop(t: TestContext, atStripe: Step, ...atStore: Step[]) {

@@ -10,9 +10,9 @@ import {
   toCents,
   ToyStore,
   type Order,
-} from 'toystore-client';
-import type { ExampleStore } from './example-store.js';
-import { collect, failure, PACKAGE, until } from './support.js';
+} from '../src/index.ts';
+import type { ExampleStore } from './example-store.ts';
+import { collect, failure, PACKAGE, until } from './support.ts';
 
 export function realClientTests(example: ExampleStore): void {
   const add = (name: string, price: string, quantity: number) =>
@@ -22,16 +22,15 @@ export function realClientTests(example: ExampleStore): void {
 
   test('the first sale of the documents runs', async () => {
     const { addresses, ca, token } = example;
-    const parts = readFileSync(`${PACKAGE}build/example/first-sale.js`, 'utf8').split(
+    const parts = readFileSync(`${PACKAGE}example/first-sale.ts`, 'utf8').split(
       "'http://127.0.0.1:12503'",
     );
     assert.equal(parts.length, 2);
     const code = parts.join(
       JSON.stringify([addresses, { ca, token, timeoutMs: 60_000 }]).slice(1, -1),
     );
-    const { stdout } = await promisify(execFile)('node', ['--input-type=module', '-e', code], {
-      cwd: PACKAGE,
-    });
+    const args = ['--input-type=module-typescript', '-e', code];
+    const { stdout } = await promisify(execFile)('node', args, { cwd: `${PACKAGE}example` });
     assert.match(stdout, /^Please pay 31\.98\nYour order has the number \d+\n$/);
   });
 

@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { recordsIn } from '../example/records.js';
-import { sum } from '../example/sales.js';
-import { StandIn } from '../example/stand-in.js';
-import type { ExampleStore } from './example-store.js';
-import { ShopProcess } from './shop-process.js';
-import { readable, until } from './support.js';
+import { recordsIn } from '../example/records.ts';
+import { sum } from '../example/sales.ts';
+import { StandIn } from '../example/stand-in.ts';
+import type { ExampleStore } from './example-store.ts';
+import { ShopProcess } from './shop-process.ts';
+import { readable, until } from './support.ts';
 
 export function realRestoreTests(example: ExampleStore): void {
   test('after a restore, the running shop gives each buyer tickets or money', async (t) => {

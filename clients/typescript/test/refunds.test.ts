@@ -6,13 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import Stripe from 'stripe';
-import { ToyStore, type Refund } from 'toystore-client';
-import { recordsIn } from '../example/records.js';
-import { Refunds } from '../example/refunds.js';
-import { Sales } from '../example/sales.js';
-import { ApiError } from '../example/stand-in-gate.js';
-import { StandIn } from '../example/stand-in.js';
-import { frontEnd, ok } from './support.js';
+import { ToyStore, type Refund } from '../src/index.ts';
+import { recordsIn } from '../example/records.ts';
+import { Refunds } from '../example/refunds.ts';
+import { Sales } from '../example/sales.ts';
+import { ApiError } from '../example/stand-in-gate.ts';
+import { StandIn } from '../example/stand-in.ts';
+import { frontEnd, ok } from './support.ts';
 
 const debt = (number: number, cents = 2000) => `b-order-7-refund-${number}-of-${cents}`;
 

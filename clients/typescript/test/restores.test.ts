@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { randomInt, randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import { erase } from '../example/buyers.js';
-import { failed, FakeStore, refused } from './fake-store.js';
-import { visit, World, type Buyer } from './fake-world.js';
-import { randomOf } from './support.js';
+import { erase } from '../example/buyers.ts';
+import { failed, FakeStore, refused } from './fake-store.ts';
+import { visit, World, type Buyer } from './fake-world.ts';
+import { randomOf } from './support.ts';
 
 console.error = () => {};
 

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import type { Pool } from 'toystore-client';
-import { parseProgramme } from '../example/programme.js';
-import { lineItems } from '../example/stripe.js';
-import { product } from './fake-store.js';
-import { visit, World } from './fake-world.js';
+import type { Pool } from '../src/index.ts';
+import { parseProgramme } from '../example/programme.ts';
+import { lineItems } from '../example/stripe.ts';
+import { product } from './fake-store.ts';
+import { visit, World } from './fake-world.ts';
 
 console.error = () => {};
 

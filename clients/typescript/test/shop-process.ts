@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawn, type ChildProcess } from 'node:child_process';
-import { PACKAGE, until } from './support.js';
+import { PACKAGE, until } from './support.ts';
 
 /** The shop, which comes back after each kill. */
 export class ShopProcess {
@@ -10,8 +10,11 @@ export class ShopProcess {
   readonly otherExits: unknown[] = [];
   #child?: ChildProcess;
   #stopped = false;
+  private readonly env: NodeJS.ProcessEnv;
 
-  constructor(private readonly env: NodeJS.ProcessEnv) {}
+  constructor(env: NodeJS.ProcessEnv) {
+    this.env = env;
+  }
 
   async start(): Promise<void> {
     this.#spawn();
@@ -20,7 +23,7 @@ export class ShopProcess {
   }
 
   #spawn(): void {
-    const child = spawn(process.execPath, [`${PACKAGE}build/example/main.js`], { env: this.env });
+    const child = spawn(process.execPath, [`${PACKAGE}example/main.ts`], { env: this.env });
     this.#child = child;
     child.stdout.once('data', () => (this.isUp = !child.killed));
     child.stderr.on('data', (chunk) => (this.errors += String(chunk)));

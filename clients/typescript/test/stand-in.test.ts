@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test, type TestContext } from 'node:test';
 import Stripe from 'stripe';
-import { ApiError } from '../example/stand-in-gate.js';
-import { StandIn } from '../example/stand-in.js';
-import { collect, frontEnd, ok, PACKAGE } from './support.js';
+import { ApiError } from '../example/stand-in-gate.ts';
+import { StandIn } from '../example/stand-in.ts';
+import { collect, frontEnd, ok, PACKAGE } from './support.ts';
 
 /** A stand-in whose clock stands still, and the package without retries. */
 async function start(t: TestContext) {
@@ -85,7 +85,7 @@ test('refunds end at the payment, and their list has pages', async (t) => {
 });
 
 test('the shop does not pretend to take payments unless it is asked to', () => {
-  const program = `${PACKAGE}build/example/trial.js`;
+  const program = `${PACKAGE}example/trial.ts`;
   const { status, stderr } = spawnSync(process.execPath, [program], { env: {}, encoding: 'utf8' });
   assert.equal(status, 2);
   assert.match(stderr, /SHOP_PRETEND_PAYMENTS=yes/);

@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { after, before, suite, test } from 'node:test';
-import { browserTests } from './browser.js';
-import { crashTests } from './crash.js';
-import { ExampleStore, isRunning } from './example-store.js';
-import { realClientTests } from './real-client.js';
-import { realRestoreTests } from './real-restore.js';
-import { shopTests } from './shop.js';
+import { browserTests } from './browser.ts';
+import { crashTests } from './crash.ts';
+import { ExampleStore, isRunning } from './example-store.ts';
+import { realClientTests } from './real-client.ts';
+import { realRestoreTests } from './real-restore.ts';
+import { shopTests } from './shop.ts';
 
 suite('with the store of example/start', { timeout: 1_800_000 }, () => {
   const example = new ExampleStore();

@@ -10,8 +10,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 /** The directory of package.json, with a slash at the end. */
-export const PACKAGE = fileURLToPath(new URL('../../', import.meta.url));
-export const HOME = fileURLToPath(new URL('../../../../', import.meta.url));
+export const PACKAGE = fileURLToPath(new URL('../', import.meta.url));
+export const HOME = fileURLToPath(new URL('../../../', import.meta.url));
 
 type Truthy<T> = Exclude<T, false | null | undefined | void>;
 

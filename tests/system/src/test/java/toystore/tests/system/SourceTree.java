@@ -34,7 +34,7 @@ public final class SourceTree {
 
   /** The directories that Maven and npm fill. */
   private static final Pattern BUILT =
-      Pattern.compile("(.*/)?(target|node_modules)|clients/typescript/(build|dist)");
+      Pattern.compile("(.*/)?(target|node_modules)|clients/typescript/dist");
 
   private SourceTree() {}
 

@@ -48,7 +48,7 @@ const eventNames = fields
 
 const text = `// Generated from openapi.yaml by "npm run generate". Do not edit.
 
-import type { Money } from './money.js';
+import type { Money } from './money.ts';
 
 export const moneyFields: ReadonlySet<string> = new Set(${JSON.stringify([...names].sort())});
 
