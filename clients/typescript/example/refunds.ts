@@ -235,7 +235,7 @@ export class Refunds {
   }
 
   /** Nothing for the payment of another program that shares the Stripe account. */
-  async saleOf({ payment_intent }: Stripe.Refund) {
+  async saleOf({ payment_intent }: Stripe.Refund | Stripe.Dispute) {
     if (typeof payment_intent !== 'string') return undefined;
     const [session] = (await this.stripe.checkout.sessions.list({ payment_intent })).data;
     const basket = session?.client_reference_id ?? '';
@@ -258,6 +258,17 @@ export class Refunds {
       `${describe(refund, basket)} was made by hand, and the tickets are still valid.\n` +
       'Enter it in the box office, with the tickets that it is for. The shop does not pay it again.';
     await reportOnce(this.records, `${refund.id}-by-hand`, note);
+    return false;
+  }
+
+  /** Whether a lost dispute has taken all that was left of a payment. If not, a person decides. */
+  async disputeEndsTickets(basket: string, paid: number, lost: Stripe.Dispute): Promise<boolean> {
+    const isWhole = centsOf(lost) + (await this.refundedAtStripe(basket)) >= paid;
+    if (isWhole && !(await this.sales.history(basket)).unclear) return true;
+    const note =
+      `the dispute ${lost.id} of ${decimal(centsOf(lost))} for basket ${basket} is lost, and the ` +
+      'tickets are still valid.\nCancel those that it is for in the box office, with the amount 0.';
+    await reportOnce(this.records, lost.id, note);
     return false;
   }
 
@@ -296,7 +307,8 @@ export async function failuresOf({ failures }: Records, basket: string): Promise
   return records.flatMap((record) => (record ? (JSON.parse(record) as Failure) : []));
 }
 
-const centsOf = ({ amount, currency }: Stripe.Refund) => unitsOf(currency).fromStripe(amount);
+const centsOf = ({ amount, currency }: Stripe.Refund | Stripe.Dispute) =>
+  unitsOf(currency).fromStripe(amount);
 
 const describe = (refund: Stripe.Refund, basket: string) =>
   `the refund ${refund.id} of ${decimal(centsOf(refund))} for basket ${basket}`;

@@ -15,7 +15,7 @@ import * as pages from './pages.ts';
 import type { Payments } from './payments.ts';
 import type { Programme } from './programme.ts';
 import type { Records } from './records.ts';
-import type { Refunds } from './refunds.ts';
+import { BY_HAND, type Refunds } from './refunds.ts';
 import { unlessArchived, UUID, type Sales } from './sales.ts';
 import { hasBegun, type Catalog, type Season } from './season.ts';
 import { front, showPage } from './show-views.ts';
@@ -254,6 +254,8 @@ export function routes(shop: Shop): RequestListener {
     switch (event.type) {
       case 'refund.created':
         return followRefund(event.data.object).catch(unlessArchived);
+      case 'charge.dispute.closed':
+        return followDispute(event.data.object).catch(unlessArchived);
       case 'refund.failed': {
         const sale = await refunds.saleOf(event.data.object);
         return sale && refunds.check(sale.basket, event.data.object);
@@ -273,15 +275,29 @@ export function routes(shop: Shop): RequestListener {
   async function followRefund(refund: Stripe.Refund): Promise<void> {
     const sale = !refund.metadata?.purpose && (await refunds.saleOf(refund));
     if (!sale) return;
-    // The callback of the payment may come later, and would then make valid tickets.
-    await payments.settle(sale.basket);
-    await requireInStep(sale.basket);
-    const checkout = await sales.confirmed(sale.basket);
-    const all = checkout ? await tickets.of(checkout) : [];
-    const valid = all.filter(({ state }) => state === 'valid');
+    const valid = await validTickets(sale.basket);
     if (valid.length > 0 && (await refunds.endsTickets(sale.basket, sale.paid, refund))) {
-      await tickets.cancelRefunded(valid);
+      await tickets.cancelRepaid(valid, { reason: BY_HAND });
     }
+  }
+
+  /** After a lost dispute, the bank has taken the money back, so the shop owes nothing. */
+  async function followDispute(dispute: Stripe.Dispute): Promise<void> {
+    const sale = dispute.status === 'lost' && (await refunds.saleOf(dispute));
+    if (!sale) return;
+    const valid = await validTickets(sale.basket);
+    if (valid.length > 0 && (await refunds.disputeEndsTickets(sale.basket, sale.paid, dispute))) {
+      await tickets.cancelRepaid(valid, { reason: 'lost dispute', amount: '0.00' });
+    }
+  }
+
+  async function validTickets(basket: string) {
+    // The callback of the payment may come later, and would then make valid tickets.
+    await payments.settle(basket);
+    await requireInStep(basket);
+    const checkout = await sales.confirmed(basket);
+    const all = checkout ? await tickets.of(checkout) : [];
+    return all.filter(({ state }) => state === 'valid');
   }
 
   return (request, response) => {

@@ -257,6 +257,12 @@ export class StandIn {
     this.change(refund, 'refund.failed', { status: 'failed' });
   }
 
+  /** The buyer has disputed an amount of a payment, and the bank has decided. */
+  closeDispute({ payment_intent, currency }: Session, amount: number, status: 'won' | 'lost') {
+    const dispute = { id: newId('du'), payment_intent, amount, currency, status };
+    this.change(dispute, 'charge.dispute.closed', {});
+  }
+
   private change<T extends object>(object: T, type: Stripe.Event.Type, fields: Partial<T>): T {
     Object.assign(object, fields);
     const payload = JSON.stringify({ id: newId('evt'), object: 'event', type, data: { object } });

@@ -4,7 +4,7 @@ import { RefusedError } from 'toystore-client';
 import type { Checkout, Money, Refund, RefundRequest, Ticket, ToyStore } from 'toystore-client';
 import { announcement, digest, type Announced, type NotedLine } from './news.ts';
 import type { Records } from './records.ts';
-import { BY_HAND, failuresOf, purposeOf } from './refunds.ts';
+import { failuresOf, purposeOf } from './refunds.ts';
 import { exchangedFor, isStaffs, ticketKey, type BasketRefund, type Sales } from './sales.ts';
 import { hasBegun, type Catalog, type Season, type Words } from './season.ts';
 import { HttpError } from './web.ts';
@@ -142,12 +142,12 @@ export class Tickets {
   }
 
   /** Cancels tickets whose money has gone back. The place of a used one is not sold again. */
-  async cancelRefunded(tickets: SoldTicket[]): Promise<void> {
+  async cancelRepaid(tickets: SoldTicket[], why: { reason: string; amount?: Money }) {
     // The free ones come first. After a crash, only money that is left over brings the shop here.
     const sorted = tickets.toSorted((a, b) => Number(a.value) - Number(b.value));
     for (const same of Map.groupBy(sorted, (one) => `${one.order_number} ${one.isUsed}`).values()) {
       const [first, units] = [same[0] as SoldTicket, same.map(({ unit }) => unit)];
-      const terms = { restock: !first.isUsed, if_unused: !first.isUsed, reason: BY_HAND };
+      const terms = { restock: !first.isUsed, if_unused: !first.isUsed, ...why };
       await this.cancel(first, { quantity: units.length, units, ...terms });
     }
   }

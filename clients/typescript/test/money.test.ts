@@ -67,6 +67,10 @@ async function start(t: TestContext, currency: string | undefined, price: Money 
       await stripe.refunds.create({ payment_intent: session().payment_intent as string, amount });
       await work();
     },
+    async closeDispute(amount: number, status: 'won' | 'lost') {
+      standIn.closeDispute(session(), amount, status);
+      await work();
+    },
     async failRefund(index = 0) {
       standIn.failRefund(standIn.refunds[index] ?? assert.fail());
       await work();
@@ -250,6 +254,33 @@ test('a refund in the dashboard that the box office has asked for cancels nothin
   await shop.refundByHand(2000);
 
   assert.deepEqual([shop.states(), shop.refunded()], [['valid'], [2000]]);
+});
+
+test('a lost dispute cancels the tickets, and neither pays nor promises a refund', async (t) => {
+  const shop = await start(t, 'EUR');
+  await shop.buy(3);
+  shop.store.refund(0, { units: [1] });
+  shop.store.admit(0, 2);
+  await shop.work();
+  await shop.closeDispute(4000, 'lost');
+
+  assert.deepEqual(shop.states(), Array<string>(3).fill('cancelled'));
+  const restocked = shop.store.refunds(0).flatMap(({ units, restock }) => (restock ? units : []));
+  assert.deepEqual(restocked.sort(), [1, 3]);
+  assert.deepEqual([shop.refunded(), await shop.problems()], [[2000], []]);
+  const promises = (await shop.mails('Cancelled')).map((mail) => mail.includes('You get'));
+  assert.deepEqual(promises.sort(), [false, false, true]);
+});
+
+test('a won dispute cancels nothing, and a lost part is left to the seller', async (t) => {
+  const shop = await start(t, 'JPY', '2000.00');
+  await shop.buy(2);
+  await shop.closeDispute(4000, 'won');
+  assert.deepEqual([shop.states(), await shop.problems()], [['valid', 'valid'], []]);
+
+  await shop.closeDispute(2000, 'lost');
+  assert.deepEqual(shop.states(), ['valid', 'valid']);
+  assert.match(String(await shop.problems()), /2000\.00 .* still valid[^]*amount 0/);
 });
 
 test("the guide's command passes on each event that the shop handles", () => {

@@ -84,7 +84,7 @@ export function shopTests(example: ExampleStore): void {
     const payment_intent = session.payment_intent as string;
     const refunds = () => standIn.refunds.filter((one) => one.payment_intent === payment_intent);
     return {
-      ...{ visit, basket, id, order, payment_intent, refunds },
+      ...{ visit, basket, id, order, session, payment_intent, refunds },
       cancel: () => example.client.cancel(order, { quantity: 1, restock: true }),
       byHand: (amount: number) =>
         connectToStripe(keys.STRIPE_SECRET_KEY, keys.STRIPE_STAND_IN_PORT).refunds.create({
@@ -387,6 +387,18 @@ export function shopTests(example: ExampleStore): void {
         });
         await bought.expect(0, [6000]);
         assert.equal(await problemsOf(bought.id), '');
+      });
+
+      test('cancels all tickets after a lost dispute, for no money', async () => {
+        const { id, order, session } = await tickets();
+        standIn.closeDispute(session, 6000, 'lost');
+        await until('the tickets are cancelled', async () =>
+          (await example.client.checkoutTickets(id)).every(({ state }) => state === 'cancelled'),
+        );
+        assert.deepEqual(
+          (await example.client.refunds(order)).map(({ quantity, amount }) => [quantity, amount]),
+          [[3, '0.00']],
+        );
       });
 
       test('notes a refund that fails later, and counts none that has failed', async () => {
