@@ -55,7 +55,7 @@
     <helidon.version>4.5.5</helidon.version>
     <h2.version>2.6.260</h2.version>
     <hikari.version>7.1.0</hikari.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.0</jackson.version>
     <caffeine.version>3.3.1</caffeine.version>
     <conscrypt.version>2.10.0</conscrypt.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -140,7 +140,7 @@
       <dependency><groupId>toystore</groupId><artifactId>toystore-deploy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><version>${project.version}</version></dependency>
 
-      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${opentelemetry.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -11,7 +11,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-internal</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>

@@ -48,9 +48,9 @@
             <configuration>
               <outputDirectory>${project.basedir}/target/oldest-jackson</outputDirectory>
               <artifactItems>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.14.3</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.14.3</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.14.3</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.20</version></artifactItem>
+                <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>3.0.2</version></artifactItem>
+                <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.0.2</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

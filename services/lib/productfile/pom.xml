@@ -6,7 +6,7 @@
   <description>Product files: the store's own CSV, and those of Shopify and WooCommerce. The catalog reads one at its first start, and toyctl imports and exports them.</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-settings</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -5,7 +5,7 @@
   <artifactId>toystore-protocol</artifactId>
   <description>The records of the public API.</description>
   <dependencies>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
   <profiles>
     <profile>

@@ -2,7 +2,6 @@ package toystore.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -13,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.message.CatalogEdits;
 import toystore.internal.message.OrderHead;
@@ -95,7 +95,7 @@ final class PieceFile implements Closeable {
   static Header read(Path file, Moment.@Nullable State before, Sink sink) throws IOException {
     try (PieceFile piece = new PieceFile(file)) {
       JsonNode first = piece.checked(() -> Json.tree(piece.line().getBytes(UTF_8)));
-      if (first.path("format").asInt() > FORMAT) {
+      if (first.path("format").asInt(0) > FORMAT) {
         throw new UnreadableException(file, "needs a newer version of toyctl", null);
       }
       Header header = piece.checked(() -> Json.fromJson(Json.toJson(first), Header.class));

@@ -1,7 +1,5 @@
 package toystore.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.internal.call.CatalogCalls;
 import toystore.internal.call.Encoded;
 import toystore.internal.codec.Json;
@@ -76,9 +76,9 @@ record ProductHistory(StockReader catalog, Duration timeout) {
     List<ProductChangeLine> page = new ArrayList<>();
     for (JsonNode change : Json.tree(json).path("data")) {
       JsonNode price = change.get("price");
-      ObjectNode line = change.deepCopy();
+      ObjectNode line = (ObjectNode) change.deepCopy();
       line.put("price_cents", price == null ? 0 : Price.of(price.decimalValue()).cents());
-      line.put("quantity", change.path("quantity").longValue());
+      line.put("quantity", change.path("quantity").asLong());
       line.set("terms", Json.mapper().valueToTree(setup(change)));
       page.add(Json.lenient(line, ProductChangeLine.class));
     }
@@ -95,11 +95,11 @@ record ProductHistory(StockReader catalog, Duration timeout) {
             flag(change, "queue"),
             change.has("pace") ? change.path("pace").intValue() : null,
             new Description(
-                change.path("title").textValue(),
-                change.path("group").textValue(),
+                change.path("title").stringValue(null),
+                change.path("group").stringValue(null),
                 flag(change, "listed"),
                 time(change, "starts_at"),
-                change.path("part_of").textValue(),
+                change.path("part_of").stringValue(null),
                 flag(change, "door")));
     return setup.equals(SetupChange.NONE) ? null : setup;
   }
@@ -109,6 +109,6 @@ record ProductHistory(StockReader catalog, Duration timeout) {
   }
 
   private static @Nullable Long time(JsonNode change, String field) {
-    return change.has(field) ? SaleTimes.parse(field, change.path(field).asText()) : null;
+    return change.has(field) ? SaleTimes.parse(field, change.path(field).asString()) : null;
   }
 }

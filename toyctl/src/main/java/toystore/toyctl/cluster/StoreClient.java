@@ -1,12 +1,12 @@
 package toystore.toyctl.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.ToyStore;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.ApiJson;

@@ -2,7 +2,6 @@ package toystore.toyctl.cluster;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -14,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.Sales;
 import toystore.client.StoreException;
 import toystore.client.ToyStore;
@@ -320,7 +320,7 @@ public final class ThrowingStoreClient {
   private static boolean isStop(StoreResult.Failed<?> failed) {
     return failed instanceof StoreResult.Refused<?> refused
         && refused.status() == WentBack.REFUSAL.code()
-        && WentBack.CODE.equals(refused.error().path("requested").textValue());
+        && WentBack.CODE.equals(refused.error().path("requested").stringValue(null));
   }
 
   /** The error of a command that meets a store which has stopped its sales. */

@@ -2,7 +2,6 @@ package toystore.toyctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import toystore.internal.codec.JacksonCalls;
 import toystore.internal.codec.Json;
 import toystore.internal.message.NodeDetails;
 import toystore.internal.message.NodeStatus;
@@ -44,7 +45,7 @@ public final class CliHarness {
   public record Result(int exitCode, String out, String err) {
     public JsonNode json() {
       try {
-        return Json.mapper().readTree(out);
+        return JacksonCalls.get(() -> Json.mapper().readTree(out));
       } catch (IOException e) {
         throw new UncheckedIOException("stdout is not JSON: " + out, e);
       }

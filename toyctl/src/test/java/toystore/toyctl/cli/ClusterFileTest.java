@@ -59,7 +59,7 @@ class ClusterFileTest {
     CliHarness.Result result =
         CliHarness.plain("status", "-o", "json", "--data", cli.data.toString());
 
-    assertThat(result.json().at("/nodes/0/url").asText())
+    assertThat(result.json().at("/nodes/0/url").asString())
         .isEqualTo("http://127.0.0.1:" + (cli.portBase + 1));
   }
 

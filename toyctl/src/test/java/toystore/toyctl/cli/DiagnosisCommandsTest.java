@@ -234,7 +234,7 @@ class DiagnosisCommandsTest {
   @DisplayName("doctor checks this host, and the ports of a stopped store")
   void doctorChecksTheHost() {
     CliHarness.Result result = cli.run("doctor", "-o", "json");
-    assertThat(result.json().findValuesAsText("check"))
+    assertThat(result.json().findValuesAsString("check"))
         .containsExactly(
             "JDK",
             "ports",
@@ -247,10 +247,10 @@ class DiagnosisCommandsTest {
             "settings",
             "start-up caches",
             "backups");
-    assertThat(result.json().get(9).get("details").asText()).contains("none fit", "toyctl train");
-    assertThat(result.json().get(6).get("details").asText())
+    assertThat(result.json().get(9).get("details").asString()).contains("none fit", "toyctl train");
+    assertThat(result.json().get(6).get("details").asString())
         .containsPattern("version 20\\d\\d[a-z]");
-    assertThat(result.json().get(1).get("result").asText()).isEqualTo("ok");
+    assertThat(result.json().get(1).get("result").asString()).isEqualTo("ok");
     assertThat(result.out()).contains("no node answers, so no clocks were compared");
   }
 

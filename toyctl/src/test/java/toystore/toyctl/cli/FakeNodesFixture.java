@@ -52,6 +52,6 @@ public abstract class FakeNodesFixture {
     return StreamSupport.stream(status.json().get("nodes").spliterator(), false)
         .collect(
             Collectors.toMap(
-                node -> node.get("node").asText(), node -> node.get("state").asText()));
+                node -> node.get("node").asString(), node -> node.get("state").asString()));
   }
 }

@@ -1,6 +1,5 @@
 package toystore.toyctl.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.internal.codec.CborWriter;
 import toystore.internal.codec.Json;
 import toystore.internal.codec.RecordCodec;

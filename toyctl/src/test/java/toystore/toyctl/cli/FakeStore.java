@@ -2,7 +2,6 @@ package toystore.toyctl.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ApiProblem;
@@ -147,7 +147,7 @@ public final class FakeStore implements FakeServer.Handler {
     String key = request.headers().getOrDefault(ApiPaths.IDEMPOTENCY_KEY, "");
     keys.add(key);
     JsonNode body = Json.mapper().readTree(request.text());
-    String name = body.get("name").asText();
+    String name = body.get("name").asString();
     int quantity = body.get("quantity").asInt();
     boolean replayed = numbers.containsKey(key);
     if (!stock.containsKey(name)) {

@@ -2,13 +2,13 @@ package toystore.toyctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Runs the commands of the hosted workflow, with stand-ins for sudo and for the CI script. */
 class HostedWorkflowTest {
@@ -18,7 +18,7 @@ class HostedWorkflowTest {
   void buildUsesTheCachedRepository(@TempDir Path runner) throws Exception {
     Path workflow = Path.of(System.getProperty("toyctl.home"), ".github/workflows/ci.yml");
     List<String> steps =
-        new YAMLMapper().readTree(workflow.toFile()).at("/jobs/ci").findValuesAsText("run");
+        new YAMLMapper().readTree(workflow.toFile()).at("/jobs/ci").findValuesAsString("run");
     Files.createDirectories(runner.resolve(".m2"));
     Files.writeString(
         Files.createDirectory(runner.resolve(".ci")).resolve("run"), "echo \"$MAVEN_OPTS\"");

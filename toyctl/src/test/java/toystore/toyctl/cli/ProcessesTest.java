@@ -3,7 +3,6 @@ package toystore.toyctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.runtime.cluster.StatusClient;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
@@ -38,7 +38,7 @@ class ProcessesTest extends FakeNodesFixture {
     assertThat(up.err()).isEmpty();
     assertThat(up.exitCode()).isZero();
     assertThat(up.json().get("started")).hasSize(5);
-    assertThat(up.json().get("leader").asText()).isEqualTo("order-3");
+    assertThat(up.json().get("leader").asString()).isEqualTo("order-3");
     Map<String, Long> pids = pids();
 
     CliHarness.Result again = cli.succeeds("up", "-o", "json");
@@ -46,13 +46,13 @@ class ProcessesTest extends FakeNodesFixture {
     assertThat(pids()).isEqualTo(pids);
 
     CliHarness.Result status = cli.runWithoutPauses("status", "-o", "json").succeeded();
-    assertThat(status.json().get("health").asText()).isEqualTo("healthy");
+    assertThat(status.json().get("health").asString()).isEqualTo("healthy");
     assertThat(states(status))
         .containsEntry("catalog", "ready")
         .containsEntry("order-1", "ready")
         .containsEntry("frontend", "ready");
     JsonNode second = status.json().at("/nodes/3");
-    assertThat(second.get("node").asText()).isEqualTo("order-2");
+    assertThat(second.get("node").asString()).isEqualTo("order-2");
     assertThat(second.get("pid").asLong()).isEqualTo(pids.get("order-2"));
     assertThat(second.get("lag").asLong()).isEqualTo(2);
     assertThat(second.get("uptime_s").asLong()).isEqualTo(4);
@@ -110,7 +110,7 @@ class ProcessesTest extends FakeNodesFixture {
     CliHarness.Result up = cli.run("up", "--frontends", "2", "-o", "json");
     assertThat(up.err()).isEmpty();
     assertThat(up.json().get("started")).hasSize(6);
-    assertThat(up.json().get("url").asText()).endsWith(":" + (cli.portBase + 3));
+    assertThat(up.json().get("url").asString()).endsWith(":" + (cli.portBase + 3));
     assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
         .containsEntry("frontend-2", "ready");
 
@@ -168,7 +168,7 @@ class ProcessesTest extends FakeNodesFixture {
     cli.succeeds("start", "order-3", "--config", config(nodes).toString());
 
     assertThat(cli.run("up", "-o", "json").json().get("started").valueStream())
-        .extracting(JsonNode::asText)
+        .extracting(JsonNode::asString)
         .containsExactly("catalog", "web");
     assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
         .isEqualTo(Map.of("catalog", "ready", "order-3", "ready", "web", "ready"));

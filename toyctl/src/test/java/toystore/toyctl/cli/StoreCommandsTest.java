@@ -34,7 +34,7 @@ class StoreCommandsTest extends FakeStoreFixture {
 
     assertThat(bought.json().get("order_number").asLong()).isZero();
     assertThat(bought.json().get("product_version").asLong()).isEqualTo(18);
-    assertThat(bought.json().get("key").asText()).isEqualTo("k1");
+    assertThat(bought.json().get("key").asString()).isEqualTo("k1");
     assertThat(cli.run("buy", "Tux", "10", "-q").out()).isEqualTo("1\n");
     assertThat(cli.run("buy", "Tux", "10", "--key", "k1").out())
         .isEqualTo("order 0: 10 Tux (already bought with this key)\n");

@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.runtime.logs.RotatedLog;
 import toystore.settings.LogFileSettings;
@@ -74,7 +74,7 @@ class SupervisorTest extends FakeNodesFixture {
 
     kill();
 
-    await().atMost(TIMEOUT).until(() -> node("state").asText().equals("ready"));
+    await().atMost(TIMEOUT).until(() -> node("state").asString().equals("ready"));
     assertThat(run().pid()).isNotEqualTo(first.pid());
     assertThat(node("restarts").asInt()).isEqualTo(1);
     assertThat(logged).anyMatch(line -> line.contains("order-3 ended: its log contains no reason"));
@@ -94,7 +94,7 @@ class SupervisorTest extends FakeNodesFixture {
         .atMost(TIMEOUT)
         .until(() -> !logged.isEmpty() && cli.runs().process("order-2").isPresent());
     assertThat(cli.runs().read("order-3")).isEmpty();
-    assertThat(node("state").asText()).isEqualTo("stopped");
+    assertThat(node("state").asString()).isEqualTo("stopped");
     assertThat(logged).noneMatch(line -> line.contains("order-3"));
   }
 
@@ -112,9 +112,9 @@ class SupervisorTest extends FakeNodesFixture {
     await().atMost(TIMEOUT).until(() -> run().restarts() >= 3);
     // The status has no reason while the next attempt runs.
     JsonNode reason = await().atMost(TIMEOUT).until(() -> node("reason"), text -> !text.isNull());
-    assertThat(reason.asText()).isEqualTo("order-3 cannot start for a reason");
+    assertThat(reason.asString()).isEqualTo("order-3 cannot start for a reason");
     Files.writeString(settings, "jvm:\n  order: -Dfake.repaired=1\n");
-    await().atMost(TIMEOUT).until(() -> node("state").asText().equals("ready"));
+    await().atMost(TIMEOUT).until(() -> node("state").asString().equals("ready"));
     assertThat(logged).filteredOn(line -> line.contains("cannot start for a reason")).hasSize(1);
   }
 
@@ -274,7 +274,7 @@ class SupervisorTest extends FakeNodesFixture {
   private JsonNode node(String field) {
     return StreamSupport.stream(
             cli.runWithoutPauses("status", "-o", "json").json().get("nodes").spliterator(), false)
-        .filter(node -> node.get("node").asText().equals("order-3"))
+        .filter(node -> node.get("node").asString().equals("order-3"))
         .findFirst()
         .orElseThrow()
         .get(field);

@@ -174,7 +174,7 @@ class TerminalHabitsTest extends FakeNodesFixture {
     cli.succeeds("stop", "catalog");
 
     assertThat(cli.run("status").out()).contains("\nno catalog; order-3 leads in term");
-    assertThat(cli.run("status", "-o", "json").json().get("health").asText())
+    assertThat(cli.run("status", "-o", "json").json().get("health").asString())
         .isEqualTo("no-quorum");
   }
 }

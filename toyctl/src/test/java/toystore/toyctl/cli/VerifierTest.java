@@ -3,7 +3,6 @@ package toystore.toyctl.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.http.ApiPaths;
@@ -109,12 +109,12 @@ class VerifierTest {
     assertThat(result.err()).isEmpty();
     assertThat(result.exitCode()).isZero();
     JsonNode json = result.json();
-    assertThat(json.get("result").asText()).isEqualTo("equal");
+    assertThat(json.get("result").asString()).isEqualTo("equal");
     assertThat(json.get("index").asLong()).isEqualTo(30);
     assertThat(json.get("replicas")).hasSize(3);
-    assertThat(json.at("/replicas/0/node").asText()).isEqualTo("order-1");
+    assertThat(json.at("/replicas/0/node").asString()).isEqualTo("order-1");
     assertThat(json.at("/replicas/0/orders").asLong()).isEqualTo(ORDERS);
-    assertThat(json.at("/replicas/0/hash").asText()).isEqualTo("hash-11");
+    assertThat(json.at("/replicas/0/hash").asString()).isEqualTo("hash-11");
     assertThat(json.at("/stock/0").toString())
         .isEqualTo(
             "{\"name\":\"Tux\",\"stocked\":100,\"on_hand\":76,\"held\":0,\"sold\":24,"
@@ -176,7 +176,7 @@ class VerifierTest {
 
     CliHarness.Result result = verify().exitedWith(ExitCode.VERIFICATION_FAILED);
 
-    assertThat(result.json().get("result").asText()).isEqualTo("diverged");
+    assertThat(result.json().get("result").asString()).isEqualTo("diverged");
     assertThat(verdict(result, "order-1")).isEqualTo("diverged");
     assertThat(verdict(result, "order-2")).isEqualTo("equal");
     assertThat(verdict(result, "order-3")).isEqualTo("equal");
@@ -245,7 +245,7 @@ class VerifierTest {
 
     CliHarness.Result result = verify().exitedWith(ExitCode.STATE_UNKNOWN);
 
-    assertThat(result.json().get("result").asText()).isEqualTo("incomplete");
+    assertThat(result.json().get("result").asString()).isEqualTo("incomplete");
     assertThat(verdict(result, "order-1")).isEqualTo("incomplete");
     assertThat(verdict(result, "order-2")).isEqualTo("equal");
     assertThat(result.json().at("/stock/0/exact").asBoolean()).isTrue();
@@ -439,7 +439,7 @@ class VerifierTest {
 
     damaged = "catalog";
     result = verify().exitedWith(ExitCode.VERIFICATION_FAILED);
-    assertThat(result.json().at("/catalogs/0/result").asText()).isEqualTo("diverged");
+    assertThat(result.json().at("/catalogs/0/result").asString()).isEqualTo("diverged");
     assertThat(result.err()).contains("catalog: a row was changed");
   }
 
@@ -606,8 +606,8 @@ class VerifierTest {
 
   private static String verdict(CliHarness.Result result, String node) {
     for (JsonNode replica : result.json().get("replicas")) {
-      if (replica.get("node").asText().equals(node)) {
-        return replica.get("result").asText();
+      if (replica.get("node").asString().equals(node)) {
+        return replica.get("result").asString();
       }
     }
     return "missing";

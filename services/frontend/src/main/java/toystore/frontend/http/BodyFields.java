@@ -1,7 +1,5 @@
 package toystore.frontend.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.helidon.webserver.http.ServerRequest;
 import java.math.BigDecimal;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.http.InputLimits;
@@ -73,7 +73,7 @@ public record BodyFields(JsonNode object) {
   }
 
   public String text(String field) {
-    String text = object.path(field).textValue();
+    String text = object.path(field).stringValue(null);
     if (text == null) {
       throw ApiException.badRequest(field + " must be a string");
     }
@@ -94,7 +94,8 @@ public record BodyFields(JsonNode object) {
     }
     if (PaidBy.OWED.equals(label)) {
       throw ApiException.badRequest(
-          "paid_by cannot be owed, which the takings keep for unpaid refunds; say how the money moved, such as cash or card");
+          "paid_by cannot be owed, which the takings keep for unpaid refunds; say how the money"
+              + " moved, such as cash or card");
     }
     return label;
   }

@@ -1,16 +1,16 @@
 package toystore.frontend.http;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.protocol.api.Basket;
@@ -53,17 +53,15 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
   public static ParsedBody of(byte[] bytes, int maxTokens) {
     ArrayNode values = NODES.arrayNode();
     Fault fault;
-    try (JsonParser json = Json.parser(bytes)) {
-      // Jackson's own exception for a repeated field differs from the others only by its text.
-      fault = read(json.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION), values, maxTokens);
+    try {
+      fault = Json.scan(bytes, json -> read(json, values, maxTokens));
     } catch (IOException _) {
       fault = Fault.SYNTAX;
     }
     return new ParsedBody(values.path(0), fault);
   }
 
-  private static @Nullable Fault read(JsonParser json, ArrayNode values, int maxTokens)
-      throws IOException {
+  private static @Nullable Fault read(JsonParser json, ArrayNode values, int maxTokens) {
     Deque<JsonNode> open = new ArrayDeque<>();
     open.push(values);
     for (int count = 0; json.nextToken() != null; count++) {
@@ -72,7 +70,7 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
         return Fault.TOO_MANY_VALUES;
       } else if (json.currentToken().isStructEnd()) {
         open.pop();
-      } else if (json.hasToken(JsonToken.FIELD_NAME)) {
+      } else if (json.hasToken(JsonToken.PROPERTY_NAME)) {
         if (parent.has(json.currentName())) {
           return Fault.REPEATED_FIELD;
         }
@@ -87,7 +85,7 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
         }
         if (value.isMissingNode()) {
           return Fault.SYNTAX;
-        } else if (value.isContainerNode()) {
+        } else if (value.isContainer()) {
           open.push(value);
         }
       }
@@ -96,12 +94,12 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
   }
 
   /** An object or a list is still empty. A number whose exponent has no int is a missing node. */
-  private static JsonNode value(JsonParser json) throws IOException {
+  private static JsonNode value(JsonParser json) {
     try {
       return switch (json.currentToken()) {
         case START_OBJECT -> NODES.objectNode();
         case START_ARRAY -> NODES.arrayNode();
-        case VALUE_STRING -> NODES.textNode(json.getText());
+        case VALUE_STRING -> NODES.stringNode(json.getString());
         case VALUE_NUMBER_INT -> NODES.numberNode(json.getBigIntegerValue());
         case VALUE_NUMBER_FLOAT -> DecimalNode.valueOf(json.getDecimalValue());
         case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(json.getBooleanValue());

@@ -1,6 +1,5 @@
 package toystore.frontend.leader;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +16,10 @@ import toystore.node.http.ContentTag;
 public record ListingPage(NodeReply reply, String tag, int count, @Nullable String last) {
   private record Listing(List<Named> data) {}
 
-  @JsonIgnoreProperties(ignoreUnknown = true)
   private record Named(String name) {}
 
   static ListingPage of(NodeReply reply) throws IOException {
-    List<Named> listed =
-        reply.ok() ? Json.mapper().readValue(reply.body(), Listing.class).data() : List.of();
+    List<Named> listed = reply.ok() ? Json.lenient(reply.body(), Listing.class).data() : List.of();
     String last = listed.isEmpty() ? null : listed.getLast().name();
     return new ListingPage(reply, ContentTag.of(reply.body()), listed.size(), last);
   }

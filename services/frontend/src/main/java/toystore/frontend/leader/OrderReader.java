@@ -131,7 +131,7 @@ public final class OrderReader implements AutoCloseable {
       return conversion.from(read.answerForClient(cheap));
     }
     return costly.run(
-        new Cost(read.address(), Json.tree(cheap.body()).at("/error/requested").asInt()),
+        new Cost(read.address(), Json.tree(cheap.body()).at("/error/requested").asInt(0)),
         deadline,
         () ->
             conversion.from(

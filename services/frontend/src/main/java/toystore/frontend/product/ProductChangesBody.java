@@ -1,6 +1,5 @@
 package toystore.frontend.product;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.ParsedBody;
 import toystore.internal.http.ApiException;
@@ -66,7 +66,7 @@ final class ProductChangesBody {
   }
 
   private static String user(JsonNode node) {
-    String user = node.isTextual() ? node.textValue().strip() : "";
+    String user = node.isString() ? node.stringValue().strip() : "";
     if (user.isEmpty()
         || user.length() > MAX_USER
         || user.codePoints().anyMatch(ProductName::isUnprintable)) {
@@ -119,7 +119,9 @@ final class ProductChangesBody {
             : InputLimits.checkName(name),
         action == Action.ADD || action == Action.PRICE ? priceCents(change.decimal("price")) : 0,
         action.hasQuantity() ? quantity(action, change) : 0,
-        change.has("restock") ? InputLimits.restockPolicy(node.path("restock").textValue()) : null,
+        change.has("restock")
+            ? InputLimits.restockPolicy(node.path("restock").stringValue(null))
+            : null,
         change.has("limit") ? change.number("limit", 0, ProductChanges.MAX_QUANTITY) : null,
         action == Action.COUNT && (change.has("if_version") || !hasJustAdded(earlier, name))
             ? change.number("if_version", 0, Long.MAX_VALUE)
@@ -141,7 +143,7 @@ final class ProductChangesBody {
 
   private static long quantity(Action action, BodyFields change) {
     // A generated client can send only the number.
-    String given = change.object().path("quantity").asText();
+    String given = change.object().path("quantity").asString("");
     if ((action.adds() || action == Action.COUNT)
         && (given.equals(Unlimited.WORD) || given.equals(Long.toString(Unlimited.UNITS)))) {
       return Unlimited.UNITS;
@@ -153,7 +155,7 @@ final class ProductChangesBody {
 
   private static Action action(JsonNode node) {
     return Arrays.stream(Action.values())
-        .filter(action -> action.toString().equals(node.textValue()))
+        .filter(action -> action.toString().equals(node.stringValue(null)))
         .findFirst()
         .orElseThrow(() ->
             ApiException.badRequest(

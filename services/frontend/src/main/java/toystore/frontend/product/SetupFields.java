@@ -1,9 +1,9 @@
 package toystore.frontend.product;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.BodyFields;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.InputLimits;
@@ -30,7 +30,7 @@ final class SetupFields {
     return switch (field.kind()) {
       case USES -> uses(change.object().path(name));
       // A value that is no string gets the message with the example, too.
-      case TIME -> SaleTimes.parse(name, change.object().path(name).asText());
+      case TIME -> SaleTimes.parse(name, change.object().path(name).asString(""));
       case FLAG -> change.flag(name);
       case NUMBER -> (int) change.number(name, 0, field.most());
       case TEXT -> Description.checkText(name, change.text(name), field.most());

@@ -1,6 +1,5 @@
 package toystore.frontend.purchase;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
@@ -106,7 +105,7 @@ public record OrderQueries(
 
   /** Returns the path of the page after a full page of orders, or null if the page is not full. */
   static @Nullable String nextPage(byte[] page, int limit) throws IOException {
-    List<Numbered> listed = Json.mapper().readValue(page, Page.class).data();
+    List<Numbered> listed = Json.lenient(page, Page.class).data();
     return listed.size() < limit
         ? null
         : ApiPaths.ORDERS + "?after=" + listed.getLast().number() + "&limit=" + limit;
@@ -117,7 +116,6 @@ public record OrderQueries(
 
   private record Page(List<Numbered> data) {}
 
-  @JsonIgnoreProperties(ignoreUnknown = true)
   private record Numbered(long number) {}
 
   private byte[] read(CallRequest<?, ? extends Encoded<?>> read) throws Exception {

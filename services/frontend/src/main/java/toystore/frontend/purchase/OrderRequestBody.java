@@ -1,9 +1,9 @@
 package toystore.frontend.purchase;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.ParsedBody;
 import toystore.internal.http.ApiException;

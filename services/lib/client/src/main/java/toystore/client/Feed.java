@@ -1,6 +1,5 @@
 package toystore.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -12,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.ApiJson;
 import toystore.protocol.api.Checkout;
@@ -150,10 +150,10 @@ public final class Feed {
     List<FeedEvent> events = new ArrayList<>();
     String last = null;
     for (JsonNode event : ApiJson.list(response.data(), JsonNode.class)) {
-      last = event.path("id").asText();
-      String type = event.path("type").asText();
+      last = event.path("id").asString();
+      String type = event.path("type").asString();
       events.add(
-          new FeedEvent(last, type, data(type, event.path("data")), event.path("time").asText()));
+          new FeedEvent(last, type, data(type, event.path("data")), event.path("time").asString()));
     }
     return new Page<>(events, last == null ? Calls.next(response) : last);
   }

@@ -1,8 +1,8 @@
 package toystore.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.StoreResult;
 
 /** Signals that the store cannot report on a whole range of days, and says which days it can. */
@@ -19,7 +19,7 @@ public final class ReportRangeException extends StoreException {
   }
 
   private static @Nullable LocalDate day(JsonNode field) {
-    return field.isTextual() ? LocalDate.parse(field.textValue()) : null;
+    return field.isString() ? LocalDate.parse(field.stringValue()) : null;
   }
 
   /** If the range reaches into archived orders (status 410): the first day that does not. */

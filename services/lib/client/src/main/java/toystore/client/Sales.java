@@ -6,7 +6,6 @@ import static toystore.client.Calls.one;
 import static toystore.client.Calls.page;
 import static toystore.client.Calls.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.TimeLimit;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Booking;

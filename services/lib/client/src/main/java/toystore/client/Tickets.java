@@ -4,10 +4,10 @@ import static toystore.client.Calls.one;
 import static toystore.client.Calls.page;
 import static toystore.client.Calls.query;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.client.internal.ApiJson;
 import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.Exchange;

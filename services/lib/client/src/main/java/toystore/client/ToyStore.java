@@ -2,7 +2,6 @@ package toystore.client;
 
 import static toystore.client.Calls.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +11,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.ApiJson;
+import toystore.client.internal.JacksonCheck;
 import toystore.client.internal.PurchaseOutcome;
 import toystore.client.internal.StoreResult;
 import toystore.client.internal.TimeLimit;
@@ -97,6 +98,7 @@ public final class ToyStore implements AutoCloseable {
   }
 
   private static Transport transport(List<String> frontEnds, @Nullable StoreAccess access) {
+    JacksonCheck.run();
     if (frontEnds.isEmpty()) {
       throw new IllegalArgumentException("at least one front end is needed");
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static toystore.client.internal.TestFrontEnds.answer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiJson;
 import toystore.client.internal.Credentials;
 import toystore.client.internal.TestFrontEnds;
@@ -134,7 +134,7 @@ class ExactInputTest {
       assertThat(addresses.getLast().getRawQuery().split("[&+]", -1)).hasSize(2);
       assertThat(addresses.getLast().getQuery()).isEqualTo("customer=" + text + "&limit=1");
       send(() -> sales.create(BASKET.forCustomer(text + "\ud83e"), "k"));
-      assertThat(bodies.getLast().path("customer").asText()).isEqualTo(text + "\ud83e");
+      assertThat(bodies.getLast().path("customer").asString()).isEqualTo(text + "\ud83e");
     }
     BigDecimal total = new BigDecimal("0.1000000000000000000001");
     send(() -> sales.create(BASKET.expectingTotal(total), "k"));

@@ -1,12 +1,11 @@
 package toystore.productfile;
 
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.dataformat.csv.CsvFactory;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /** The forms of CSV that spreadsheets expect, which depend on the user's language. */
 public enum CsvForm {
@@ -34,8 +33,14 @@ public enum CsvForm {
    */
   public String text(List<? extends List<?>> rows) {
     StringWriter text = new StringWriter();
-    try (CsvGenerator out = new CsvFactory().createGenerator(text)) {
-      out.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
+    var withSeparator =
+        new ObjectWriteContext.Base() {
+          @Override
+          public CsvSchema getSchema() {
+            return CsvSchema.emptySchema().withColumnSeparator(separator);
+          }
+        };
+    try (JsonGenerator out = new CsvFactory().createGenerator(withSeparator, text)) {
       for (List<?> row : rows) {
         out.writeStartArray();
         for (Object cell : row) {
@@ -48,8 +53,6 @@ public enum CsvForm {
         }
         out.writeEndArray();
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException("the data cannot be written as CSV", e);
     }
     return text.getBuffer().substring(0, Math.max(0, text.getBuffer().length() - 1));
   }

@@ -1,12 +1,5 @@
 package toystore.productfile;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -15,6 +8,15 @@ import java.util.List;
 import java.util.function.ObjIntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.dataformat.csv.CsvFactory;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
 import toystore.internal.text.ProductName;
 
 /**
@@ -37,8 +39,8 @@ record CsvTable(
 
   private static final CsvFactory CSV =
       CsvFactory.builder()
-          .enable(CsvParser.Feature.TRIM_SPACES)
-          .enable(CsvParser.Feature.SKIP_EMPTY_LINES)
+          .enable(CsvReadFeature.TRIM_SPACES)
+          .enable(CsvReadFeature.SKIP_EMPTY_LINES)
           .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(MAX_CELL).build())
           .build();
 
@@ -132,7 +134,7 @@ record CsvTable(
   private int visitFrom(int index, int first, BadRows bad, ObjIntConsumer<List<String>> action)
       throws IOException {
     int at = first;
-    try (CsvParser rows = parser(text, index, separator)) {
+    try (JsonParser rows = parser(text, index, separator)) {
       for (boolean isHeader = index == offset;
           !bad.isFull() && rows.nextToken() != null;
           isHeader = false) {
@@ -146,7 +148,7 @@ record CsvTable(
           bad.add(at, String.valueOf(e.getMessage()));
         }
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       bad.add(at, problem(e));
       return e.getLocation() == null ? 0 : Math.max(at + 1, first + e.getLocation().getLineNr());
     } catch (IllegalArgumentException e) {
@@ -169,7 +171,7 @@ record CsvTable(
     return size;
   }
 
-  private static String problem(JsonProcessingException e) {
+  private static String problem(JacksonException e) {
     return e instanceof StreamConstraintsException
         ? "a cell can have at most " + MAX_CELL + " characters; is a quotation mark not closed?"
         : e.getOriginalMessage().startsWith("Missing closing quote")
@@ -179,29 +181,34 @@ record CsvTable(
 
   /** The row at an index of the text; empty if the text there is no row. */
   private static List<String> row(String text, int offset, char separator) throws IOException {
-    try (CsvParser rows = parser(text, offset, separator)) {
+    try (JsonParser rows = parser(text, offset, separator)) {
       return rows.nextToken() == null ? List.of() : cells(rows);
-    } catch (JsonProcessingException | IllegalArgumentException _) {
+    } catch (JacksonException | IllegalArgumentException _) {
       return List.of();
     }
   }
 
-  private static CsvParser parser(String text, int offset, char separator) throws IOException {
+  private static JsonParser parser(String text, int offset, char separator) throws IOException {
     StringReader in = new StringReader(text);
     var _ = in.skip(offset);
-    CsvParser rows = CSV.createParser(in);
-    rows.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
-    return rows;
+    var withSeparator =
+        new ObjectReadContext.Base() {
+          @Override
+          public CsvSchema getSchema() {
+            return CsvSchema.emptySchema().withColumnSeparator(separator);
+          }
+        };
+    return CSV.createParser(withSeparator, in);
   }
 
   /** The caller has already read the start token of the row. */
-  private static List<String> cells(CsvParser rows) throws IOException {
+  private static List<String> cells(JsonParser rows) {
     List<String> cells = new ArrayList<>();
     while (rows.nextToken() != JsonToken.END_ARRAY) {
       if (cells.size() == MAX_COLUMNS) {
         throw new IllegalArgumentException("a row can have at most " + MAX_COLUMNS + " columns");
       }
-      cells.add(rows.getText());
+      cells.add(rows.getString());
     }
     return cells;
   }

@@ -1,14 +1,14 @@
 package toystore.settings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.db.log.files.BoundedInput;
 import toystore.db.log.files.DurableFiles;
 import toystore.internal.codec.Json;
@@ -44,7 +44,10 @@ public record NodeChanges(
 
   /** What the operator of a host with {@link #lost} nodes must know. */
   public static final String LEFT_BEHIND =
-      "the store was recovered from another host, without this one. Orders that only this host has are not in the store; 'toyctl backup create --stopped' saves them. Then run 'toyctl down', move the data directory away, and add the host again with 'toyctl member replace'";
+      "the store was recovered from another host, without this one. Orders that only this host has"
+          + " are not in the store; 'toyctl backup create --stopped' saves them. Then run 'toyctl"
+          + " down', move the data directory away, and add the host again with 'toyctl member"
+          + " replace'";
 
   public NodeChanges {
     added = List.copyOf(added);

@@ -2,10 +2,6 @@ package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -18,6 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 import toystore.internal.codec.Json;
 import toystore.tests.support.http.EventReader;
 
@@ -65,7 +65,7 @@ public final class ApiDocument {
    */
   private static void tighten(JsonNode node) {
     if (node instanceof ObjectNode schema
-        && schema.path("type").asText().equals("object")
+        && schema.path("type").asString().equals("object")
         && schema.has("properties")) {
       schema.put("additionalProperties", false);
     }
@@ -82,7 +82,8 @@ public final class ApiDocument {
         .properties()
         .forEach(path ->
             path.getValue()
-                .fieldNames()
+                .propertyNames()
+                .iterator()
                 .forEachRemaining(method -> {
                   if (Set.of("get", "post").contains(method)) {
                     operations.add(
@@ -95,7 +96,7 @@ public final class ApiDocument {
   /** The documented statuses of an operation, and {@code default}. */
   public Set<String> statuses(Operation operation) {
     Set<String> statuses = new TreeSet<>();
-    responses(operation).fieldNames().forEachRemaining(statuses::add);
+    responses(operation).propertyNames().forEach(statuses::add);
     return statuses;
   }
 
@@ -111,7 +112,7 @@ public final class ApiDocument {
   }
 
   private JsonNode resolved(JsonNode node) {
-    return node.has("$ref") ? document.at(node.get("$ref").asText().substring(1)) : node;
+    return node.has("$ref") ? document.at(node.get("$ref").asString().substring(1)) : node;
   }
 
   /** Fails if a response differs from the document: in its status, headers, type or body. */
@@ -124,7 +125,7 @@ public final class ApiDocument {
     JsonNode headers = response.path("headers");
     for (String name : answer.headers().keySet()) {
       if (!GENERAL_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-        assertThat(headers.fieldNames())
+        assertThat(headers.propertyNames().iterator())
             .toIterable()
             .as("%s; documented headers", what)
             .anyMatch(name::equalsIgnoreCase);
@@ -140,7 +141,7 @@ public final class ApiDocument {
       assertThat(content).as("%s; the type %s is documented", what, type).isNotNull();
       checkSchema(
           content.get("schema"),
-          type.endsWith("json") ? answer.json() : TextNode.valueOf(answer.body()),
+          type.endsWith("json") ? answer.json() : StringNode.valueOf(answer.body()),
           what);
     }
   }
@@ -171,17 +172,17 @@ public final class ApiDocument {
     if (value.isEmpty()) {
       assertThat(header.path("required").asBoolean()).as("%s; needs %s", what, name).isFalse();
     } else {
-      boolean number = header.path("schema").path("type").asText().equals("integer");
+      boolean number = header.path("schema").path("type").asString().equals("integer");
       checkSchema(
           header.get("schema"),
-          number ? LongNode.valueOf(Long.parseLong(value)) : TextNode.valueOf(value),
+          number ? LongNode.valueOf(Long.parseLong(value)) : StringNode.valueOf(value),
           what + "; " + name);
     }
   }
 
   private void checkSchema(JsonNode schema, JsonNode value, String what) {
     // The references in the schema lead to the components of the document.
-    ObjectNode root = schema.deepCopy();
+    ObjectNode root = (ObjectNode) schema.deepCopy();
     root.set("components", document.get("components"));
     assertThat(schemas.getSchema(root.toString()).validate(value.toString(), InputFormat.JSON))
         .as(what)

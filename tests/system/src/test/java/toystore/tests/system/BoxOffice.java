@@ -2,7 +2,6 @@ package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.http.ApiPaths;
 
 /**
@@ -39,7 +39,7 @@ public final class BoxOffice implements AutoCloseable {
   /** The error of a response, which must have status 409 and this reason. */
   public static JsonNode refused(TestStore.Answer answer, String reason) {
     assertThat(answer.status()).as("%s", answer).isEqualTo(409);
-    assertThat(answer.json().at("/error/reason").asText()).as("%s", answer).isEqualTo(reason);
+    assertThat(answer.json().at("/error/reason").asString()).as("%s", answer).isEqualTo(reason);
     return answer.json().get("error");
   }
 
@@ -48,9 +48,9 @@ public final class BoxOffice implements AutoCloseable {
     return Stream.of(names.split(" ", -1))
         .map(name -> object.at("/" + name))
         .map(value ->
-            value.isContainerNode()
+            value.isContainer()
                 ? value.toString().replace('"', '\'')
-                : value.isMissingNode() ? "-" : value.asText())
+                : value.isMissingNode() ? "-" : value.asString())
         .collect(Collectors.joining(" "));
   }
 
@@ -130,7 +130,7 @@ public final class BoxOffice implements AutoCloseable {
             "{'lines':" + lines(basket) + (fields.isEmpty() ? "" : ",") + fields + "}",
             headers);
     if (answer.status() == 200) {
-      checkouts.add(ApiPaths.checkout(data(answer).get("id").asText()));
+      checkouts.add(ApiPaths.checkout(data(answer).get("id").asString()));
     }
     return answer;
   }

@@ -3,7 +3,6 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import toystore.client.Sales;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
@@ -95,7 +95,7 @@ public record Concert(Sales sales, Consumer<String> toyctl) {
    * Fails unless a report of {@code verify} has the hall as an exact pool, and not as a product.
    */
   public static void assertVerified(JsonNode report, long onHand, long sold) {
-    assertThat(report.get("stock").findValuesAsText("name"))
+    assertThat(report.get("stock").findValuesAsString("name"))
         .contains("Ticket")
         .doesNotContain("Hall");
     assertThat(report.get("pools"))
@@ -103,7 +103,7 @@ public record Concert(Sales sales, Consumer<String> toyctl) {
         .satisfies(pool ->
             assertThat(
                     Stream.of("name", "exact", "on_hand", "sold")
-                        .map(field -> pool.get(field).asText()))
+                        .map(field -> pool.get(field).asString()))
                 .containsExactly("Hall", "true", "" + onHand, "" + sold));
   }
 }

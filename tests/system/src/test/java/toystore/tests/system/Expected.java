@@ -1,6 +1,5 @@
 package toystore.tests.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The fields that a JSON object must have; it may have others. A null value stands for an absent
@@ -50,7 +50,7 @@ public record Expected(Map<String, @Nullable Object> fields) {
       case Number number ->
           actual.isNumber()
               && actual.decimalValue().compareTo(BigDecimal.valueOf(number.longValue())) == 0;
-      default -> actual.asText().equals(wanted.toString());
+      default -> actual.asString().equals(wanted.toString());
     };
   }
 

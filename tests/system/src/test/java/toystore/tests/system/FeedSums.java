@@ -3,7 +3,6 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 
 /** Adds up the feed, as a shop without the report would. */
@@ -33,29 +33,29 @@ public final class FeedSums {
     String path = "/events?view=all&limit=1000";
     for (JsonNode page = data(get, path); !page.isEmpty(); ) {
       page.forEach(event -> add(expected, event));
-      page = data(get, path + "&after=" + page.get(page.size() - 1).get("id").asText());
+      page = data(get, path + "&after=" + page.get(page.size() - 1).get("id").asString());
     }
     Map<String, BigDecimal> reported = new HashMap<>();
     for (JsonNode row : data(get, "/reports/sales?zone=" + ZONE)) {
       for (String field : List.of("sold", "cancelled", "revenue", "refunded", "net")) {
-        String key = row.get("day").asText() + " " + row.get("name").asText() + " " + field;
+        String key = row.get("day").asString() + " " + row.get("name").asString() + " " + field;
         assertThat(reported.put(key, row.get(field).decimalValue())).as(key).isNull();
       }
     }
     for (JsonNode row : data(get, "/reports/days?zone=" + ZONE)) {
-      reported.put(row.get("day").asText(), row.get("net").decimalValue());
+      reported.put(row.get("day").asString(), row.get("net").decimalValue());
     }
     List.of(expected, reported).forEach(sums -> sums.values().removeIf(sum -> sum.signum() == 0));
     assertThat(reported).isNotEmpty().isEqualTo(expected);
   }
 
   private static void add(Map<String, BigDecimal> sums, JsonNode event) {
-    String type = event.get("type").asText();
+    String type = event.get("type").asString();
     if (type.startsWith("order.")) {
       boolean sold = type.equals("order.placed");
       JsonNode data = event.get("data");
-      LocalDate day = LocalDate.ofInstant(Instant.parse(event.get("time").asText()), ZONE);
-      String row = day + " " + data.get("name").asText() + " ";
+      LocalDate day = LocalDate.ofInstant(Instant.parse(event.get("time").asString()), ZONE);
+      String row = day + " " + data.get("name").asString() + " ";
       BigDecimal units = data.get("quantity").decimalValue();
       BigDecimal money =
           sold

@@ -2,10 +2,10 @@ package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.stored.catalog.Unlimited;
 
 /** Ends the events of a store, so that a test can archive their orders. */
@@ -31,9 +31,9 @@ public final class PastEvents {
         toyctl.succeeds(
             "pool",
             "set",
-            pool.get("name").asText(),
+            pool.get("name").asString(),
             "--starts-at=2001-01-01T19:00Z",
-            "--closes-at=" + pool.path("closes_at").asText("none"));
+            "--closes-at=" + pool.path("closes_at").asString("none"));
       }
     }
   }
@@ -49,11 +49,11 @@ public final class PastEvents {
     for (JsonNode made = toyctl.succeeds(create).json();
         made.hasNonNull("kept");
         made = toyctl.succeeds(create).json()) {
-      Matcher owed = OWED.matcher(made.get("kept").asText());
+      Matcher owed = OWED.matcher(made.get("kept").asString());
       assertThat(owed.find()).as("%s", made).isTrue();
       String order = owed.group(1);
       String proof =
-          toyctl.succeeds("order", "payout", order, "-o=json").json().get("proof").asText();
+          toyctl.succeeds("order", "payout", order, "-o=json").json().get("proof").asString();
       toyctl.succeeds("order", "payout", order, "--paid-by=cash", "--proof=" + proof);
     }
   }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -17,8 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.StoreResult;
+import toystore.internal.codec.JacksonCalls;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ShortProduct;
@@ -220,7 +221,7 @@ public final class TestStore implements AutoCloseable {
 
   /** Creates a backup, and returns its name. */
   public String backUp() {
-    return toyctl().succeeds("backup", "create", "-o", "json").json().get("name").asText();
+    return toyctl().succeeds("backup", "create", "-o", "json").json().get("name").asString();
   }
 
   /** The URL of the first front end. */
@@ -246,7 +247,7 @@ public final class TestStore implements AutoCloseable {
   public record Answer(int status, String body, Map<String, List<String>> headers) {
     public JsonNode json() {
       try {
-        return Json.mapper().readTree(body);
+        return JacksonCalls.get(() -> Json.mapper().readTree(body));
       } catch (IOException e) {
         throw new UncheckedIOException("the body is not JSON: " + body, e);
       }
@@ -405,8 +406,8 @@ public final class TestStore implements AutoCloseable {
     // A transfer of leadership to the replica with the highest id might be in progress.
     return await("a leader")
         .atMost(Duration.ofSeconds(90))
-        .until(() -> status().get("leader"), JsonNode::isTextual)
-        .asText();
+        .until(() -> status().get("leader"), JsonNode::isString)
+        .asString();
   }
 
   /**
@@ -419,8 +420,8 @@ public final class TestStore implements AutoCloseable {
         .until(
             this::status,
             status ->
-                status.get("health").asText().equals("healthy")
-                    && status.get("leader").asText().equals(LEADER));
+                status.get("health").asString().equals("healthy")
+                    && status.get("leader").asString().equals(LEADER));
   }
 
   /** The status and the last minute of the logs, for the message of a failed test. */
@@ -434,7 +435,7 @@ public final class TestStore implements AutoCloseable {
   /** Fails unless all replicas have the same data, and the stock matches the order log exactly. */
   public void assertExact() {
     JsonNode verified = verify().succeeded().json();
-    assertThat(verified.get("result").asText()).isEqualTo("equal");
+    assertThat(verified.get("result").asString()).isEqualTo("equal");
     verified.get("stock").forEach(stock -> assertThat(stock.get("exact").asBoolean()).isTrue());
   }
 
@@ -450,7 +451,7 @@ public final class TestStore implements AutoCloseable {
                 status()
                     .get("nodes")
                     .valueStream()
-                    .filter(each -> each.get("node").asText().equals(node))
+                    .filter(each -> each.get("node").asString().equals(node))
                     .findFirst()
                     .orElseThrow(),
             status -> !status.hasNonNull("pid") || status.hasNonNull("uptime_s"));
@@ -488,6 +489,6 @@ public final class TestStore implements AutoCloseable {
    */
   public String proofOption(long order) {
     JsonNode account = toyctl().succeeds("order", "payout", "" + order, "-o", "json").json();
-    return "--proof=" + account.get("proof").asText();
+    return "--proof=" + account.get("proof").asString();
   }
 }

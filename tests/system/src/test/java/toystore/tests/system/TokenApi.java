@@ -3,7 +3,6 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.internal.codec.Json;
 

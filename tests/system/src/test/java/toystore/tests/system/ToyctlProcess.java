@@ -3,7 +3,6 @@ package toystore.tests.system;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import toystore.internal.codec.JacksonCalls;
 import toystore.internal.codec.Json;
 
 /** Runs {@code bin/toyctl} as a process, like a user or a script. */
@@ -58,7 +59,7 @@ public final class ToyctlProcess {
     /** The standard output as JSON. */
     public JsonNode json() {
       try {
-        return Json.mapper().readTree(out);
+        return JacksonCalls.get(() -> Json.mapper().readTree(out));
       } catch (IOException e) {
         throw new UncheckedIOException("the output is not JSON: " + this, e);
       }

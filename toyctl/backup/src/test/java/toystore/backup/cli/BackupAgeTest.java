@@ -3,7 +3,6 @@ package toystore.backup.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import toystore.backup.BackupNotes;
 import toystore.db.log.files.DurableFiles;
 import toystore.internal.codec.Json;
@@ -122,7 +122,7 @@ class BackupAgeTest extends FakeBackupSource {
   @DisplayName("A check takes the store's own backup among others, and status tells if it fails")
   void failedCheck() throws Exception {
     place(1, "a");
-    Path own = Path.of(backup("create", "-o", "json").json().get("directory").asText());
+    Path own = Path.of(backup("create", "-o", "json").json().get("directory").asString());
     orders.clear();
     place(2, "another store");
     var _ = create();

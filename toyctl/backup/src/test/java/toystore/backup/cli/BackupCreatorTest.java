@@ -191,7 +191,7 @@ class BackupCreatorTest extends FakeBackupSource {
 
     CliHarness.Result result = cli.run("backup", "create", "-o", "json");
 
-    BackupFiles backup = BackupFiles.open(Path.of(result.json().get("directory").asText()));
+    BackupFiles backup = BackupFiles.open(Path.of(result.json().get("directory").asString()));
     assertThat(StoreConfig.loadOnly(requireNonNull(backup.settings())).sharedValues())
         .containsEntry("catalog.restock-to", "0")
         .containsEntry("security.anonymous", "read");

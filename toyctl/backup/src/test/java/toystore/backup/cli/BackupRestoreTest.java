@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import toystore.backup.BackupDirectory;
 import toystore.backup.OtherHistories;
 import toystore.db.log.files.DurableFiles;
@@ -153,10 +153,10 @@ class BackupRestoreTest {
 
     assertThat(chosen()).isEqualTo(newest);
     var listed = cli.run("backup", "list", "-o", "json").json();
-    assertThat(listed.findValuesAsText("orders")).containsExactly("0", "3", "5");
-    assertThat(listed.findValuesAsText("store_id"))
+    assertThat(listed.findValuesAsString("orders")).containsExactly("0", "3", "5");
+    assertThat(listed.findValuesAsString("store_id"))
         .hasSize(3)
-        .containsOnly(listed.at("/0/store_id").asText());
+        .containsOnly(listed.at("/0/store_id").asString());
     assertThat(new BackupDirectory(newest, _ -> {}).find(null).directory()).isEqualTo(newest);
     assertThat(new BackupDirectory(directory, _ -> {}).find(newest + "/").directory())
         .isEqualTo(newest);
@@ -176,7 +176,7 @@ class BackupRestoreTest {
     begunMs = 2;
     Path other = backup("other", 4, "");
     assertThatThrownBy(this::chosen).hasMessageContaining("different stores");
-    assertThat(cli.run("backup", "list", "-o", "json").json().findValuesAsText("store_id"))
+    assertThat(cli.run("backup", "list", "-o", "json").json().findValuesAsString("store_id"))
         .doesNotHaveDuplicates();
     Files.writeString(other.resolve("manifest.json"), "{");
     assertThatThrownBy(this::chosen).hasMessageContaining("other cannot be read");
@@ -241,7 +241,7 @@ class BackupRestoreTest {
 
     assertThat(text.err()).contains("1 reservation is closed", "order numbers from 1 on");
     assertThat(text.out()).containsPattern(open.id() + " +3.00 +ada +cart-1\n");
-    assertThat(json.json().path("closed_checkouts").findValuesAsText("reference"))
+    assertThat(json.json().path("closed_checkouts").findValuesAsString("reference"))
         .containsExactly("cart-1");
   }
 
@@ -313,7 +313,7 @@ class BackupRestoreTest {
     assertThat(result.err())
         .contains("2 waiting checkouts have expired", "1 reservation is closed");
     assertThat(result.json().path("ended_waiting").asLong()).isEqualTo(2);
-    assertThat(result.json().path("closed_checkouts").findValuesAsText("id"))
+    assertThat(result.json().path("closed_checkouts").findValuesAsString("id"))
         .containsExactly(served.id().toString());
   }
 
@@ -338,7 +338,9 @@ class BackupRestoreTest {
     CliHarness.Result result = cli.run("backup", "restore", "-o", "json");
 
     assertThat(result.err()).contains("tokens are valid: late, shop");
-    assertThat(result.json().path("tokens")).map(JsonNode::asText).containsExactly("late", "shop");
+    assertThat(result.json().path("tokens"))
+        .map(JsonNode::asString)
+        .containsExactly("late", "shop");
   }
 
   private void changeToken(String name, boolean ends, String... hashes) {

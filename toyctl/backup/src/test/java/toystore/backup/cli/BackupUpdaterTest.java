@@ -188,9 +188,9 @@ class BackupUpdaterTest extends FakeFollowedStore {
     assertThat(result.err())
         .contains("drops 3 sales for 47.97 and 0 refunds", "1 payout for 2.50", "call-off of Hall")
         .doesNotContain("toystore-backup-files");
-    assertThat(result.json().at("/backup/directory").asText())
+    assertThat(result.json().at("/backup/directory").asString())
         .isEqualTo(address() + "/" + wanted.name());
-    assertThat(result.json().get("dropped").findValuesAsText("order"))
+    assertThat(result.json().get("dropped").findValuesAsString("order"))
         .containsExactly("0", "3", "4", "5");
     assertThat(Files.readAllLines(cli.data.resolve(DataWipe.DROPPED_SALES))).hasSize(5);
     assertThat(find(wanted.name()).products().getFirst().priceCents()).isEqualTo(1599);

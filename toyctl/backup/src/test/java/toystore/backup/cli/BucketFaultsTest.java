@@ -50,7 +50,7 @@ class BucketFaultsTest extends FakeBackupSource {
                 Stream.concat(Stream.of("create", "-o", "json"), Stream.of(options))
                     .toArray(String[]::new))
             .succeeded();
-    return result.json().get("name").asText();
+    return result.json().get("name").asString();
   }
 
   private BackupDirectory open() throws IOException {

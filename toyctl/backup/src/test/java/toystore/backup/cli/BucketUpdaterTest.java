@@ -106,7 +106,7 @@ class BucketUpdaterTest extends BackupUpdaterTest {
   @Test
   @DisplayName("A backup whose upload has not ended is hidden, but one without a manifest is named")
   void incomplete() throws IOException {
-    String name = backup("create", "-o", "json").json().get("name").asText();
+    String name = backup("create", "-o", "json").json().get("name").asString();
     delete(name + "/manifest.json");
     assertThat(backup("restore").err()).contains(name + " cannot be read");
 
@@ -123,7 +123,11 @@ class BucketUpdaterTest extends BackupUpdaterTest {
     Path shared =
         Files.writeString(
             directory.resolve("shared"),
-            "[shop]\naws_access_key_id = store\naws_secret_access_key = the-secret\n[other]\naws_access_key_id = none\n");
+            "[shop]\n"
+                + "aws_access_key_id = store\n"
+                + "aws_secret_access_key = the-secret\n"
+                + "[other]\n"
+                + "aws_access_key_id = none\n");
     Path file =
         Files.writeString(
             directory.resolve("variables"),

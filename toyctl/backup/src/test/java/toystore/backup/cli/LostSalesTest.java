@@ -46,7 +46,7 @@ import toystore.toyctl.cluster.ExitCode;
 @Tag("slow")
 class LostSalesTest extends FakeFollowedStore {
   private static List<String> dropped(CliHarness.Result restore, String column) throws IOException {
-    return restore.json().get("dropped").findValuesAsText(column);
+    return restore.json().get("dropped").findValuesAsString(column);
   }
 
   private BackupFiles at(String time) throws Exception {
@@ -74,11 +74,11 @@ class LostSalesTest extends FakeFollowedStore {
             "backup create --stopped", "backup restore " + lost.name(), "backup compare --accept");
     assertThat(Files.readAllLines(cli.data.resolve("missing-sales-" + base(lost) + ".csv")))
         .hasSize(4);
-    assertThat(cli.run("status", "-o", "json").json().at("/backup/failures/0").asText())
+    assertThat(cli.run("status", "-o", "json").json().at("/backup/failures/0").asString())
         .contains("3 sales");
     assertThat(cli.run("doctor").out()).containsPattern("backups +problem +.*3 sales");
     CliHarness.Result compared = backup("compare", "-o", "json");
-    assertThat(compared.json().findValuesAsText("order")).containsExactly("2", "3", "4");
+    assertThat(compared.json().findValuesAsString("order")).containsExactly("2", "3", "4");
     assertThat(compared.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
 
     assertThat(journal.getLast().entry()).isEqualTo(new WentBack(2, false));
@@ -412,7 +412,7 @@ class LostSalesTest extends FakeFollowedStore {
     restore();
     Node old = cli.config().node("frontend");
     NodeChanges.adding(cli.config().topology().successor(old, "127.0.0.4")).recordIn(cli.data);
-    String early = backup("create", "-o", "json").json().get("name").asText();
+    String early = backup("create", "-o", "json").json().get("name").asString();
     place(1, "a");
     assertThat(backup("create").exitCode()).isZero();
     Path file = Files.writeString(directory.resolve("old.yaml"), "cache: {size: 7}");
@@ -622,7 +622,8 @@ class LostSalesTest extends FakeFollowedStore {
 
   @Test
   @DisplayName(
-      "No flipped bit in the files of a backup costs its pieces while the one before it has the rows")
+      "No flipped bit in the files of a backup costs its pieces while the one before it has the"
+          + " rows")
   void flippedBit() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 3);

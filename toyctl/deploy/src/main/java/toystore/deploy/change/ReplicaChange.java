@@ -1,6 +1,5 @@
 package toystore.deploy.change;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.deploy.change.GroupMemberReader.GroupMember;
 import toystore.internal.call.RefusedCallException;
@@ -292,7 +292,7 @@ public final class ReplicaChange {
   private boolean knows(Node frontEnd, Node added) throws InterruptedException {
     try {
       for (JsonNode node : client.cluster(frontEnd, PROBE_TIMEOUT).path("nodes")) {
-        if (node.path("node").asText().equals(added.name())) {
+        if (node.path("node").asString().equals(added.name())) {
           return true;
         }
       }

@@ -32,8 +32,8 @@ class ChangedProcessesTest extends FakeNodesFixture {
     }
 
     CliHarness.Result status = cli.runWithoutPauses("status", "-o", "json");
-    assertThat(status.json().get("health").asText()).isEqualTo("healthy");
-    assertThat(status.json().get("catalog_leader").asText()).isEqualTo("catalog-3");
+    assertThat(status.json().get("health").asString()).isEqualTo("healthy");
+    assertThat(status.json().get("catalog_leader").asString()).isEqualTo("catalog-3");
     assertThat(states(status)).containsEntry("catalog-2", "ready");
     String one = config("catalog:\n  replicas: 1\n").toString();
     cli.succeeds("stop", "catalog-2");
@@ -65,7 +65,7 @@ class ChangedProcessesTest extends FakeNodesFixture {
     kill("order-3");
     CliHarness.Result crashed = cli.runWithoutPauses("status", "-o", "json");
     assertThat(states(crashed)).containsEntry("order-3", "crashed");
-    assertThat(crashed.json().get("health").asText()).isEqualTo("down");
+    assertThat(crashed.json().get("health").asString()).isEqualTo("down");
 
     cli.succeeds("start", "order-3");
     Map<String, Long> before = pids();

@@ -219,7 +219,7 @@ class HostCommandsTest {
             .isDirectoryContaining("glob:**/order-" + (i + 1) + ".json")
             .isDirectoryNotContaining("glob:**/order-" + ((i + 1) % 3 + 1) + ".json");
       }
-      assertThat(onHost(1, portBase, "status", "-o", "json").json().findValuesAsText("state"))
+      assertThat(onHost(1, portBase, "status", "-o", "json").json().findValuesAsString("state"))
           .contains("ready")
           .doesNotContain("stopped", "unreachable");
 
@@ -328,7 +328,9 @@ class HostCommandsTest {
     assertThat(units.resolve("toystore.service"))
         .content()
         .contains(
-            "\nWants=network-online.target toystore-backup.timer toystore-check.timer toystore-renew.timer toystore-follow.service\n")
+            "\n"
+                + "Wants=network-online.target toystore-backup.timer toystore-check.timer"
+                + " toystore-renew.timer toystore-follow.service\n")
         .containsPattern("\nRequiresMountsFor=.*/data .*/certificates .*/store.yaml")
         .doesNotContain("100%");
     assertThat(units.resolve("toystore-check.service")).content().contains("backup check --dir \"");

@@ -3,7 +3,6 @@ package toystore.deploy.monitoring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.time.Deadline;
 import toystore.settings.StoreConfig;
@@ -160,8 +160,8 @@ class MonitoringTest {
     JsonNode targets =
         Json.mapper().readTree(Files.readAllBytes(data.resolve("monitoring/targets.json")));
     assertThat(targets).hasSize(config.nodes().size());
-    assertThat(targets.findValuesAsText("node")).contains("catalog", "order-3", "frontend-2");
-    assertThat(targets.get(0).get("targets").get(0).asText()).startsWith("127.0.0.1:217");
+    assertThat(targets.findValuesAsString("node")).contains("catalog", "order-3", "frontend-2");
+    assertThat(targets.get(0).get("targets").get(0).asString()).startsWith("127.0.0.1:217");
   }
 
   @ParameterizedTest
@@ -222,15 +222,15 @@ class MonitoringTest {
   }
 
   private static List<String> queries() throws IOException {
-    return panels().stream().flatMap(panel -> panel.findValuesAsText("expr").stream()).toList();
+    return panels().stream().flatMap(panel -> panel.findValuesAsString("expr").stream()).toList();
   }
 
   @Test
   @DisplayName("No state timeline is coloured by thresholds, because Grafana then skips its states")
   void timelinesKeepTheirStates() throws IOException {
     assertThat(panels())
-        .filteredOn(panel -> panel.path("type").asText().equals("state-timeline"))
-        .extracting(panel -> panel.at("/fieldConfig/defaults/color/mode").asText())
+        .filteredOn(panel -> panel.path("type").asString().equals("state-timeline"))
+        .extracting(panel -> panel.at("/fieldConfig/defaults/color/mode").asString())
         .containsOnly("fixed");
   }
 
@@ -266,8 +266,8 @@ class MonitoringTest {
   void legendsOmitIdleSeries() throws IOException {
     assertThat(panels().stream().flatMap(panel -> panel.path("targets").valueStream()))
         .filteredOn(
-            target -> target.path("legendFormat").asText().matches(".*(route|step|reason).*"))
-        .extracting(target -> target.path("expr").asText())
+            target -> target.path("legendFormat").asString().matches(".*(route|step|reason).*"))
+        .extracting(target -> target.path("expr").asString())
         .isNotEmpty()
         .allMatch(query -> query.endsWith(" > 0"));
   }
@@ -282,7 +282,7 @@ class MonitoringTest {
             .path("panels")
             .valueStream()
             .filter(panel -> panel.at("/gridPos/y").asInt() + panel.at("/gridPos/h").asInt() <= 12)
-            .flatMap(panel -> panel.findValuesAsText("expr").stream())
+            .flatMap(panel -> panel.findValuesAsString("expr").stream())
             .toList();
 
     assertThat(String.join("\n", queries))
@@ -302,10 +302,10 @@ class MonitoringTest {
         Json.tree(Files.readAllBytes(HOME.resolve("grafana/dashboards/" + name + ".json")));
     assertThat(dashboard.at("/annotations/list")).isNotEmpty();
     for (JsonNode annotation : dashboard.at("/annotations/list")) {
-      assertThat(annotation.path("expr").asText())
-          .isEqualTo(annotation.at("/target/expr").asText());
-      assertThat(annotation.path("step").asText())
-          .isEqualTo(annotation.at("/target/interval").asText());
+      assertThat(annotation.path("expr").asString())
+          .isEqualTo(annotation.at("/target/expr").asString());
+      assertThat(annotation.path("step").asString())
+          .isEqualTo(annotation.at("/target/interval").asString());
     }
   }
 }

@@ -1,7 +1,5 @@
 package toystore.lab.demo;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiProblem;
 import toystore.toyctl.cluster.ErrorText;
@@ -95,7 +94,8 @@ final class DemoServer implements AutoCloseable {
         JsonNode node = request.path("node");
         try {
           yield actions.perform(
-              node.isTextual() ? node.textValue() : null, request.path("action").textValue());
+              node.isString() ? node.stringValue(null) : null,
+              request.path("action").stringValue(null));
         } catch (IOException e) {
           throw new ActionRefusedException(500, ErrorText.reason(e));
         }
@@ -107,11 +107,11 @@ final class DemoServer implements AutoCloseable {
   private static JsonNode read(HttpExchange exchange) throws ActionRefusedException, IOException {
     byte[] body = exchange.getRequestBody().readNBytes(MAX_ACTION_BYTES);
     try {
-      JsonNode request = Json.mapper().readTree(body);
-      if (request.path("action").isTextual()) {
+      JsonNode request = Json.tree(body);
+      if (request.path("action").isString()) {
         return request;
       }
-    } catch (JsonProcessingException _) {
+    } catch (IOException _) {
       // The message below also describes this mistake.
     }
     throw new ActionRefusedException(400, "the body must be like {\"node\":…,\"action\":…}");

@@ -75,7 +75,7 @@ public enum BenchRequest {
     if (!reserved.ok()) {
       return reserved.status();
     }
-    String id = Json.tree(reserved.body()).at("/data/id").asText();
+    String id = Json.tree(reserved.body()).at("/data/id").asString();
     return wire.exchange(
             post(frontEnd, ApiPaths.CHECKOUTS + "/" + id + "/confirm", "", new byte[0]))
         .status();

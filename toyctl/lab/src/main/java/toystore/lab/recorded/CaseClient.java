@@ -2,7 +2,6 @@ package toystore.lab.recorded;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,6 +9,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.Transport;
 import toystore.internal.call.CallRequest;
@@ -45,7 +45,7 @@ public final class CaseClient {
   /** An HTTP response whose body is JSON. */
   record Answer(int status, JsonNode json) {
     String text(String pointer) {
-      return json.at(pointer).asText();
+      return json.at(pointer).asString();
     }
   }
 
@@ -128,7 +128,7 @@ public final class CaseClient {
   }
 
   private static Answer answer(ApiHttpClient.Response response) throws IOException {
-    return new Answer(response.status(), Json.mapper().readTree(response.body()));
+    return new Answer(response.status(), Json.tree(response.body()));
   }
 
   /**

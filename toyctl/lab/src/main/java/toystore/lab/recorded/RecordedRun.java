@@ -1,6 +1,5 @@
 package toystore.lab.recorded;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ShortOrder;
 
@@ -44,7 +44,7 @@ public record RecordedRun(
   /** The recorded experiment. */
   public static RecordedRun load() {
     try (InputStream in = RecordedRun.class.getResourceAsStream("recorded-run.json")) {
-      return read(Json.mapper().readTree(in));
+      return read(Json.tree(in.readAllBytes()));
     } catch (IOException e) {
       throw new UncheckedIOException("the recorded experiment cannot be read", e);
     }
@@ -59,7 +59,7 @@ public record RecordedRun(
             orders.add(
                 new ShortOrder(
                     order.get("number").asLong(),
-                    order.get("name").asText(),
+                    order.get("name").asString(),
                     order.get("quantity").asInt())));
     Map<String, Long> stock = new TreeMap<>();
     run.get("final_catalog")
@@ -67,20 +67,23 @@ public record RecordedRun(
         .forEach(product -> stock.put(product.getKey(), product.getValue().asLong()));
     // All products of the recorded system refilled themselves.
     String catalog =
-        run.get("start_catalog").asText().replace("\n", ",auto\n").replaceFirst("auto", "restock");
+        run.get("start_catalog")
+            .asString()
+            .replace("\n", ",auto\n")
+            .replaceFirst("auto", "restock");
     return new RecordedRun(catalog, steps, orders, stock);
   }
 
   private static Step step(JsonNode step) {
     if (step.has("buy")) {
       return new Buy(
-          step.get("buy").asText(),
+          step.get("buy").asString(),
           step.get("quantity").asInt(),
           step.get("expect_order_number").asLong());
     }
-    String why = step.path("why").asText();
+    String why = step.path("why").asString();
     return step.has("crash")
-        ? new Kill(step.get("crash").asText(), why)
-        : new Start(step.get("start").asText(), why);
+        ? new Kill(step.get("crash").asString(), why)
+        : new Start(step.get("start").asString(), why);
   }
 }

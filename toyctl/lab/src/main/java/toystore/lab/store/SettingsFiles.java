@@ -1,14 +1,16 @@
 package toystore.lab.store;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+import toystore.internal.codec.JacksonCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
@@ -102,12 +104,13 @@ final class SettingsFiles {
             .put(key.substring(dot + 1), setting.getValue());
       }
     }
-    yaml.writeValue(file.toFile(), root);
+    Files.write(file, yaml.writeValueAsBytes(root));
   }
 
   private ObjectNode userSettings(YAMLMapper yaml) throws IOException {
     Path file = plan.configFile();
-    return file != null && yaml.readTree(file.toFile()) instanceof ObjectNode settings
+    return file != null
+            && JacksonCalls.get(() -> yaml.readTree(file)) instanceof ObjectNode settings
         ? settings
         : yaml.createObjectNode();
   }

@@ -3,7 +3,6 @@ package toystore.lab.chaos;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.lab.check.AcknowledgedOrders;
 import toystore.lab.check.LatencySummary;
@@ -83,7 +83,7 @@ class ChaosReportTest {
     JsonNode json = Json.mapper().readTree(Files.readAllBytes(temp.resolve("chaos.json")));
     assertThat(json.at("/faults/kill leader").asInt()).isEqualTo(16);
     assertThat(json.at("/marks_ms/1").asInt()).isEqualTo(1000);
-    assertThat(json.at("/effects/1/fault/name").asText()).isEqualTo("kill leader");
+    assertThat(json.at("/effects/1/fault/name").asString()).isEqualTo("kill leader");
     assertThat(json.has("chart")).isFalse();
   }
 }

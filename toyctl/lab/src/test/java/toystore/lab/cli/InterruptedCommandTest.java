@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.FakeServer;
@@ -141,10 +141,10 @@ class InterruptedCommandTest {
 
     CliHarness.Result result = command.result().exitedWith(INTERRUPTED);
     JsonNode error = Json.mapper().readTree(result.err()).get("error");
-    assertThat(error.get("message").asText())
+    assertThat(error.get("message").asString())
         .contains("continue to run")
         .contains(started.runs().nodes());
-    assertThat(error.get("hint").asText()).contains("stop");
+    assertThat(error.get("hint").asString()).contains("stop");
     assertThat(Objects.requireNonNull(cli).run("down").exitCode()).isZero();
   }
 
@@ -166,9 +166,9 @@ class InterruptedCommandTest {
 
     CliHarness.Result result = command.result().exitedWith(INTERRUPTED);
     JsonNode error = Json.mapper().readTree(result.err()).get("error");
-    assertThat(error.get("message").asText())
+    assertThat(error.get("message").asString())
         .endsWith("these nodes continue to run: catalog; these nodes are stopped: order-3");
-    assertThat(error.get("hint").asText()).startsWith("toyctl start order-3 --data");
+    assertThat(error.get("hint").asString()).startsWith("toyctl start order-3 --data");
   }
 
   @Test

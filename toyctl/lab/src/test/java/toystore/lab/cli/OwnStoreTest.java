@@ -92,7 +92,7 @@ class OwnStoreTest {
     assertThat(copy.run("status").exitedWith(ExitCode.NOT_RUNNING).out())
         .contains("the store in " + original.data)
         .doesNotContain("supervised");
-    assertThat(copy.run("top", "-o", "json").json().findValuesAsText("state"))
+    assertThat(copy.run("top", "-o", "json").json().findValuesAsString("state"))
         .containsOnly("stopped");
   }
 

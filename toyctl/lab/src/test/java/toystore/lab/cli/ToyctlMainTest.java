@@ -31,7 +31,7 @@ class ToyctlMainTest {
     CliHarness.Result mixed =
         CliHarness.plain("--port-base", base, "status", "-o", "json", "--data", data);
 
-    assertThat(before.json().at("/nodes/0/url").asText())
+    assertThat(before.json().at("/nodes/0/url").asString())
         .isEqualTo("http://127.0.0.1:" + (Integer.parseInt(base) + 1));
     // The rest of the output contains times, which differ.
     assertThat(after.json().get("nodes")).isEqualTo(before.json().get("nodes"));
@@ -177,7 +177,7 @@ class ToyctlMainTest {
   void helpAndVersionAreNoErrors() {
     assertThat(CliHarness.plain("--help").out()).contains("verify").contains("Exit codes");
     assertThat(CliHarness.plain("help", "buy").out()).contains("QUANTITY");
-    assertThat(CliHarness.plain("version", "-o", "json").json().get("java").asText())
+    assertThat(CliHarness.plain("version", "-o", "json").json().get("java").asString())
         .isEqualTo(Runtime.version().toString());
     assertThat(CliHarness.plain("--version").out()).startsWith("toyctl ");
   }

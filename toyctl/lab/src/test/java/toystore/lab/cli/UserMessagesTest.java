@@ -2,7 +2,6 @@ package toystore.lab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,6 +22,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.cli.ToyctlMain;
@@ -173,9 +173,9 @@ class UserMessagesTest {
 
     JsonNode error = Json.mapper().readTree(result.err()).get("error");
     assertThat(error.get("exit_code").asInt()).isEqualTo(result.exitCode()).isPositive();
-    assertThat(error.get("what").asText()).isNotBlank();
-    assertThat(error.get("message").asText()).isNotBlank();
-    assertThat(error.get("hint").asText()).isNotBlank();
+    assertThat(error.get("what").asString()).isNotBlank();
+    assertThat(error.get("message").asString()).isNotBlank();
+    assertThat(error.get("hint").asString()).isNotBlank();
   }
 
   @Test

@@ -160,7 +160,7 @@ class ProductCommandsTest extends FakeStoreFixture {
 
     assertThat(json.lines().count()).isOne();
     assertThat(json).endsWith("]\n");
-    assertThat(Json.mapper().readTree(json).findValuesAsText("number"))
+    assertThat(Json.mapper().readTree(json).findValuesAsString("number"))
         .isEqualTo(IntStream.range(0, 3_000).mapToObj(String::valueOf).toList());
     assertThat(cli.run("product", "history", "Tux", "-o", "csv").out().lines()).hasSize(2_501);
     assertThat(cli.run("product", "history", "Owl", "-o", "json").out()).isEqualTo("[]\n");

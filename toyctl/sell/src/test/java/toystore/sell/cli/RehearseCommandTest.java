@@ -65,7 +65,7 @@ class RehearseCommandTest {
     CliHarness.Result result =
         run(RUNNING, end, "rehearse", "-o", "json").exitedWith(ExitCode.FAILED);
     assertThat(result.err()).contains("given up its rehearsal, because the machine is slow");
-    assertThat(result.json().get(0).get("phase").asText()).isEqualTo("given-up");
+    assertThat(result.json().get(0).get("phase").asString()).isEqualTo("given-up");
 
     assertThat(run(RUNNING, end, "rehearse", "--stop").exitCode()).isZero();
     assertThat(posts).containsExactly("/rehearsal?seconds=90", "/rehearsal?seconds=0");

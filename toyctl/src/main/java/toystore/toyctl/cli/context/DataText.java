@@ -1,11 +1,5 @@
 package toystore.toyctl.cli.context;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.dataformat.yaml.YAMLWriteFeature;
+import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 import toystore.internal.codec.Json;
 import toystore.productfile.CsvForm;
 import toystore.productfile.SpreadsheetText;
@@ -31,17 +34,13 @@ public final class DataText {
 
   /** The data as YAML, without a final line break. */
   static String yaml(Object value) {
-    try {
-      return YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Quoting()).build())
-          .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-          // With this feature, a text with line breaks becomes a block, which can lose some.
-          .configure(YAMLGenerator.Feature.MINIMIZE_QUOTES, !json(value).contains("\\n"))
-          .build()
-          .writeValueAsString(tree(value))
-          .stripTrailing();
-    } catch (IOException e) {
-      throw new UncheckedIOException("the data cannot be written as YAML", e);
-    }
+    return YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Quoting()).build())
+        .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
+        // With this feature, a text with line breaks becomes a block, which can lose some.
+        .configure(YAMLWriteFeature.MINIMIZE_QUOTES, !json(value).contains("\\n"))
+        .build()
+        .writeValueAsString(tree(value))
+        .stripTrailing();
   }
 
   /** Readers of YAML take many other texts for numbers, dates or operators: 1e3, 12:30, =. */
@@ -98,15 +97,14 @@ public final class DataText {
 
   /** The first line of CSV, with a column for each field of a type. */
   static String header(Class<?> type, CsvForm form) {
-    return form.text(
-        List.of(
-            Json.mapper()
-                .getSerializationConfig()
-                .introspect(Json.mapper().constructType(type))
-                .findProperties()
-                .stream()
-                .map(BeanPropertyDefinition::getName)
-                .toList()));
+    SerializationConfig config = Json.mapper().serializationConfig();
+    ClassIntrospector classes = config.classIntrospectorInstance();
+    JavaType row = config.constructType(type);
+    var fields =
+        classes
+            .introspectForSerialization(row, classes.introspectClassAnnotations(row))
+            .findProperties();
+    return form.text(List.of(fields.stream().map(BeanPropertyDefinition::getName).toList()));
   }
 
   private static void addCells(Map<String, Object> row, String name, JsonNode value, CsvForm form) {
@@ -129,10 +127,7 @@ public final class DataText {
       return value.numberValue();
     }
     // A reader of the JSON in a cell gets the same value, and a spreadsheet finds no semicolon.
-    String text =
-        value.isArray()
-            ? value.toString().replace(";", "\\u003b")
-            : value.isNull() ? "" : value.asText();
+    String text = value.isArray() ? value.toString().replace(";", "\\u003b") : value.asString();
     return SpreadsheetText.escape(text, form);
   }
 

@@ -1,9 +1,9 @@
 package toystore.toyctl.cluster.logs;
 
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
 import toystore.toyctl.cluster.datadir.CrashLog;
 
 /**

@@ -3,12 +3,12 @@ package toystore.toyctl.cluster.nodes;
 import static java.util.Objects.requireNonNullElse;
 import static toystore.internal.call.Call.NOTHING;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.db.log.patience.Patience;
 import toystore.internal.call.Call;
@@ -151,7 +151,7 @@ public final class NodeClient {
   public @Nullable String whyNobodyCanBuy(Duration limit) {
     for (Node frontEnd : config.nodes(Role.FRONTEND)) {
       try {
-        return cluster(frontEnd, limit).at("/verdict/reason").textValue();
+        return cluster(frontEnd, limit).at("/verdict/reason").stringValue(null);
       } catch (IOException _) {
         // The next front end may answer.
       } catch (InterruptedException _) {

@@ -2,9 +2,6 @@ package toystore.toyctl.cli.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
 import toystore.internal.codec.Json;
 import toystore.productfile.CsvForm;
 import toystore.productfile.SpreadsheetText;
@@ -20,9 +20,13 @@ import toystore.productfile.SpreadsheetText;
 class DataTextTest {
   static final List<String> TEXTS =
       List.of(
-          ("0x1F|0o17|0b11|007|1e3|1_000|12:30|.inf|.NaN|2027-01-02|2027-01-02T03:04:05Z|~|<<|=|null|No"
-                  + "|oFF|y|-|- a|? a|a: b|a #b|*a|!a|%a|'a|\"a\"|a,b|=1+1|'=1|\n=1|\t@a| a |a\n|a\n\n"
-                  + "| a\nb|a\r\nb|a\u0085b|a\u2028b|a\u3000|\ufeffa|a\u007f|a\u0000|a\\n|🧸|Bär|")
+          ("0x1F|0o17|0b11|007|1e3|1_000|12:30|.inf|.NaN|2027-01-02|2027-01-02T03:04:05Z|~|<<|=|null|No|oFF|y|-|-"
+               + " a|? a|a: b|a #b|*a|!a|%a|'a|\"a\"|a,b|=1+1|'=1|\n"
+               + "=1|\t@a| a |a\n"
+               + "|a\n\n"
+               + "| a\n"
+               + "b|a\r\n"
+               + "b|a\u0085b|a\u2028b|a\u3000|\ufeffa|a\u007f|a\u0000|a\\n|🧸|Bär|")
               .split("\\|", -1));
 
   @ParameterizedTest
@@ -35,12 +39,13 @@ class DataTextTest {
     assertThat(Json.mapper().readValue(DataText.json(data), Object.class)).isEqualTo(data);
     if (!text.isEmpty()) {
       JsonNode rows =
-          new CsvMapper()
-              .enable(CsvParser.Feature.WRAP_AS_ARRAY)
+          CsvMapper.builder()
+              .enable(CsvReadFeature.WRAP_AS_ARRAY)
+              .build()
               .readTree(DataText.csv(data, true, CsvForm.COMMAS) + "\n");
       assertThat(rows)
           .hasSize(2)
-          .extracting(row -> row.get(0).asText())
+          .extracting(row -> row.get(0).asString())
           .noneMatch(cell -> cell.matches("(?s)[-=+@\t\r\n].*"))
           .map(SpreadsheetText::unescape)
           .containsOnly(text);
@@ -69,11 +74,12 @@ class DataTextTest {
 
     assertThat(commas).doesNotContain(";");
     String cell =
-        new CsvMapper()
-            .enable(CsvParser.Feature.WRAP_AS_ARRAY)
+        CsvMapper.builder()
+            .enable(CsvReadFeature.WRAP_AS_ARRAY)
+            .build()
             .readTree(commas)
             .at("/0/0")
-            .asText();
+            .asString();
     assertThat(Json.mapper().readValue(cell, Object.class)).isEqualTo(data.get("lines"));
     assertThat(DataText.csv(data, false, CsvForm.SEMICOLONS)).doesNotContainPattern("[;,][\" ]*=");
   }

@@ -1,12 +1,12 @@
 package toystore.pages.stream;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.OrderView;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
@@ -65,10 +65,10 @@ final class EarlierOrders {
    */
   long check(long position, List<Restore> restores) throws Exception {
     if (position == -1) {
-      JsonNode first = Json.mapper().readTree(sources.read(view.page(null, 1, false))).path("data");
+      JsonNode first = Json.tree(sources.read(view.page(null, 1, false))).path("data");
       return first.isEmpty() ? -1 : first.get(0).path("number").asLong() - 1;
     }
-    JsonNode newest = Json.mapper().readTree(sources.read(view.newest(1, false))).path("data");
+    JsonNode newest = Json.tree(sources.read(view.newest(1, false))).path("data");
     long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
     if (position > last && !restores.isEmpty()) {
       // This position can only be from before a restore.

@@ -1,7 +1,7 @@
 package toystore.pages.stream;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 
 /**
@@ -36,7 +36,7 @@ final class NewestOrdersSource implements StateSource {
 
   @Override
   public Update read() throws Exception {
-    JsonNode latest = Json.mapper().readTree(reader.newest(COUNT)).path("data");
+    JsonNode latest = Json.tree(reader.newest(COUNT)).path("data");
     if (!latest.isArray()) {
       throw new IOException("not a list of orders");
     }

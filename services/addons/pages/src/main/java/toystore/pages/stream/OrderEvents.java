@@ -2,11 +2,11 @@ package toystore.pages.stream;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import toystore.internal.codec.Json;
 
 /**
@@ -27,33 +27,35 @@ record OrderEvents(long first, byte[] bytes, int[] starts) {
    * @throws IOException if the response does not contain the orders that follow, without a gap
    */
   static OrderEvents of(byte[] response, long after) throws IOException {
+    return Json.scan(response, json -> of(response, json, after));
+  }
+
+  private static OrderEvents of(byte[] response, JsonParser json, long after) throws IOException {
     ByteArrayOutputStream events = new ByteArrayOutputStream(response.length * 2);
     int[] starts = new int[16];
     int count = 0;
-    try (JsonParser json = Json.parser(response)) {
-      if (json.nextToken() != JsonToken.START_OBJECT
-          || !"data".equals(json.nextFieldName())
-          || json.nextToken() != JsonToken.START_ARRAY) {
-        throw new IOException("not a list of orders");
+    if (json.nextToken() != JsonToken.START_OBJECT
+        || !"data".equals(json.nextName())
+        || json.nextToken() != JsonToken.START_ARRAY) {
+      throw new IOException("not a list of orders");
+    }
+    while (json.nextToken() == JsonToken.START_OBJECT) {
+      int begin = (int) json.currentTokenLocation().getByteOffset();
+      long number = after + count + 1;
+      if (!"number".equals(json.nextName()) || json.nextLongValue(-1) != number) {
+        throw new IOException("order " + number + " is missing in a list of orders");
       }
-      while (json.nextToken() == JsonToken.START_OBJECT) {
-        int begin = (int) json.currentTokenLocation().getByteOffset();
-        long number = after + count + 1;
-        if (!"number".equals(json.nextFieldName()) || json.nextLongValue(-1) != number) {
-          throw new IOException("order " + number + " is missing in a list of orders");
-        }
-        while (json.nextToken() != JsonToken.END_OBJECT) {
-          json.skipChildren();
-        }
-        int end = (int) json.currentLocation().getByteOffset();
-        if (count == starts.length) {
-          starts = Arrays.copyOf(starts, 2 * count);
-        }
-        starts[count++] = events.size();
-        events.writeBytes(("id: " + number + "\nevent: order\ndata: ").getBytes(US_ASCII));
-        events.write(response, begin, end - begin);
-        events.writeBytes(EVENT_END);
+      while (json.nextToken() != JsonToken.END_OBJECT) {
+        json.skipChildren();
       }
+      int end = (int) json.currentLocation().getByteOffset();
+      if (count == starts.length) {
+        starts = Arrays.copyOf(starts, 2 * count);
+      }
+      starts[count++] = events.size();
+      events.writeBytes(("id: " + number + "\nevent: order\ndata: ").getBytes(US_ASCII));
+      events.write(response, begin, end - begin);
+      events.writeBytes(EVENT_END);
     }
     return new OrderEvents(after + 1, events.toByteArray(), Arrays.copyOf(starts, count));
   }

@@ -3,7 +3,6 @@ package toystore.pages.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.FrontendFixtures;
 import toystore.frontend.http.OrderView;
 import toystore.internal.codec.Json;
@@ -101,12 +101,12 @@ class EventStreamsTest {
       // A stream can also end because this client is too slow. The client then resumes as well.
       for (int restarts = 0; restarts < 3; ) {
         try (EventReader stream = frontEnd().open("/streams/orders", "Last-Event-ID", position)) {
-          assertThat(json(stream.next("start")).get("after").asText()).isEqualTo(position);
+          assertThat(json(stream.next("start")).get("after").asString()).isEqualTo(position);
           int wanted = 4_000 * (restarts + 1);
           Thread stopping = null;
           for (EventReader.Event e = stream.next(); e != null; e = stream.next()) {
             if (e.name().equals("order")) {
-              assertThat(json(e.data()).get("number").asText()).isEqualTo(e.id());
+              assertThat(json(e.data()).get("number").asString()).isEqualTo(e.id());
               numbers.add(json(e.data()).get("number").asLong());
               position = e.id();
             } else {
@@ -165,7 +165,7 @@ class EventStreamsTest {
 
       store.placeAndArchive(5);
 
-      assertThat(json(stream.next("end")).get("code").asText()).isEqualTo("archived");
+      assertThat(json(stream.next("end")).get("code").asString()).isEqualTo("archived");
     }
   }
 
@@ -176,7 +176,7 @@ class EventStreamsTest {
     try (EventReader open = frontEnd().open("/streams/orders")) {
       assertThat(open.next("start")).isEqualTo("{\"after\":8}");
       store.restore(2, 100);
-      assertThat(json(open.next("end")).get("code").asText()).isEqualTo("restored");
+      assertThat(json(open.next("end")).get("code").asString()).isEqualTo("restored");
     }
     store.place(2);
     store.restore(4, 200);
@@ -261,7 +261,7 @@ class EventStreamsTest {
   @DisplayName("The stream of nodes tells of a crash and of the new leader")
   void crashAndElection() throws Exception {
     try (EventReader stream = frontEnd().open("/streams?topics=cluster,orders")) {
-      assertThat(json(stream.next("cluster")).get("health").asText()).isEqualTo("healthy");
+      assertThat(json(stream.next("cluster")).get("health").asString()).isEqualTo("healthy");
       assertThat(json(stream.next("changes")).toString())
           .contains("order-3 leads the order replicas in term 1");
       store.kill("order-3");
@@ -315,7 +315,7 @@ class EventStreamsTest {
     store.place(25);
     try (EventReader stream = frontEnd().open("/streams?topics=cluster")) {
       JsonNode samples = json(stream.next("history")).get("samples");
-      assertThat(samples.findValuesAsText("orders")).contains("8");
+      assertThat(samples.findValuesAsString("orders")).contains("8");
       assertThat(json(stream.next("changes")).toString())
           .contains("order-3 leads the order replicas in term 1")
           .contains("order-3 stopped answering")
@@ -405,7 +405,7 @@ class EventStreamsTest {
     HttpResponse<String> response = get(path, header, value);
 
     assertThat(response.statusCode()).isEqualTo(status);
-    assertThat(Json.mapper().readTree(response.body()).path("error").path("message").asText())
+    assertThat(Json.mapper().readTree(response.body()).path("error").path("message").asString())
         .isEqualTo(message);
     assertThat(frontEnd().streams.openStreams()).isZero();
   }
@@ -444,9 +444,9 @@ class EventStreamsTest {
 
       frontEnd().streams.close();
 
-      assertThat(json(orders.next("end")).get("code").asText()).isEqualTo("stopping");
+      assertThat(json(orders.next("end")).get("code").asString()).isEqualTo("stopping");
       assertThat(orders.next()).isNull();
-      assertThat(json(page.next("end")).get("code").asText()).isEqualTo("stopping");
+      assertThat(json(page.next("end")).get("code").asString()).isEqualTo("stopping");
       assertThat(page.next()).isNull();
       assertThat(get("/streams").statusCode()).isEqualTo(503);
     }

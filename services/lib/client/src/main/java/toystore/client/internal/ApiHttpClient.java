@@ -1,7 +1,5 @@
 package toystore.client.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -27,6 +25,8 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import toystore.protocol.api.UnsendableTextException;
 
 /**
@@ -100,7 +100,7 @@ public final class ApiHttpClient implements AutoCloseable {
 
     /** The error message in the body, or a text with the status if the body contains no error. */
     public String errorMessage() {
-      return error().path("message").asText("HTTP status " + status);
+      return error().path("message").asString("HTTP status " + status);
     }
 
     JsonNode error() {

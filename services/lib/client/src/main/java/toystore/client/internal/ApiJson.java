@@ -1,52 +1,57 @@
 package toystore.client.internal;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyName;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.protocol.api.Added;
 
-/** Writes requests and reads answers, with whichever Jackson since 2.14 the shop has. */
+/**
+ * Writes requests and reads answers, with whichever Jackson 3 the shop's framework has chosen. The
+ * methods that read turn Jackson's unchecked exceptions into an {@link IOException}.
+ */
 public final class ApiJson {
   private static final ObjectMapper MAPPER =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .annotationIntrospector(new Fields())
-          // An amount keeps all its digits, also the zeros at its end.
-          .nodeFactory(new JsonNodeFactory(true))
+          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+          .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+          // Half of a surrogate pair reaches the store as an escape, and the store refuses it.
+          .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+          // An amount keeps all its digits.
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           // A newer store may add fields.
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          // An answer leaves out an optional number that is 0, and an optional flag that is false.
+          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build();
 
   private ApiJson() {}
 
   public static byte[] write(Object value) {
-    try {
-      return MAPPER.writeValueAsBytes(value);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return MAPPER.writeValueAsBytes(value);
   }
 
   public static JsonNode tree(byte[] json) throws IOException {
-    return MAPPER.readTree(json);
+    try {
+      return MAPPER.readTree(json);
+    } catch (JacksonException e) {
+      throw new IOException("the content is not valid JSON", e);
+    }
   }
 
   /** The fields that {@link #write} would write. */
@@ -59,7 +64,11 @@ public final class ApiJson {
     if (!node.isObject()) {
       throw new IOException("the answer has no " + type.getSimpleName());
     }
-    return MAPPER.treeToValue(node, type);
+    try {
+      return MAPPER.treeToValue(node, type);
+    } catch (JacksonException e) {
+      throw new IOException("the answer has no valid " + type.getSimpleName(), e);
+    }
   }
 
   /** Reads a list of objects of an answer. */
@@ -77,23 +86,8 @@ public final class ApiJson {
   private static final class Fields extends JacksonAnnotationIntrospector {
     /** A missing field is an error, so that a short view never passes for a whole one. */
     @Override
-    public Boolean hasRequiredMarker(AnnotatedMember member) {
+    public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
       return !member.hasAnnotation(Added.class) && !member.hasAnnotation(JsonInclude.class);
-    }
-
-    /** Jackson 2.14 applies no naming strategy to the constructor of a record. */
-    @Override
-    public @Nullable PropertyName findNameForDeserialization(Annotated member) {
-      PropertyName declared = super.findNameForDeserialization(member);
-      if (declared == null
-          && member instanceof AnnotatedParameter parameter
-          && parameter.getMember() instanceof Constructor<?> constructor
-          && constructor.getDeclaringClass().isRecord()) {
-        String name = constructor.getParameters()[parameter.getIndex()].getName();
-        String snakeCase = name.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
-        return snakeCase.equals(name) ? null : PropertyName.construct(snakeCase);
-      }
-      return declared;
     }
   }
 }

@@ -34,7 +34,7 @@ enum RequestCopy {
   static RequestCopy ofPost(String url, byte[] json) throws IOException {
     boolean buys =
         url.endsWith("/orders")
-            || (url.endsWith("/checkouts") && ApiJson.tree(json).path("confirm").asBoolean());
+            || (url.endsWith("/checkouts") && ApiJson.tree(json).path("confirm").asBoolean(false));
     return buys ? PURCHASE : WRITE;
   }
 

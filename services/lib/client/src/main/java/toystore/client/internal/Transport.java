@@ -1,6 +1,5 @@
 package toystore.client.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.protocol.api.Purchase;
 
 /**
@@ -225,7 +225,7 @@ public final class Transport {
   /** Reads the answer to a purchase. */
   public static Purchase purchase(ApiHttpClient.Response response) throws IOException {
     JsonNode number = response.data().path("order_number");
-    if (!number.isIntegralNumber()) {
+    if (!number.isIntegralNumber() || !number.canConvertToLong()) {
       throw new IOException("the answer has no order number");
     }
     return new Purchase(

@@ -2,10 +2,10 @@ package toystore.internal.call;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
@@ -35,16 +35,17 @@ public final class RefusedCallException extends IOException {
   private final boolean lacksCall;
 
   private RefusedCallException(int status, JsonNode error, Call.Transport transport) {
-    super(error.path("message").asText("HTTP status " + status));
+    super(error.path("message").asString("HTTP status " + status));
     String message = requireNonNull(getMessage());
-    String requested = error.path("requested").textValue();
-    problem = new ApiProblem(status, message, requested, error.path("suggestion").textValue());
+    String requested = error.path("requested").stringValue(null);
+    problem =
+        new ApiProblem(status, message, requested, error.path("suggestion").stringValue(null));
     refusal = refusalIn(error);
     boolean ofMessage = transport == Call.Transport.MESSAGE;
     unreadable =
         ofMessage
             && status == 400
-            && (error.path(KIND).asText().equals(UNREADABLE)
+            && (error.path(KIND).asString().equals(UNREADABLE)
                 || message.matches(UNREADABLE_SENTENCE));
     // Each handler that answers a message with status 404 names what it has not found.
     lacksCall = ofMessage && status == 404 && requested == null;

@@ -2,30 +2,33 @@ package toystore.internal.codec;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.InputCoercionException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.exc.InvalidNullException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Executable;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.exc.InvalidNullException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and writes the JSON of the public API, and of files and reports that people read. Reading
@@ -36,7 +39,11 @@ public final class Json {
       JsonFactory.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
+          // Stored files have an emoji as two escapes, and the same record must keep its bytes.
+          .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
           .build();
+
+  private static final JsonFactory TOKENS = new JsonFactory();
 
   private static final ObjectMapper MAPPER = StrictMapper.build(JsonMapper.builder(FACTORY));
 
@@ -44,27 +51,39 @@ public final class Json {
       StrictMapper.build(
               JsonMapper.builder(FACTORY.copy()).annotationIntrospector(new DeclaredNulls()))
           .reader()
-          .with(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .with(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          // fromJson looks for further content itself, so that it can name this fault.
+          .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           // Only a wrapped exception names its field.
           .with(DeserializationFeature.WRAP_EXCEPTIONS);
 
+  private static final ObjectReader TREES =
+      MAPPER.reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
   private Json() {}
 
-  /** The strict mapper, for JSON trees and generic types. */
+  /** The strict mapper. Whoever reads with it, or writes to a stream, uses {@link JacksonCalls}. */
   public static ObjectMapper mapper() {
     return MAPPER;
   }
 
-  /** Creates a strict parser that reads one token after the other. */
-  public static JsonParser parser(byte[] bytes) throws IOException {
-    return FACTORY.createParser(bytes);
+  public static byte[] toJson(Object value) {
+    return MAPPER.writeValueAsBytes(value);
   }
 
-  public static byte[] toJson(Object value) {
-    try {
-      return MAPPER.writeValueAsBytes(value);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot encode a " + value.getClass().getSimpleName(), e);
+  /** Reads the tokens of a text one after the other. */
+  @FunctionalInterface
+  public interface TokenReader<T extends @Nullable Object> {
+    T read(JsonParser tokens) throws IOException;
+  }
+
+  /** Passes a parser to the reader. The parser does not look for repeated fields. */
+  public static <T extends @Nullable Object> T scan(byte[] bytes, TokenReader<T> reader)
+      throws IOException {
+    try (JsonParser tokens = TOKENS.createParser(ObjectReadContext.empty(), bytes)) {
+      return reader.read(tokens);
+    } catch (JacksonException e) {
+      throw JacksonCalls.checked(e);
     }
   }
 
@@ -72,11 +91,7 @@ public final class Json {
    * Reads any JSON. Numbers keep all their digits, so that the price 12.50 does not become 12.5.
    */
   public static JsonNode tree(byte[] bytes) throws IOException {
-    return MAPPER
-        .reader()
-        .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-        .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-        .readTree(bytes);
+    return JacksonCalls.get(() -> TREES.readTree(bytes));
   }
 
   /**
@@ -86,14 +101,19 @@ public final class Json {
    *     it and is suitable for users
    */
   public static <T> T fromJson(byte[] bytes, Class<T> type) throws IOException {
-    try {
-      T value = RECORDS.readValue(bytes, type);
+    ObjectReader reader = RECORDS.forType(type);
+    try (JsonParser tokens = reader.createParser(bytes)) {
+      T value = reader.readValue(tokens);
       if (value == null) {
         throw new IOException("the content must not be null");
       }
+      if (tokens.nextToken() != null) {
+        throw new IOException("unexpected content after the JSON value");
+      }
       return value;
-    } catch (JsonMappingException e) {
-      throw explain(e);
+    } catch (JacksonException e) {
+      String message = message(e);
+      throw message == null ? JacksonCalls.checked(e) : new IOException(message, e);
     }
   }
 
@@ -101,32 +121,32 @@ public final class Json {
    * Reads a part of a response. Unknown fields are passed over, because a newer store may add some.
    */
   public static <T> T lenient(JsonNode node, Class<T> type) throws IOException {
-    return MAPPER
-        .readerFor(type)
-        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-        .readValue(node);
+    return JacksonCalls.get(() -> lenientReader(type).readValue(node));
   }
 
-  private static IOException explain(JsonMappingException e) {
-    String message = message(e);
-    return message == null ? e : new IOException(message, e);
+  /** Reads a whole response like {@link #lenient(JsonNode, Class)}. */
+  public static <T> T lenient(byte[] bytes, Class<T> type) throws IOException {
+    return JacksonCalls.get(() -> lenientReader(type).readValue(bytes));
   }
 
-  private static @Nullable String message(JsonMappingException e) {
-    List<JsonMappingException.Reference> path = e.getPath();
+  private static ObjectReader lenientReader(Class<?> type) {
+    return MAPPER.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  }
+
+  private static @Nullable String message(JacksonException e) {
+    List<JacksonException.Reference> path = e.getPath();
     String field =
         path.stream()
-            .map(JsonMappingException.Reference::getFieldName)
+            .map(JacksonException.Reference::getPropertyName)
             .filter(Objects::nonNull)
             .reduce("the content", (outer, name) -> "field '" + name + "'");
-    // Jackson has no classes of exceptions for the cases that its message tells apart here.
-    String original = String.valueOf(e.getOriginalMessage());
     return switch (e) {
       case UnrecognizedPropertyException _ -> "unknown " + field;
-      case MismatchedInputException _ when original.startsWith("Missing") -> field + " is missing";
-      case MismatchedInputException _ when original.startsWith("Trailing") ->
-          "unexpected content after the JSON value";
       case InvalidNullException _ -> field + " must not be null";
+      // Jackson misses a field when it reaches the end of the field's object.
+      case MismatchedInputException wrong when wrong.getCurrentToken() == JsonToken.END_OBJECT ->
+          field + " is missing";
+      case InputCoercionException _ -> field + " is out of range";
       case MismatchedInputException wrong when wrong.getTargetType() != null -> {
         boolean element = !path.isEmpty() && path.getLast().getIndex() >= 0;
         yield (element ? "each element of " : "")
@@ -134,7 +154,7 @@ public final class Json {
             + " must be "
             + kind(wrong.getTargetType());
       }
-      default -> e.getCause() instanceof InputCoercionException ? field + " is out of range" : null;
+      default -> null;
     };
   }
 
@@ -156,14 +176,14 @@ public final class Json {
   /** Lets Jackson reject null in lists, and for parameters that are not {@link Nullable}. */
   public static final class DeclaredNulls extends JacksonAnnotationIntrospector {
     @Override
-    public JsonSetter.Value findSetterInfo(Annotated member) {
+    public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated member) {
       if (member instanceof AnnotatedParameter parameter
           && parameter.getMember() instanceof Executable creator) {
         AnnotatedType type = creator.getAnnotatedParameterTypes()[parameter.getIndex()];
         return JsonSetter.Value.construct(
             type.isAnnotationPresent(Nullable.class) ? Nulls.SET : Nulls.FAIL, Nulls.FAIL);
       }
-      return super.findSetterInfo(member);
+      return super.findSetterInfo(config, member);
     }
   }
 }

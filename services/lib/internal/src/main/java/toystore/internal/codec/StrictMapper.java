@@ -3,21 +3,24 @@ package toystore.internal.codec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.AnnotationIntrospector;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.cfg.MapperBuilder;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
-import com.fasterxml.jackson.databind.jsontype.NamedType;
-import com.fasterxml.jackson.databind.type.LogicalType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperBuilder;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.jsontype.NamedType;
+import tools.jackson.databind.type.LogicalType;
 import toystore.protocol.api.Added;
 
 /**
@@ -28,34 +31,35 @@ public final class StrictMapper {
   private StrictMapper() {}
 
   public static <M extends ObjectMapper, B extends MapperBuilder<M, B>> M build(B builder) {
-    M mapper =
-        builder
-            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .enable(
-                DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-                DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-                DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .disable(
-                DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.WRAP_EXCEPTIONS)
-            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-            .withCoercionConfig(
-                LogicalType.Textual,
-                text ->
-                    text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
-                        .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-                        .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
-            .build();
-    mapper.setAnnotationIntrospector(
-        AnnotationIntrospector.pair(
-            new Declarations(), mapper.getDeserializationConfig().getAnnotationIntrospector()));
-    return mapper;
+    return builder
+        .annotationIntrospector(
+            AnnotationIntrospector.pair(new Declarations(), builder.annotationIntrospector()))
+        // Stored bytes and their hashes have the fields in the order of their declaration. They
+        // name an enum's constant by its declaration too, whatever its toString shows to users.
+        .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+        .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+        .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+        .enable(
+            DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+            DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+            DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.WRAP_EXCEPTIONS)
+        .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+        .withCoercionConfig(
+            LogicalType.Textual,
+            text ->
+                text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+        .build();
   }
 
   /** Tells Jackson what the declarations of records say. */
   private static final class Declarations extends NopAnnotationIntrospector {
     /** A sealed interface has the same kinds as in CBOR. */
     @Override
-    public @Nullable List<NamedType> findSubtypes(Annotated type) {
+    public @Nullable List<NamedType> findSubtypes(MapperConfig<?> config, Annotated type) {
       return type.getRawType().isSealed()
           ? RecordCodec.taggedKinds(type.getRawType()).map(NamedType::new).toList()
           : null;
@@ -63,13 +67,13 @@ public final class StrictMapper {
 
     /** Only an {@link Added} field may be missing. */
     @Override
-    public Boolean hasRequiredMarker(AnnotatedMember member) {
+    public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
       return !member.hasAnnotation(Added.class);
     }
 
     /** An added flag is left out while it is false. */
     @Override
-    public JsonInclude.Value findPropertyInclusion(Annotated member) {
+    public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated member) {
       return isAddedFlag(member)
           ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_DEFAULT)
           : JsonInclude.Value.empty();
@@ -77,7 +81,7 @@ public final class StrictMapper {
 
     /** An added flag that is missing is false. */
     @Override
-    public JsonSetter.Value findSetterInfo(Annotated member) {
+    public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated member) {
       return isAddedFlag(member)
           ? JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)
           : JsonSetter.Value.empty();

@@ -1,14 +1,11 @@
 package toystore.internal.message;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import toystore.internal.codec.CborReader;
 import toystore.internal.codec.CborRecord;
 import toystore.internal.codec.CborValue;
 import toystore.internal.codec.CborWriter;
-import toystore.internal.codec.StrictMapper;
+import toystore.internal.codec.JacksonCalls;
 
 /**
  * Encodes messages between processes, and entries of the Raft log, as CBOR. A {@link CborValue}
@@ -17,25 +14,10 @@ import toystore.internal.codec.StrictMapper;
 public final class MessageCodec {
   private MessageCodec() {}
 
-  /** Holds the mapper, which is created on first use because the creation takes long. */
-  private static final class Reflective {
-    /**
-     * The mapper does not detect repeated fields, because remembering the names of fields would
-     * take time.
-     */
-    static final ObjectMapper MAPPER = StrictMapper.build(CBORMapper.builder());
-
-    private Reflective() {}
-  }
-
   public static byte[] toCbor(Object message) {
-    try {
-      return message instanceof CborValue value
-          ? CborWriter.bytes(OldMessageForms.toSend(value))
-          : Reflective.MAPPER.writeValueAsBytes(message);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot encode a " + message.getClass().getSimpleName(), e);
-    }
+    return message instanceof CborValue value
+        ? CborWriter.bytes(OldMessageForms.toSend(value))
+        : StoredCbor.MAPPER.writeValueAsBytes(message);
   }
 
   /**
@@ -45,7 +27,7 @@ public final class MessageCodec {
    */
   public static <T> T fromCbor(byte[] bytes, Class<T> type) throws IOException {
     if (!CborRecord.class.isAssignableFrom(type)) {
-      return Reflective.MAPPER.readValue(bytes, type);
+      return JacksonCalls.get(() -> StoredCbor.MAPPER.readValue(bytes, type));
     }
     T old = OldMessageForms.read(bytes, type);
     return old != null ? old : CborReader.read(bytes, 0, in -> in.record(type));

@@ -1,6 +1,5 @@
 package toystore.internal.text;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -27,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import toystore.internal.codec.JacksonCalls.MalformedDataException;
 
 /**
  * Describes failures as text for users. The text contains no names of Java classes, and no messages
@@ -68,7 +68,7 @@ public final class FailureText {
       return systemReason(file.getReason());
     } else if (e instanceof FileNotFoundException file) {
       return systemReason(splitMessage(file, 2));
-    } else if (e instanceof JsonProcessingException) {
+    } else if (e instanceof MalformedDataException) {
       return "the content is not valid JSON";
     } else if (e instanceof CharacterCodingException) {
       return "the content is not UTF-8 text";

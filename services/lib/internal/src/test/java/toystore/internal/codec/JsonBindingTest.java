@@ -83,7 +83,7 @@ class JsonBindingTest {
     "'\"pid\":123456', '\"pid\":1.5', must be a whole number",
     "'\"pid\":123456', '\"pid\":null', must not be null",
     "'\"pid\":123456', '\"pid\":99999999999999999999', range",
-    "'\"pid\":123456', '\"pid\":1,\"pid\":2', Duplicate field",
+    "'\"pid\":123456', '\"pid\":1,\"pid\":2', Duplicate Object property",
     "'\"pid\":123456,', '', 'pid'' is missing'",
     "'\"term\":3,', '', 'term'' is missing'",
     "'\"term\":3', '\"term\":3,\"colour\":1', unknown field 'colour'",
@@ -113,6 +113,24 @@ class JsonBindingTest {
   @ValueSource(strings = {"", "[]", "null", "17", "{", "{\"a\":}", "{\"a\":1} {}", "{\"a\":1}]"})
   void inputThatIsNotAnObjectIsRejected(String json) {
     assertThatThrownBy(() -> read(json)).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  @DisplayName("Fields keep their order, constants their names, and an emoji its two escapes")
+  void storedTextKeepsItsBytes() {
+    enum Kind {
+      ADD_POOL;
+
+      @Override
+      public String toString() {
+        return "add-pool";
+      }
+    }
+    record Line(String name, Kind kind) {}
+
+    assertThat(Json.toJson(new Line("🦒", Kind.ADD_POOL)))
+        .asString(UTF_8)
+        .isEqualTo("{\"name\":\"\\uD83E\\uDD92\",\"kind\":\"ADD_POOL\"}");
   }
 
   @Test

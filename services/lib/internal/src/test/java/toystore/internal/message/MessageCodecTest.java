@@ -3,12 +3,10 @@ package toystore.internal.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -21,6 +19,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.dataformat.cbor.CBORFactory;
+import tools.jackson.dataformat.cbor.CBORMapper;
+import tools.jackson.dataformat.cbor.CBORWriteFeature;
 import toystore.internal.codec.CborReader;
 import toystore.internal.codec.CborValue;
 import toystore.internal.codec.CborWriter;
@@ -193,7 +196,7 @@ class MessageCodecTest {
     assertThat(tree.at("/0").asLong()).isEqualTo(5_000_000_000L);
     assertThat(HexFormat.of().formatHex(tree.at("/1/0/0").binaryValue()))
         .isEqualTo(ID.toString().replace("-", ""));
-    assertThat(tree.at("/1/0/1").asText()).isEqualTo("Tux");
+    assertThat(tree.at("/1/0/1").asString()).isEqualTo("Tux");
     assertThat(tree.at("/1/0/2").asInt()).isEqualTo(70_000);
   }
 
@@ -225,14 +228,27 @@ class MessageCodecTest {
     assertThat(CborReader.<Long>read(bytes, 0, CborReader::number)).isEqualTo(value);
   }
 
+  @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+  record ArrayRow(List<Integer> numbers, BigDecimal amount) {}
+
+  @Test
+  @DisplayName("Jackson writes a record of the shape of an array with the bytes that replicas hash")
+  void arrayRecordKeepsItsBytes() throws IOException {
+    ArrayRow row = new ArrayRow(List.of(1, 2), new BigDecimal("-184467440737095516.17"));
+    byte[] stored = HexFormat.of().parseHex("9f820102c48221c349010000000000000001ff");
+
+    assertThat(MessageCodec.toCbor(row)).isEqualTo(stored);
+    assertThat(MessageCodec.fromCbor(stored, ArrayRow.class)).isEqualTo(row);
+  }
+
   /** Older versions encoded messages with Jackson, which writes arrays of indefinite length. */
   @Test
   @DisplayName("Arrays of indefinite length are read")
   void indefiniteArraysAreRead() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CBORFactory factory =
-        CBORFactory.builder().disable(CBORGenerator.Feature.WRITE_MINIMAL_INTS).build();
-    try (JsonGenerator out = factory.createGenerator(bytes)) {
+        CBORFactory.builder().disable(CBORWriteFeature.WRITE_MINIMAL_INTS).build();
+    try (JsonGenerator out = factory.createGenerator(ObjectWriteContext.empty(), bytes)) {
       out.writeStartArray();
       out.writeNumber(100L);
       out.writeStartArray();

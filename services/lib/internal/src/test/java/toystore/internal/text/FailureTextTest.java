@@ -1,9 +1,9 @@
 package toystore.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import com.fasterxml.jackson.core.JsonParseException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 
 class FailureTextTest {
@@ -41,7 +42,8 @@ class FailureTextTest {
         arguments(new UnknownHostException("x"), "the name of the host cannot be resolved"),
         arguments(new EOFException(), "the data ended too early"),
         arguments(new MalformedInputException(1), "the content is not UTF-8 text"),
-        arguments(new JsonParseException("Unexpected character"), "the content is not valid JSON"),
+        arguments(
+            catchThrowable(() -> Json.tree(new byte[] {'}'})), "the content is not valid JSON"),
         arguments(new IOException("No space left on device"), "no space left on device"),
         arguments(
             new ExecutionException(new CompletionException(new IOException("Broken pipe"))),

@@ -1,12 +1,14 @@
 package toystore.node.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Function;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
+import toystore.internal.codec.JacksonCalls;
 import toystore.internal.codec.Json;
 
 /**
@@ -38,15 +40,21 @@ record LongList<T>(List<T> items, Function<T, ?> view) {
   }
 
   /** Leaves the stream open. */
-  @SuppressWarnings("ThreadPriorityCheck") // the JVM never preempts a virtual thread
   void writeTo(OutputStream target) throws IOException {
+    JacksonCalls.run(() -> write(target));
+  }
+
+  @SuppressWarnings("ThreadPriorityCheck") // the JVM never preempts a virtual thread
+  private void write(OutputStream target) {
     ObjectWriter writer =
-        Json.mapper().writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+        Json.mapper()
+            .writer()
+            .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+            .withoutFeatures(
+                StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.AUTO_CLOSE_CONTENT);
     try (JsonGenerator out = writer.createGenerator(target)) {
-      out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-      out.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
       out.writeStartObject();
-      out.writeArrayFieldStart("data");
+      out.writeArrayPropertyStart("data");
       int count = 0;
       for (T item : items) {
         writer.writeValue(out, view.apply(item));

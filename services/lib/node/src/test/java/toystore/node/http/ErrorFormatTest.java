@@ -2,7 +2,6 @@ package toystore.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.node.FreePorts;
@@ -139,7 +139,7 @@ class ErrorFormatTest {
 
       JsonNode error = Json.mapper().readTree(response.body()).get("error");
       String made = response.headers().get(ID);
-      assertThat(made).matches("[0-9a-f-]{36}").isEqualTo(error.get("request_id").asText());
+      assertThat(made).matches("[0-9a-f-]{36}").isEqualTo(error.get("request_id").asString());
       assertThat(Map.copyOf(response.headers())).doesNotContainValue(sent);
       assertThat(lines)
           .singleElement()

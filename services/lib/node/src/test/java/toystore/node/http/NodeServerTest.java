@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiException;
 import toystore.internal.http.InputLimits;
@@ -192,7 +192,7 @@ public class NodeServerTest {
   private static void assertProblem(String body, int status) throws IOException {
     JsonNode error = Json.mapper().readTree(body).get("error");
     assertThat(error.get("code").asInt()).isEqualTo(status);
-    assertThat(error.get("message").asText()).isNotBlank();
+    assertThat(error.get("message").asString()).isNotBlank();
   }
 
   private static void assertRawProblem(String answer, int status) throws IOException {
@@ -635,7 +635,7 @@ public class NodeServerTest {
     HttpResponse<String> response = send(to("/products/" + segment));
 
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-    assertThat(Json.mapper().readTree(response.body()).get("data").asText()).isEqualTo(name);
+    assertThat(Json.mapper().readTree(response.body()).get("data").asString()).isEqualTo(name);
   }
 
   @Test

@@ -104,7 +104,7 @@ class MessageConnectionSelectorTest {
           call(caller, config.url(config.node("order-1")) + path, MessageCodec.toCbor(message));
       assertThat(reply.status()).isEqualTo(status);
       assertThat(reply.leader()).isEqualTo(leader);
-      assertThat(Json.mapper().readTree(reply.body()).at("/error/message").asText())
+      assertThat(Json.mapper().readTree(reply.body()).at("/error/message").asString())
           .isEqualTo(reason);
     } finally {
       server.close();

@@ -2,7 +2,6 @@ package toystore.runtime.cluster;
 
 import static toystore.internal.call.Call.NOTHING;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.call.Encoded;
 import toystore.internal.codec.Json;
 import toystore.runtime.call.NodeCaller;
@@ -66,18 +66,18 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
       throws InterruptedException {
     try {
       JsonNode status = Json.tree(call.get().bytes());
-      if (!status.path("node").asText().equals(node.name())
-          || !status.path("cluster").asText().equals(config.cluster())) {
+      if (!status.path("node").asString("").equals(node.name())
+          || !status.path("cluster").asString("").equals(config.cluster())) {
         return false;
       }
       if (status.has("release")) {
-        return Arrays.compare(numbers(status.path("release").asText()), numbers(RELEASE_BEFORE))
+        return Arrays.compare(numbers(status.path("release").asString("")), numbers(RELEASE_BEFORE))
             < 0;
       }
       // Nodes up to release 1.3.0 tell no release, nor does a replica that has no group yet.
       boolean waitsForGroup =
           node.role() != Role.FRONTEND
-              && status.path("state").asText().equals("starting")
+              && status.path("state").asString("").equals("starting")
               && !status.hasNonNull("term");
       return !waitsForGroup;
     } catch (ExecutionException | IOException _) {

@@ -3,7 +3,6 @@ package toystore.tests.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.RecordShape;
 import toystore.protocol.api.Refusal;
 import toystore.tests.support.http.EventReader;
@@ -488,7 +488,7 @@ class ApiContractTest {
             .replaceAll(".*after=|>.*", ""));
     String basket = "{\"lines\":[{\"name\":\"Gnu\",\"quantity\":1}],\"expires_in\":1}";
     for (String name : List.of("$LATE", "$EXPIRED")) {
-      values.put(name, store.post("/checkouts", basket).json().at("/data/id").asText());
+      values.put(name, store.post("/checkouts", basket).json().at("/data/id").asString());
     }
     await()
         .atMost(Duration.ofSeconds(90))
@@ -508,7 +508,7 @@ class ApiContractTest {
             "/0/code")
         .forEach((name, field) -> {
           if (data.at(field).isValueNode()) {
-            values.put(name, data.at(field).asText());
+            values.put(name, data.at(field).asString());
           }
         });
   }
@@ -608,7 +608,10 @@ class ApiContractTest {
       untested.remove(operation + " " + example.status());
       if (!example.outcome().isEmpty()) {
         assertThat(
-                answer.json().at(answer.status() == 200 ? "/data/state" : "/error/reason").asText())
+                answer
+                    .json()
+                    .at(answer.status() == 200 ? "/data/state" : "/error/reason")
+                    .asString())
             .as("%s %s", example, answer)
             .isEqualTo(example.outcome());
         untested.remove(example.status() + " " + example.outcome());
@@ -640,7 +643,7 @@ class ApiContractTest {
   /** Both formats of an error have the field that belongs to its reason. */
   private static void checkRefusal(JsonNode error, JsonNode problem) {
     String field =
-        switch (error.path("reason").asText()) {
+        switch (error.path("reason").asString()) {
           case "out_of_stock", "limit_exceeded" -> "lines";
           case "price_changed" -> "total";
           case "too_many" -> "remaining";
@@ -683,14 +686,14 @@ class ApiContractTest {
   @Test
   @DisplayName("The links to the next page lead through all products, in either view")
   void linksLeadThroughAllProducts(TestStore store) {
-    List<String> all = store.get(store.frontEnd() + "/products").json().findValuesAsText("name");
+    List<String> all = store.get(store.frontEnd() + "/products").json().findValuesAsString("name");
     for (boolean full : List.of(false, true)) {
       List<String> names = new ArrayList<>();
       String target = "/products?limit=" + (all.size() / 3 + 1) + (full ? "&view=full" : "");
       while (!target.isEmpty()) {
         TestStore.Answer page = store.get(store.frontEnd() + target);
         assertThat(page.json().get("data")).allMatch(product -> product.has("sold") == full);
-        names.addAll(page.json().findValuesAsText("name"));
+        names.addAll(page.json().findValuesAsString("name"));
         Matcher next = NEXT.matcher(page.header("Link"));
         target = next.matches() ? next.group(1) : "";
       }

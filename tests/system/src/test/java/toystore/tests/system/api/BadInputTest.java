@@ -3,7 +3,6 @@ package toystore.tests.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;
 
@@ -39,7 +39,7 @@ class BadInputTest {
   }
 
   private static String orders(TestStore store, int replica) {
-    return store.get(store.orderReplica(replica) + "/status").json().get("orders").asText();
+    return store.get(store.orderReplica(replica) + "/status").json().get("orders").asString();
   }
 
   @BeforeEach
@@ -56,7 +56,7 @@ class BadInputTest {
     await()
         .pollDelay(Duration.ZERO)
         .untilAsserted(() ->
-            assertThat(store.get(store.frontEnd() + "/status").json().get("state").asText())
+            assertThat(store.get(store.frontEnd() + "/status").json().get("state").asString())
                 .isEqualTo("ready"));
   }
 
@@ -64,7 +64,7 @@ class BadInputTest {
     assertThat(answer.status()).as(answer.toString()).isEqualTo(status);
     assertThat(answer.header("Content-Type")).startsWith("application/json");
     assertThat(answer.json().at("/error/code").asInt()).isEqualTo(status);
-    assertThat(answer.json().at("/error/message").asText()).contains(words);
+    assertThat(answer.json().at("/error/message").asString()).contains(words);
     assertThat(answer.json()).hasSize(1);
   }
 
@@ -179,8 +179,8 @@ class BadInputTest {
       String path, String requested, @Nullable String suggestion, TestStore store) {
     JsonNode error = store.get(store.frontEnd() + path).json().get("error");
 
-    assertThat(error.get("requested").asText()).isEqualTo(requested);
-    assertThat(error.path("suggestion").asText(null)).isEqualTo(suggestion);
+    assertThat(error.get("requested").asString()).isEqualTo(requested);
+    assertThat(error.path("suggestion").asString(null)).isEqualTo(suggestion);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package toystore.tests.system.api;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,6 +20,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
 import toystore.client.Feed;
 import toystore.client.FollowedOrders;
 import toystore.client.Sales;
@@ -56,7 +56,7 @@ final class JavaShop {
 
   /** Takes the address of a front end. With certificates, ca.pem and an operator's token follow. */
   public static void main(String[] arguments) throws Exception {
-    System.out.println("Jackson 2." + new ObjectMapper().version().getMinorVersion());
+    System.out.println("Jackson " + new ObjectMapper().version());
     new JavaShop(arguments).run();
   }
 

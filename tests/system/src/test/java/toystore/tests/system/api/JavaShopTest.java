@@ -2,6 +2,7 @@ package toystore.tests.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +58,31 @@ public class JavaShopTest {
   }
 
   @Test
-  @DisplayName("With Jackson 2.14, a shop sells, closes its clients and ends")
+  @DisplayName("With the Jackson of Spring Boot 4.0.0, a shop sells, closes its clients and ends")
   void shopRuns(TestStore store) throws Exception {
     assertShopRuns(temp, store.frontEnd());
+  }
+
+  @Test
+  @DisplayName("If jackson-annotations is too old, the client names the step before any request")
+  void oldAnnotationsAreRefused() throws Exception {
+    compile(
+        """
+        void main() {
+          try (var _ = toystore.client.ToyStore.connect("http://127.0.0.1:1")) {
+            IO.println("accepted");
+          } catch (IllegalStateException e) {
+            IO.println(e.getMessage());
+          }
+        }
+        """);
+    Path annotations = ClientPrograms.OLDEST_JACKSON.resolveSibling("jackson-annotations-2.20.jar");
+
+    assertThat(ClientPrograms.run(List.of(temp, annotations), "Shop"))
+        .contains(
+            "jackson-annotations "
+                + JsonProperty.class.getPackage().getImplementationVersion()
+                + " or later");
   }
 
   /** Runs {@link JavaShop} with these arguments, which a store can take only once. */
@@ -70,7 +93,7 @@ public class JavaShopTest {
     assertThat(ClientPrograms.run(List.of(classes, ClientPrograms.OLDEST_JACKSON), shop, arguments))
         .isEqualTo(
             """
-            Jackson 2.14
+            Jackson 3.0.2
             replayed: true
             followed: 2 true
             confirmed for 12.50

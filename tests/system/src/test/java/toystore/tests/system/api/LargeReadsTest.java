@@ -27,7 +27,7 @@ class LargeReadsTest {
     change(store, "\"action\":\"add\",\"price\":1,\"quantity\":2");
     try {
       String feed =
-          store.get(store.orderReplica(1) + "/all/events?after=now").json().at("/next").asText();
+          store.get(store.orderReplica(1) + "/all/events?after=now").json().at("/next").asString();
       assertCost(store, 200, "/events?after=" + feed);
       for (int lines : List.of(1, LINES)) {
         String basket =
@@ -36,7 +36,7 @@ class LargeReadsTest {
         var checkout = store.post("/checkouts", basket).json();
         int status = lines == 1 ? 200 : 413;
         long order = checkout.at("/data/lines/0/order_number").asLong();
-        assertCost(store, status, "/checkouts/" + checkout.at("/data/id").asText());
+        assertCost(store, status, "/checkouts/" + checkout.at("/data/id").asString());
         assertCost(store, status, "/checkouts?reference=" + lines + "%20lines");
         assertCost(store, status, "/orders?limit=1000&after=" + order);
         assertCost(store, status, "/events?after=" + feed);

@@ -3,7 +3,6 @@ package toystore.tests.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.tests.support.http.EventReader;
 import toystore.tests.support.suites.LongSuite;
@@ -78,20 +78,22 @@ class LiveStreamsTest {
 
   private static void checkDegraded(TestStore store) {
     JsonNode status = store.status();
-    assertThat(status.get("health").asText()).isEqualTo("degraded");
-    assertThat(status.at("/cluster/groups/0/leader").asText()).isEqualTo(TestStore.LEADER);
+    assertThat(status.get("health").asString()).isEqualTo("degraded");
+    assertThat(status.at("/cluster/groups/0/leader").asString()).isEqualTo(TestStore.LEADER);
   }
 
   private static void checkCluster(TestStore store) {
     JsonNode cluster = store.get(store.frontEnd() + "/cluster").json().get("data");
-    assertThat(cluster.get("health").asText()).isEqualTo("healthy");
-    cluster.get("nodes").forEach(node -> assertThat(node.get("state").asText()).isEqualTo("ready"));
+    assertThat(cluster.get("health").asString()).isEqualTo("healthy");
+    cluster
+        .get("nodes")
+        .forEach(node -> assertThat(node.get("state").asString()).isEqualTo("ready"));
   }
 
   /** Only the leader may answer, because front ends then send their purchases to this node. */
   private void checkOrigin(TestStore store) {
     String origin = store.frontEnd() + "/orders/" + lastShown.get() + "/origin";
-    assertThat(store.get(origin).json().at("/data/leader").asText()).isEqualTo(TestStore.LEADER);
+    assertThat(store.get(origin).json().at("/data/leader").asString()).isEqualTo(TestStore.LEADER);
     assertThat(store.get(store.orderReplica(1) + "/origins/0").status()).isEqualTo(421);
   }
 

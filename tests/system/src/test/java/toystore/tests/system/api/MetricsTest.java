@@ -140,7 +140,7 @@ public class MetricsTest {
 
     TestStore.Answer reserved =
         store.post("/checkouts", "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}");
-    String checkout = "/checkouts/" + reserved.json().at("/data/id").asText();
+    String checkout = "/checkouts/" + reserved.json().at("/data/id").asString();
     await().until(() -> sum(store, "toystore_reservations_open", replicas) >= 3);
     await()
         .until(() ->
@@ -166,7 +166,7 @@ public class MetricsTest {
   @DisplayName("Each scan counts under its outcome, and no series has a code")
   void scansAreMeasured(TestStore store) {
     String tickets = store.frontEnd() + "/orders/" + store.buy("Tux", 1) + "/tickets";
-    String code = store.get(tickets).json().findPath("code").asText();
+    String code = store.get(tickets).json().findPath("code").asString();
     String scan = "{'code':'" + code + "','at':'Tux'}";
     String timed = "toystore_door_seconds_count";
     double timedBefore = sum(store, timed, store.frontEnd());

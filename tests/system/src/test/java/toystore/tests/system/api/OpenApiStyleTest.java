@@ -2,14 +2,14 @@ package toystore.tests.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 import toystore.tests.system.SourceTree;
 
 /** Keeps out of openapi.yaml what is valid, but makes generated clients fail. */
@@ -32,7 +32,7 @@ class OpenApiStyleTest {
       return;
     }
     String type = node.path("type").isObject() ? "" : node.path("type").toString();
-    if (node.path("const").isTextual()) {
+    if (node.path("const").isString()) {
       faults.add(path + ": generators ignore const, so use a type and an enum of one value");
     }
     if (node.path("const").isBoolean() && node.has("type")) {
@@ -41,7 +41,7 @@ class OpenApiStyleTest {
     if (node.has("$ref") && path.matches(" components schemas \\w+")) {
       faults.add(path + ": the Java client lacks the class of a second name, so repeat the type");
     }
-    if (node.has("anyOf") && !node.at("/anyOf/1/type").asText().equals("null")) {
+    if (node.has("anyOf") && !node.at("/anyOf/1/type").asString().equals("null")) {
       faults.add(path + ": anyOf makes a class of a number or a text, so use one range or pattern");
     }
     if (node.has("multipleOf")) {

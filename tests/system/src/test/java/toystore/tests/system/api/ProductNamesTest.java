@@ -54,11 +54,11 @@ class ProductNamesTest {
       for (String name : NAMES) {
         TestStore.Answer product = store.product(name);
         assertThat(product.status()).as(name).isEqualTo(200);
-        assertThat(product.json().at("/data/name").asText()).isEqualTo(shown(name));
+        assertThat(product.json().at("/data/name").asString()).isEqualTo(shown(name));
 
         long order = store.buy(name, 1);
         assertThat(
-                store.get(store.frontEnd() + "/orders/" + order).json().at("/data/name").asText())
+                store.get(store.frontEnd() + "/orders/" + order).json().at("/data/name").asString())
             .isEqualTo(shown(name));
       }
       assertThat(store.quantities())
@@ -72,7 +72,7 @@ class ProductNamesTest {
         if (page.json().get("data").isEmpty()) {
           break;
         }
-        String last = page.json().at("/data/0/name").asText();
+        String last = page.json().at("/data/0/name").asString();
         paged.add(last);
         path = "/products?limit=1&after=" + ApiPaths.product(last).substring(10);
       }
@@ -92,7 +92,7 @@ class ProductNamesTest {
                     .succeeds("product", "get", "-o", "json", "--", name)
                     .json()
                     .get("name")
-                    .asText())
+                    .asString())
             .isEqualTo(shown(name));
       }
       assertThat(store.toyctl().succeeds("product", "list").out())

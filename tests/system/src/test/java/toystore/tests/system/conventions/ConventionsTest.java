@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
@@ -336,7 +337,8 @@ class ConventionsTest {
         .or()
         .resideInAnyPackage(
             packages(
-                "settings runtime protocol internal client productfile node frontend sales.frontend sales.message pages rehearsal"))
+                "settings runtime protocol internal client productfile node frontend sales.frontend"
+                    + " sales.message pages rehearsal"))
         .or(TOYCTL)
         .should()
         .dependOnClassesThat()
@@ -376,8 +378,9 @@ class ConventionsTest {
                     DescribedPredicate.not(
                         resideInAnyPackage(
                             packages(
-                                "runtime settings productfile client protocol internal rehearsal.crowd"
-                                    + " db.log.files db.log.patience db.log.tls")))))
+                                "runtime settings productfile client protocol internal"
+                                    + " rehearsal.crowd db.log.files db.log.patience"
+                                    + " db.log.tls")))))
         .orShould()
         .dependOnClassesThat()
         .resideInAnyPackage("io.helidon..", "io.micrometer..")
@@ -401,7 +404,8 @@ class ConventionsTest {
     "runtime.heap, runtime.heap db.log.threads",
     "runtime.logs, runtime.logs settings db.log.threads",
     "runtime.notes, runtime.notes settings db.log.files protocol internal",
-    "runtime.call, runtime.call internal settings db.log.patience protocol db.log.tls db.log.threads",
+    "runtime.call, runtime.call internal settings db.log.patience protocol db.log.tls"
+        + " db.log.threads",
     "runtime.cluster, runtime internal settings db.log.patience protocol db.log.tls",
     "rehearsal.crowd, rehearsal.crowd runtime.call internal settings protocol db.log.tls"
   })
@@ -479,9 +483,12 @@ class ConventionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "catalog, toystore-order toystore-frontend toystore-sales toystore-pages conscrypt opentelemetry preact uplot",
-    "order, toystore-catalog toystore-frontend toystore-productfile toystore-pages toystore-rehearsal conscrypt opentelemetry preact uplot",
-    "frontend, toystore-catalog toystore-order toystore-productfile toystore-replica toystore-raft toystore-storage h2- HikariCP"
+    "catalog, toystore-order toystore-frontend toystore-sales toystore-pages conscrypt"
+        + " opentelemetry preact uplot",
+    "order, toystore-catalog toystore-frontend toystore-productfile toystore-pages"
+        + " toystore-rehearsal conscrypt opentelemetry preact uplot",
+    "frontend, toystore-catalog toystore-order toystore-productfile toystore-replica toystore-raft"
+        + " toystore-storage h2- HikariCP"
   })
   @DisplayName("A node's class path has neither toyctl, nor the laboratory, nor another service")
   void nodeHasOnlyWhatItNeeds(String service, String foreign) throws IOException {
@@ -493,7 +500,8 @@ class ConventionsTest {
 
     for (String unwanted :
         (foreign
-                + " toyctl toystore-sell toystore-backup toystore-deploy toystore-lab picocli commons-compress")
+                + " toyctl toystore-sell toystore-backup toystore-deploy toystore-lab picocli"
+                + " commons-compress")
             .split(" ", -1)) {
       assertThat(lib).isDirectoryContaining("glob:**/" + unwanted + "*");
       assertThat(libraries).noneMatch(name -> name.startsWith(unwanted));
@@ -610,6 +618,33 @@ class ConventionsTest {
         .that(DescribedPredicate.not(named("ApiHttpClient")))
         .should()
         .callMethod(HttpRequest.Builder.class, "timeout", Duration.class)
+        .check(store);
+  }
+
+  @Test
+  @DisplayName("Only classes that catch Jackson's unchecked exceptions let it read")
+  void jacksonReadsBehindCheckedExceptions() {
+    var startsReading =
+        DescribedPredicate.<JavaMethodCall>describe(
+            "lets Jackson read",
+            call ->
+                call.getTargetOwner().getPackageName().startsWith("tools.jackson")
+                    && call.getName()
+                        .matches("read(Tree|Values?)|createParser|treeToValue|convertValue"));
+    noClasses()
+        .that(
+            DescribedPredicate.not(
+                named(
+                    "Json",
+                    "MessageCodec",
+                    "BackupCsv",
+                    "ApiJson",
+                    "CsvTable",
+                    "Dialects",
+                    "SettingsFiles")))
+        .should()
+        .callMethodWhere(startsReading)
+        .because("a damaged file or a bad request must cause an IOException; see JacksonCalls")
         .check(store);
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.protocol.api.Draw;
 import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.random.Seeds;
@@ -88,7 +88,7 @@ class CatalogGroupTest {
       lengthenLog(store, ENTRIES_UNTIL_DROP);
       String first = catalogLeader(store);
       store.kill(first);
-      assertThat(store.status().get("health").asText()).isIn("degraded", "no-quorum");
+      assertThat(store.status().get("health").asString()).isIn("degraded", "no-quorum");
       awaitPurchases();
       lengthenLog(store, 2 * SNAPSHOT_ENTRIES);
       store.startNode(first);
@@ -141,7 +141,7 @@ class CatalogGroupTest {
                       path -> draw.lot(path.substring(path.lastIndexOf('/') + 1)),
                       Arrays::compareUnsigned))
               .toList();
-      store.kill(store.status().get("leader").asText());
+      store.kill(store.status().get("leader").asString());
       shop.release(order.getFirst());
       shop.await(order.get(2), "state", "reserved");
       assertThat(order.subList(3, 8))
@@ -153,7 +153,7 @@ class CatalogGroupTest {
   }
 
   private static List<String> seeds(BoxOffice shop) {
-    return shop.get("/events?view=full&limit=1000").json().findValuesAsText("seed");
+    return shop.get("/events?view=full&limit=1000").json().findValuesAsString("seed");
   }
 
   /** Buys at one front end and reads at the other front end, which must not return older data. */
@@ -198,8 +198,8 @@ class CatalogGroupTest {
   private static String catalogLeader(TestStore store) {
     return await()
         .atMost(TIMEOUT)
-        .until(() -> store.status().get("catalog_leader"), JsonNode::isTextual)
-        .asText();
+        .until(() -> store.status().get("catalog_leader"), JsonNode::isString)
+        .asString();
   }
 
   /** Makes the catalog log longer by at least this many entries, which change no data. */
@@ -207,7 +207,7 @@ class CatalogGroupTest {
     AtomicInteger left = new AtomicInteger(entries);
     // Leadership can move meanwhile, for example to the highest id.
     while (left.get() > 0) {
-      URI fence = URI.create(store.status(catalogLeader(store)).get("url").asText() + "/fence");
+      URI fence = URI.create(store.status(catalogLeader(store)).get("url").asString() + "/fence");
       Callable<Integer> writer =
           () -> {
             int status;
@@ -229,12 +229,12 @@ class CatalogGroupTest {
 
   private void check(TestStore store) {
     JsonNode verified = store.verify().succeeded().json();
-    assertThat(verified.get("result").asText()).isEqualTo("equal");
+    assertThat(verified.get("result").asString()).isEqualTo("equal");
     assertThat(verified.get("catalogs")).hasSize(3);
     verified.get("stock").forEach(s -> assertThat(s.get("exact").asBoolean()).isTrue());
     await()
         .untilAsserted(
-            () -> assertThat(store.status().get("health").asText()).isEqualTo("healthy"));
+            () -> assertThat(store.status().get("health").asString()).isEqualTo("healthy"));
     store.down();
 
     List<String> log = DatabaseFiles.orders(store.data(), "order-3");

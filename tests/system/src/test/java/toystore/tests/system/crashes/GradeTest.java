@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -30,6 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.files.DurableFiles;
 import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.ports.TestPorts;
@@ -92,13 +92,13 @@ class GradeTest {
 
   private static void assertPassed(Outcome outcome, int stages) {
     JsonNode report = outcome.succeeded().json();
-    assertThat(report.findValuesAsText("result")).hasSize(stages).containsOnly("passed");
+    assertThat(report.findValuesAsString("result")).hasSize(stages).containsOnly("passed");
     assertThat(report.path("conclusions").toString()).contains("the same orders? Yes.");
   }
 
   private static void assertFailed(Outcome outcome, String sentence) {
     assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(ExitCode.VERIFICATION_FAILED);
-    assertThat(outcome.json().findValuesAsText("sentence"))
+    assertThat(outcome.json().findValuesAsString("sentence"))
         .anyMatch(each -> each.matches(sentence))
         .allMatch(each -> each.matches(sentence) || !each.contains("has ended"));
   }
@@ -152,7 +152,7 @@ class GradeTest {
 
     Outcome outcome = grade("--stages", "api,leader", "--report", page.toString());
 
-    assertThat(outcome.json().findValuesAsText("result")).containsExactly("failed", "skipped");
+    assertThat(outcome.json().findValuesAsString("result")).containsExactly("failed", "skipped");
     assertThat(outcome.json().findValues("sentence")).hasSize(1);
     assertThat(page)
         .content()
@@ -164,7 +164,7 @@ class GradeTest {
             .json()
             .findValue("evidence")
             .valueStream()
-            .map(JsonNode::asText)
+            .map(JsonNode::asString)
             .dropWhile(line -> !line.equals("fields:"))
             .collect(Collectors.joining("\n")));
     for (int id = 1; id <= 3; id++) {
@@ -233,8 +233,8 @@ class GradeTest {
 
     Outcome outcome = grade("--stages", "follower,leader", "--wait", "5s");
 
-    assertThat(outcome.json().findValuesAsText("result")).containsExactly("failed", "failed");
-    assertThat(outcome.json().findValuesAsText("cause")).containsOnly("");
+    assertThat(outcome.json().findValuesAsString("result")).containsExactly("failed", "failed");
+    assertThat(outcome.json().findValuesAsString("cause")).containsOnly("");
     assertThat(outcome.out()).contains("the same orders? Yes.");
   }
 
@@ -272,7 +272,7 @@ class GradeTest {
     Outcome outcome = grade("--stages", "leader", "--wait", "5s");
 
     assertFailed(outcome, "A purchase .* got an error after order-3 was killed.");
-    assertThat(outcome.json().findValuesAsText("cause"))
+    assertThat(outcome.json().findValuesAsString("cause"))
         .isNotEmpty()
         .allMatch(cause -> cause.contains("dead replica"));
   }
@@ -296,7 +296,7 @@ class GradeTest {
   void judgesQuantitiesApart() throws IOException {
     change("catalog.py", "quantity < 1", "False");
 
-    assertThat(grade("--stages", "api,input").json().findValuesAsText("result"))
+    assertThat(grade("--stages", "api,input").json().findValuesAsString("result"))
         .containsExactly("passed", "failed");
   }
 
@@ -334,7 +334,7 @@ class GradeTest {
 
     Outcome outcome = grade("--stages", "follower", "--wait", "5s");
 
-    assertThat(outcome.json().findValuesAsText("result")).containsExactly(result);
+    assertThat(outcome.json().findValuesAsString("result")).containsExactly(result);
     assertThat(outcome.out()).contains(text);
     assertThat(outcome.exitCode() == ExitCode.OK).isNotEqualTo(result.equals("failed"));
   }
@@ -362,9 +362,10 @@ class GradeTest {
   void blamesNeitherKillNorRoute() throws IOException {
     change("order.py", "orders[int(number)]}", "{**orders[int(number)], 'name': 'Nothing'}}");
     Outcome wrong = grade("--stages", "api,leader,restart");
-    assertThat(wrong.json().findValuesAsText("result"))
+    assertThat(wrong.json().findValuesAsString("result"))
         .containsExactly("failed", "skipped", "skipped");
-    assertThat(wrong.json().findValuesAsText("sentence")).noneMatch(each -> each.contains("kill"));
+    assertThat(wrong.json().findValuesAsString("sentence"))
+        .noneMatch(each -> each.contains("kill"));
 
     change("frontend.py", "    # Without the lock", "    lock.acquire()\n    # Without the lock");
     Outcome hung = grade("--stages", "api", "--wait", "3s");
@@ -548,7 +549,9 @@ class GradeTest {
     change(
         "catalog.py",
         "    if quantity < 1:",
-        "    if time.time() < BEGUN + 20:\n        return error(500, 'later')\n    if quantity < 1:");
+        "    if time.time() < BEGUN + 20:\n"
+            + "        return error(500, 'later')\n"
+            + "    if quantity < 1:");
 
     assertThat(grade("--stages", "api").succeeded().out()).doesNotContain("forms");
   }

@@ -3,7 +3,6 @@ package toystore.tests.system.crashes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.message.ReplicaHashes;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
@@ -63,14 +63,14 @@ class HashAlarmTest {
                   "--port-base=" + config.portBase(),
                   "--timeout=60"));
       String shop = store.frontEnds().getFirst();
-      await().until(() -> status(toyctl).get("leader").asText().equals(WRONG));
+      await().until(() -> status(toyctl).get("leader").asString().equals(WRONG));
       buy(shop, 1);
       buy(shop, 7);
 
       JsonNode named =
           await().until(() -> status(toyctl), status -> !status.get("warnings").isEmpty());
-      assertThat(named.get("health").asText()).isEqualTo("degraded");
-      assertThat(named.get("warnings").valueStream().map(JsonNode::asText))
+      assertThat(named.get("health").asString()).isEqualTo("degraded");
+      assertThat(named.get("warnings").valueStream().map(JsonNode::asString))
           .singleElement()
           .asString()
           .startsWith(WRONG + " " + ReplicaHashes.ALARM)
@@ -78,7 +78,7 @@ class HashAlarmTest {
       assertThat(toyctl.run("doctor").out()).contains(WRONG + " differs");
       assertThat(diverged(config)).containsExactly(WRONG);
 
-      await().until(() -> status(toyctl).get("leader").asText().equals("order-2"));
+      await().until(() -> status(toyctl).get("leader").asString().equals("order-2"));
       buy(shop, 2);
       for (String path : List.of("/orders/1", "/orders", "/all/events", "/restores", "/missed")) {
         assertThat(get(config.url(config.node(WRONG)) + path).statusCode()).as(path).isEqualTo(503);
@@ -87,12 +87,12 @@ class HashAlarmTest {
         assertThat(get(shop + "/orders/1").body()).contains("\"quantity\":7");
       }
       assertThat(toyctl.run("verify", "-o", "json").json().get("replicas"))
-          .filteredOn(replica -> replica.get("result").asText().equals("diverged"))
-          .extracting(replica -> replica.get("node").asText())
+          .filteredOn(replica -> replica.get("result").asString().equals("diverged"))
+          .extracting(replica -> replica.get("node").asString())
           .containsExactly(WRONG);
 
       toyctl.run("heal", WRONG).succeeded();
-      await().until(() -> status(toyctl).get("leader").asText().equals(WRONG));
+      await().until(() -> status(toyctl).get("leader").asString().equals(WRONG));
       assertThat(status(toyctl).get("warnings")).isEmpty();
       assertThat(diverged(config)).isEmpty();
       toyctl.run("verify").succeeded();

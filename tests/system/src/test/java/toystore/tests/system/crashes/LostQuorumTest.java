@@ -40,7 +40,7 @@ class LostQuorumTest {
   }
 
   private static void assertAllEqual() {
-    assertThat(store.verify().succeeded().json().get("result").asText()).isEqualTo("equal");
+    assertThat(store.verify().succeeded().json().get("result").asString()).isEqualTo("equal");
   }
 
   @Test
@@ -61,12 +61,12 @@ class LostQuorumTest {
 
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isNotEmpty();
-    assertThat(refused.json().at("/error/message").asText()).contains("is safe");
+    assertThat(refused.json().at("/error/message").asString()).contains("is safe");
     ApiDocument.read(store).check(new ApiDocument.Operation("POST", "/orders"), refused);
     await()
         .untilAsserted(() -> {
           ToyctlProcess.Outcome status = store.toyctl().run("status", "-o", "json").exitedWith(11);
-          assertThat(status.json().get("health").asText()).isEqualTo("no-quorum");
+          assertThat(status.json().get("health").asString()).isEqualTo("no-quorum");
         });
     // On a busy machine, the only replica can take longer to answer than the front end waits.
     await()

@@ -3,13 +3,13 @@ package toystore.tests.system.crashes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import toystore.lab.faults.LoopDisk;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.ToyctlProcess;
@@ -49,7 +49,7 @@ class MissingPartDemoTest {
     assertThat(report.path("as_expected").booleanValue()).isTrue();
     assertThat(report.path("evidence"))
         .isNotEmpty()
-        .allSatisfy(finding -> assertThat(finding.textValue()).matches(evidence));
+        .allSatisfy(finding -> assertThat(finding.stringValue(null)).matches(evidence));
   }
 
   /** {@link FaultMatrixTest} injects the same faults, and others, in CI. */

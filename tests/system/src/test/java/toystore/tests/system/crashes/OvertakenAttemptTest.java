@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.internal.codec.Json;
 import toystore.lab.faults.Fault;
@@ -94,7 +94,7 @@ class OvertakenAttemptTest {
       FrontEnd quick = new FrontEnd(http, store.config().url(store.config().node("frontend")));
       FrontEnd slow = new FrontEnd(http, store.config().url(store.config().node(name)));
       slow.make(new Write("/orders", "{'name':'Seat','quantity':2}"));
-      List<String> codes = slow.read("/orders/0/tickets").findValuesAsText("code");
+      List<String> codes = slow.read("/orders/0/tickets").findValuesAsString("code");
       slow.make(scan(codes.getFirst(), false));
       slow.make(
           change(
@@ -104,7 +104,8 @@ class OvertakenAttemptTest {
               {'action':'add','name':'Sofa','price':5,'quantity':9,'uses':[{'name':'Box','quantity':1}]}
               """));
       String entry = "{'lines':[{'name':'Sofa','quantity':1}],'customer':'ann','wait':true}";
-      String waiting = "/checkouts/" + slow.make(new Write("/checkouts", entry)).get("id").asText();
+      String waiting =
+          "/checkouts/" + slow.make(new Write("/checkouts", entry)).get("id").asString();
       List<Write> writes =
           List.of(
               new Write("/orders", "{'name':'Seat','quantity':1}"),
@@ -135,7 +136,7 @@ class OvertakenAttemptTest {
       quick.make(new Write("/orders", "{'name':'Seat','quantity':2}"));
       quick.make(scan(codes.getFirst(), true));
       quick.make(scan(codes.getLast(), false));
-      await().until(() -> quick.read(waiting).get("state").asText(), "reserved"::equals);
+      await().until(() -> quick.read(waiting).get("state").asString(), "reserved"::equals);
       JsonNode history = quick.read("/events?view=all");
       cut.heal();
 

@@ -3,7 +3,6 @@ package toystore.tests.system.crashes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.StoreResult;
 import toystore.internal.time.Deadline;
@@ -69,7 +69,7 @@ class VerdictTest {
     toggle("order-1", Fault.SILENT);
     await()
         .untilAsserted(
-            () -> assertThat(store.status("order-2").get("state").asText()).isEqualTo("waiting"));
+            () -> assertThat(store.status("order-2").get("state").asString()).isEqualTo("waiting"));
     toggle("order-1", Fault.SILENT);
     toggle("catalog", Fault.DEAD);
     await()
@@ -171,8 +171,8 @@ class VerdictTest {
   }
 
   private static void checkCluster(JsonNode cluster, boolean sells) {
-    assertThat(cluster.at("/verdict/can_buy").asText()).as("%s", cluster).isEqualTo("" + sells);
-    assertThat(Set.of("healthy", "degraded").contains(cluster.get("health").asText()))
+    assertThat(cluster.at("/verdict/can_buy").asString()).as("%s", cluster).isEqualTo("" + sells);
+    assertThat(Set.of("healthy", "degraded").contains(cluster.get("health").asString()))
         .as("the health of %s", cluster)
         .isEqualTo(sells);
   }

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.Credentials;
 import toystore.internal.codec.Json;
@@ -212,7 +212,7 @@ class AccessTokensTest {
         SECOND,
         order + "/cancellations",
         "{'quantity':1,'restock':false,'if_unused':false}");
-    assertThat(data(get(seller, order + "/cancellations?view=all")).findValuesAsText("by"))
+    assertThat(data(get(seller, order + "/cancellations?view=all")).findValuesAsString("by"))
         .containsExactly("office");
     assertThat(post(seller, FIRST, "/pools/Hall/call-off", "{}")).contains("\"code\":403");
     String paid = "{'lines':[{'name':'Fox','quantity':1}],'paid_by':'cash'}";
@@ -282,7 +282,7 @@ class AccessTokensTest {
     String stolen = run("token create stolen --role=buy");
     String backups = " --dir=" + temp.resolve("backups");
     String moment =
-        Json.mapper().readTree(run("backup create -o json" + backups)).get("name").asText();
+        Json.mapper().readTree(run("backup create -o json" + backups)).get("name").asString();
     run("token revoke stolen");
     String replaced = shop;
     shop = run("token replace shop");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import toystore.client.StoreAccess;
 import toystore.client.StoreException;
 import toystore.client.ToyStore;
@@ -91,7 +91,7 @@ public final class DeployedStore {
         .json()
         .get("nodes")
         .valueStream()
-        .filter(node -> nodesOf(host).contains(node.get("node").asText()))
+        .filter(node -> nodesOf(host).contains(node.get("node").asString()))
         .map(node -> node.get("pid").asLong())
         .collect(Collectors.toSet());
   }
@@ -109,7 +109,7 @@ public final class DeployedStore {
         .succeeded()
         .json()
         .get("secret")
-        .asText();
+        .asString();
   }
 
   /** Gives another host its programs, settings and keys. */
@@ -185,15 +185,15 @@ public final class DeployedStore {
         .atMost(SOON)
         .untilAsserted(() -> {
           JsonNode status = on(1, "status", "-o", "json").succeeded().json();
-          assertThat(status.path("leader").asText()).isEqualTo("order-3");
-          assertThat(status.path("catalog_leader").asText()).isEqualTo("catalog-3");
+          assertThat(status.path("leader").asString()).isEqualTo("order-3");
+          assertThat(status.path("catalog_leader").asString()).isEqualTo("catalog-3");
         });
   }
 
   /** Requires three equal replicas with this number of orders, and exact stock. */
   public JsonNode verify(int host, int orders) {
     JsonNode verified = on(host, "verify", "-o", "json").succeeded().json();
-    assertThat(verified.get("result").asText()).isEqualTo("equal");
+    assertThat(verified.get("result").asString()).isEqualTo("equal");
     assertThat(verified.findValues("exact")).isNotEmpty().allMatch(JsonNode::asBoolean);
     assertThat(verified.get("replicas"))
         .hasSize(3)

@@ -196,7 +196,7 @@ class DeployedStoreTest {
               store
                   .on(2, "member", "list", "--catalog", "-o", "json")
                   .json()
-                  .findValuesAsText("node"))
+                  .findValuesAsString("node"))
           .containsExactly("catalog", "catalog-2", "catalog-5");
       await("a healthy store")
           .atMost(DeployedStore.SOON)

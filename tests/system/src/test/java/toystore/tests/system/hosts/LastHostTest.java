@@ -3,7 +3,6 @@ package toystore.tests.system.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
 import toystore.db.log.files.DurableFiles;
@@ -150,7 +150,7 @@ class LastHostTest {
             .succeeded()
             .json()
             .get("secret")
-            .asText();
+            .asString();
     var _ = ParallelTasks.forEach(List.of(1, 2, 3), host -> up(host).succeeded());
   }
 
@@ -161,7 +161,7 @@ class LastHostTest {
   /** Returns the stock of the first product. */
   private JsonNode verify(int replicas) {
     JsonNode verified = on(SURVIVOR, "verify", "-o", "json").succeeded().json();
-    assertThat(verified.get("result").asText()).isEqualTo("equal");
+    assertThat(verified.get("result").asString()).isEqualTo("equal");
     assertThat(verified.get("replicas")).hasSize(replicas);
     assertThat(verified.get("stock"))
         .allSatisfy(product -> assertThat(product.get("exact").asBoolean()).isTrue());
@@ -175,7 +175,8 @@ class LastHostTest {
   @Test
   @Tag("slow")
   @DisplayName(
-      "With Apache Ratis, the last host keeps all that it has acknowledged, and refuses the old hosts")
+      "With Apache Ratis, the last host keeps all that it has acknowledged, and refuses the old"
+          + " hosts")
   void ratisKeepsEverything() throws IOException, InterruptedException {
     keepEverything("ratis");
   }
@@ -209,10 +210,10 @@ class LastHostTest {
       interruptRecovery();
       JsonNode recovered = recover();
       assertThat(recovered.get("orders").asLong()).isEqualTo(last + 1);
-      assertThat(recovered.get("closed_checkouts").findValuesAsText("id"))
+      assertThat(recovered.get("closed_checkouts").findValuesAsString("id"))
           .as("also those that the interrupted call has closed")
           .containsExactly(reserved.id());
-      assertThat(recovered.get("tokens")).map(JsonNode::asText).containsExactly("shop");
+      assertThat(recovered.get("tokens")).map(JsonNode::asString).containsExactly("shop");
 
       assertThat(client.buy("Tux", 5, "last").orderNumber()).isEqualTo(last);
       assertThat(client.buy("Tux", 1, "archived").orderNumber()).isZero();
@@ -444,7 +445,8 @@ class LastHostTest {
   @Test
   @LongSuite.Hosts
   @DisplayName(
-      "A catalog that lacks a pool gets it from the journal, closed, and the waiting checkouts expire")
+      "A catalog that lacks a pool gets it from the journal, closed, and the waiting checkouts"
+          + " expire")
   void catalogLacksPool() throws Exception {
     startStore("builtin");
     try (ToyStore client = client(SOON, SURVIVOR)) {

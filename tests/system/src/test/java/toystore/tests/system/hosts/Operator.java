@@ -3,7 +3,6 @@ package toystore.tests.system.hosts;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
 import toystore.db.log.files.DurableFiles;
@@ -111,7 +111,7 @@ final class Operator implements AutoCloseable {
     if (encrypted) {
       on(1, config, "certs", "init").succeeded();
       Outcome token = on(1, config, "token", "create", "shop", "--role=sell", "-ojson");
-      secret = token.succeeded().json().get("secret").asText();
+      secret = token.succeeded().json().get("secret").asString();
     }
     var _ =
         ParallelTasks.forEach(
@@ -144,7 +144,7 @@ final class Operator implements AutoCloseable {
   private String backUp(Hosts hosts) {
     Outcome backup = on(hosts.current().getFirst(), "backup", "create", backups(), "-ojson");
     awaitSales(hosts);
-    return backup.succeeded().json().findValue("name").asText();
+    return backup.succeeded().json().findValue("name").asString();
   }
 
   private void take(OperatorPlan.Step step, Hosts before, Hosts after)
@@ -174,7 +174,7 @@ final class Operator implements AutoCloseable {
         kill(plan.hosts().stream().filter(other -> other != host).toList());
         Instant now = Instant.now();
         JsonNode recovered = on(host, "recover", "--yes", "-ojson").succeeded().json();
-        receipts.reportedAsLost(Instant.parse(recovered.get("last_order").asText()), now);
+        receipts.reportedAsLost(Instant.parse(recovered.get("last_order").asString()), now);
       }
       case OperatorPlan.Replace(int old, int host) -> replace(old, host, after);
       case OperatorPlan.Heal(int host) -> {
@@ -214,7 +214,7 @@ final class Operator implements AutoCloseable {
     String moment = requireNonNull(moments.get(step.moment()));
     Outcome restored = on(first, "backup", "restore", moment, backups(), "-ojson").succeeded();
     for (JsonNode row : restored.json().get("dropped")) {
-      receipts.listed(row.get("order").asLong(), Instant.parse(row.get("time").asText()));
+      receipts.listed(row.get("order").asLong(), Instant.parse(row.get("time").asString()));
     }
     LOST_SINCE.stream()
         .flatMap(pattern -> pattern.matcher(restored.err()).results())
@@ -225,10 +225,10 @@ final class Operator implements AutoCloseable {
         FileTrees.copy(data(first), data(host));
       }
       for (JsonNode replica : restored.json().get("replicas")) {
-        if (!List.of(node("order", host), node("catalog", host)).contains(replica.asText())) {
-          DurableFiles.deleteTree(data(host).resolve(replica.asText()));
-          Files.deleteIfExists(data(host).resolve("members").resolve(replica.asText()));
-          Files.deleteIfExists(NodeLog.path(data(host), replica.asText()));
+        if (!List.of(node("order", host), node("catalog", host)).contains(replica.asString())) {
+          DurableFiles.deleteTree(data(host).resolve(replica.asString()));
+          Files.deleteIfExists(data(host).resolve("members").resolve(replica.asString()));
+          Files.deleteIfExists(NodeLog.path(data(host), replica.asString()));
         }
       }
     }
@@ -306,7 +306,7 @@ final class Operator implements AutoCloseable {
       JsonNode status = requireNonNull(reports.get(host));
       String shown = "status on " + host + ": " + summary(status);
       assertThat(advice(host, status)).as("advice that has not helped; %s", shown).isEmpty();
-      assertThat(status.get("health").asText())
+      assertThat(status.get("health").asString())
           .as("%s", shown)
           .isEqualTo(hosts.allRun() ? "healthy" : "degraded");
     }
@@ -318,7 +318,7 @@ final class Operator implements AutoCloseable {
             status.get("nodes").findValues("reason").stream(),
             status.path("backup").path("failures").valueStream())
         .flatMap(texts -> texts)
-        .flatMap(text -> ADVICE.matcher(text.asText()).results())
+        .flatMap(text -> ADVICE.matcher(text.asString()).results())
         // Of the two ways for a store that has gone back, this operator keeps the store.
         .filter(found -> !found.group(2).startsWith("toyctl backup restore"))
         .map(found ->
@@ -329,9 +329,9 @@ final class Operator implements AutoCloseable {
   }
 
   private static String summary(JsonNode status) {
-    StringBuilder text = new StringBuilder(status.get("health").asText());
+    StringBuilder text = new StringBuilder(status.get("health").asString());
     for (JsonNode node : status.get("nodes")) {
-      if (!node.get("state").asText().equals("ready")) {
+      if (!node.get("state").asString().equals("ready")) {
         text.append(
             "\n  %s %s %s".formatted(node.get("node"), node.get("state"), node.get("reason")));
       }

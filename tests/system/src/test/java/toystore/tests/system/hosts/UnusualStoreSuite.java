@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.db.log.tls.PeerRole;
 import toystore.db.log.tls.ProcessCertificate;
@@ -119,7 +119,7 @@ class UnusualStoreSuite {
         await("a healthy store")
             .atMost(Duration.ofMinutes(2))
             .until(() -> toyctl.run("status", "-o", "json"), outcome -> outcome.exitCode() == 0);
-    assertThat(status.json().get("nodes").findValuesAsText("node"))
+    assertThat(status.json().get("nodes").findValuesAsString("node"))
         .containsExactlyInAnyOrder("stock", "log-1", "log-2", "log-3", "web");
     assertThat(status.json().get("warnings")).as("nodes with other settings").isEmpty();
     ToyctlProcess other =
@@ -149,7 +149,7 @@ class UnusualStoreSuite {
     Map<String, List<Integer>> ports = new TreeMap<>();
     for (JsonNode node : toyctl.run("status", "-o", "json").json().get("nodes")) {
       ports.put(
-          node.get("node").asText(), List.copyOf(ListeningPorts.of(node.get("pid").asLong())));
+          node.get("node").asString(), List.copyOf(ListeningPorts.of(node.get("pid").asLong())));
     }
     return ports;
   }

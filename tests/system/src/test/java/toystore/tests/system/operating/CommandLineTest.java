@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
@@ -40,8 +40,8 @@ class CommandLineTest {
 
     store.toyctl().succeeds("up");
 
-    assertThat(store.status().get("nodes").findValuesAsText("pid"))
-        .isEqualTo(before.findValuesAsText("pid"));
+    assertThat(store.status().get("nodes").findValuesAsString("pid"))
+        .isEqualTo(before.findValuesAsString("pid"));
   }
 
   @Test
@@ -64,7 +64,7 @@ class CommandLineTest {
               "lag",
               "orders",
               "uptime_s");
-      assertThat(node.get("state").asText()).isEqualTo("ready");
+      assertThat(node.get("state").asString()).isEqualTo("ready");
     }
   }
 
@@ -177,10 +177,10 @@ class CommandLineTest {
           JsonNode origin =
               store.toyctl().succeeds("order", "why", Long.toString(number), "-o", "json").json();
           assertThat(origin.at("/order/number").asLong()).isEqualTo(number);
-          assertThat(origin.get("placed_by").asText()).isIn(TestStore.ORDER_NODES);
+          assertThat(origin.get("placed_by").asString()).isIn(TestStore.ORDER_NODES);
           assertThat(origin.get("term").asLong()).isPositive();
-          assertThat(origin.at("/hold/state").asText()).isEqualTo("settled");
-          assertThat(origin.get("replicas").findValuesAsText("way"))
+          assertThat(origin.at("/hold/state").asString()).isEqualTo("settled");
+          assertThat(origin.get("replicas").findValuesAsString("way"))
               .containsExactly("applied", "applied", "applied");
         });
     assertThat(store.toyctl().run("order", "why", "987654321").exitedWith(1).err())
@@ -192,10 +192,10 @@ class CommandLineTest {
   @DisplayName("Products are changed while the store runs, and caches show each change at once")
   void productsAreChanged(TestStore store) {
     store.toyctl().succeeds("product", "add", "Owl", "--price", "12.50", "--quantity", "9");
-    assertThat(store.product("Owl").json().at("/data/price").asText()).isEqualTo("12.5");
+    assertThat(store.product("Owl").json().at("/data/price").asString()).isEqualTo("12.5");
     ToyctlProcess.Outcome price = store.toyctl().succeeds("product", "price", "Owl", "13");
     assertThat(price.out()).contains("Owl: price 13.00, 9 in stock, version 2");
-    assertThat(store.product("Owl").json().at("/data/price").asText()).isEqualTo("13.0");
+    assertThat(store.product("Owl").json().at("/data/price").asString()).isEqualTo("13.0");
     store.buy("Owl", 2);
 
     store.toyctl().succeeds("product", "retire", "Owl");
@@ -217,7 +217,7 @@ class CommandLineTest {
     await()
         .until(() -> {
           store.toyctl().succeeds("leader", "transfer", "order-1");
-          return store.status().get("leader").asText().equals("order-1");
+          return store.status().get("leader").asString().equals("order-1");
         });
 
     // The request of a toyctl that is killed before order-2 leads.
@@ -229,7 +229,7 @@ class CommandLineTest {
 
     await()
         .atMost(Duration.ofSeconds(90))
-        .until(() -> store.status().path("leader").asText().equals(TestStore.LEADER));
+        .until(() -> store.status().path("leader").asString().equals(TestStore.LEADER));
   }
 
   @Test

@@ -3,7 +3,6 @@ package toystore.tests.system.operating;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.tests.support.programs.Programs;
 import toystore.tests.support.suites.LongSuite;
@@ -71,7 +71,7 @@ class ContainerImageTest {
 
   /** The path of the content that a manifest describes. */
   private static String blob(JsonNode description) {
-    return "blobs/" + description.get("digest").asText().replace(':', '/');
+    return "blobs/" + description.get("digest").asString().replace(':', '/');
   }
 
   @Test
@@ -84,17 +84,18 @@ class ContainerImageTest {
     var _ = run("tar", "-xf", image);
     var _ = run("sh", "-c", "cd blobs/sha256 && sha256sum * | awk '$1 != $2 { exit 1 }'");
     JsonNode manifest = json(blob(json("index.json").get("manifests").get(0)));
-    assertThat(json(blob(manifest.get("config"))).at("/config/Entrypoint/0").asText())
+    assertThat(json(blob(manifest.get("config"))).at("/config/Entrypoint/0").asString())
         .isEqualTo("run-store");
-    assertThat(json(blob(manifest.get("config"))).at("/config/Volumes").fieldNames())
+    assertThat(json(blob(manifest.get("config"))).at("/config/Volumes").propertyNames().iterator())
         .toIterable()
         .containsExactly("/data", "/data-archive", "/data-backups");
     JsonNode forDocker = json("manifest.json").get(0);
-    assertThat(forDocker.get("Config").asText()).isEqualTo(blob(manifest.get("config")));
-    assertThat(forDocker.at("/Layers/0").asText()).isEqualTo(blob(manifest.at("/layers/0")));
-    assertThat(forDocker.at("/RepoTags/0").asText()).startsWith("toystore:");
-    assertThat(json("index.json").at("/manifests/0/annotations/io.containerd.image.name").asText())
-        .isEqualTo("docker.io/library/" + forDocker.at("/RepoTags/0").asText());
+    assertThat(forDocker.get("Config").asString()).isEqualTo(blob(manifest.get("config")));
+    assertThat(forDocker.at("/Layers/0").asString()).isEqualTo(blob(manifest.at("/layers/0")));
+    assertThat(forDocker.at("/RepoTags/0").asString()).startsWith("toystore:");
+    assertThat(
+            json("index.json").at("/manifests/0/annotations/io.containerd.image.name").asString())
+        .isEqualTo("docker.io/library/" + forDocker.at("/RepoTags/0").asString());
     var _ = run("sh", "-c", "mkdir root && tar -xf " + blob(manifest.at("/layers/0")) + " -C root");
 
     String printed =

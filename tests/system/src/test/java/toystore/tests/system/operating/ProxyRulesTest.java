@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
@@ -38,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.db.log.tls.ProcessCertificate;
 import toystore.internal.codec.Json;
@@ -194,7 +194,8 @@ class ProxyRulesTest {
   @ParameterizedTest
   @FieldSource("HOLDING_SETUPS")
   @DisplayName(
-      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
+      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their"
+          + " places")
   void crowdWaitsInTheProxy(String program, Way way) throws Exception {
     Semaphore arrivals = new Semaphore(0);
     CountDownLatch failure = new CountDownLatch(1);
@@ -284,7 +285,7 @@ class ProxyRulesTest {
         data(
             post("/checkouts", "{\"lines\":[" + PURCHASE + "],\"customer\":\"" + customer + "\"}"));
 
-    assertThat(checkout.path("customer").asText()).isEqualTo(customer);
+    assertThat(checkout.path("customer").asString()).isEqualTo(customer);
   }
 
   @ParameterizedTest

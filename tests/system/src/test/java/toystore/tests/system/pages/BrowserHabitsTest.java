@@ -184,7 +184,7 @@ class BrowserHabitsTest {
   @DisplayName("A typed refund returns, unless the order has got another refund since")
   void refundIsNotRepeated() {
     add("Ball");
-    String order = data(shop.order("Ball", 3, "ada")).get("order_number").asText();
+    String order = data(shop.order("Ball", 3, "ada")).get("order_number").asString();
     Page page = open("/office#/order?number=" + order);
     page.locator(".tickets input").first().check();
     field(page, "Amount (optional)").fill("4");
@@ -203,7 +203,7 @@ class BrowserHabitsTest {
       "A refund after a scan takes the scanned ticket, also while the page behind it moves")
   void scannedTicketIsRefunded() {
     add("Tuba");
-    String order = data(shop.order("Tuba", 3, "ada")).get("order_number").asText();
+    String order = data(shop.order("Tuba", 3, "ada")).get("order_number").asString();
     Page page = open("/office#/order?number=" + order);
     press(page, "Review the refund");
     assertThat(page.locator("dialog")).containsText("This cancels item 3.");

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.Credentials;
 import toystore.internal.codec.Json;
@@ -217,8 +217,8 @@ class DoorPageTest {
   /** Returns the code of a new ticket. */
   private String sell(String name) throws IOException {
     String basket = "{'lines':[{'name':'" + name + "','quantity':1}],'confirm':true}";
-    String id = data("/checkouts", basket).get("id").asText();
-    return data("/checkouts/" + id + "/tickets", "").at("/0/code").asText();
+    String id = data("/checkouts", basket).get("id").asString();
+    return data("/checkouts/" + id + "/tickets", "").at("/0/code").asString();
   }
 
   private static void look(Page page, String name) {
@@ -333,7 +333,7 @@ class DoorPageTest {
     assertThat(second.type(code)).startsWith("Admitted");
 
     assertThat(first.undo()).containsPattern("^Not undone \\| Admitted .* at door-south");
-    assertThat(data("/tickets/" + code, "").findValuesAsText("by")).containsExactly("door-south");
+    assertThat(data("/tickets/" + code, "").findValuesAsString("by")).containsExactly("door-south");
     assertThat(second.undo()).startsWith("Undone");
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.internal.codec.Json;
 import toystore.tests.support.suites.LongSuite;
@@ -315,7 +315,7 @@ public abstract class OfficeSuite {
         "'action':'add-pool','name':'Meadow','quantity':300,'queue':true",
         "'action':'add','name':'Hammock','price':1,'quantity':300,'uses':[{'name':'Meadow','quantity':1}]");
     checkout("slow-buyer", "wait", 2, "Hammock");
-    String id = checkout("gone-buyer", "wait", 294, "Hammock").get("id").asText();
+    String id = checkout("gone-buyer", "wait", 294, "Hammock").get("id").asString();
     Page page = browser.signIn(store + "/", clerk, ZONE);
     assertThat(page).hasURL(store + "/office");
 
@@ -326,7 +326,7 @@ public abstract class OfficeSuite {
     assertThat(page.locator("dialog")).containsText("may be paying right now");
     button(page, "Release it").click();
     assertThat(page.locator("tbody th")).hasText(new String[] {"2 tickets"});
-    assertThat(get("/checkouts/" + id).get("state").asText()).isEqualTo("released");
+    assertThat(get("/checkouts/" + id).get("state").asString()).isEqualTo("released");
   }
 
   @Test
@@ -423,7 +423,7 @@ public abstract class OfficeSuite {
         .containsText("is recorded. The shop pays back \u20ac50.20");
     assertThat(tile(page, "Left")).hasText("1");
     assertThat(row(page, "2 for \u20ac50.20")).containsText("Not back on sale");
-    String id = get("/orders/" + order + "?view=full").get("checkout").asText();
+    String id = get("/orders/" + order + "?view=full").get("checkout").asString();
     for (String text : List.of("cart%20customer-17", id, Long.toString(order))) {
       go(page, "orders?find=" + text);
       assertThat(page.getByRole(AriaRole.SEARCHBOX)).hasValue(text.replace("%20", " "));
@@ -564,7 +564,7 @@ public abstract class OfficeSuite {
     JsonNode box = get("/products/Box?view=full");
     assertThat(
             Stream.of("/own_quantity", "/limit", "/closes_at", "/restock", "/uses/0/quantity")
-                .map(field -> box.at(field).asText()))
+                .map(field -> box.at(field).asString()))
         .containsExactly("12", "6", "2099-07-01T18:00:00Z", "never", "2");
     assertThat(box.get("price").decimalValue()).isEqualByComparingTo("21");
   }
@@ -636,7 +636,8 @@ public abstract class OfficeSuite {
   @Test
   @LongSuite.Browsers
   @DisplayName(
-      "A form keeps a colleague's pool, warns if nobody can buy, and replaces a retired name's rules")
+      "A form keeps a colleague's pool, warns if nobody can buy, and replaces a retired name's"
+          + " rules")
   void formsSaveWhatWasSeen() throws IOException {
     change(
         "'action':'add-pool','name':'Barn','quantity':30,'opens_at':'2099-03-01T09:00:00Z'",
@@ -681,7 +682,8 @@ public abstract class OfficeSuite {
   @Test
   @LongSuite.Browsers
   @DisplayName(
-      "Days are those of the store, whatever the browser's zone; and figures that lag are not called live")
+      "Days are those of the store, whatever the browser's zone; and figures that lag are not"
+          + " called live")
   void pageNamesItsZoneAndItsLag() throws IOException {
     buy("customer-26", 1, "Reduced");
     Page page = browser.signIn(store + "/office", clerk, "GMT+05:17");

@@ -10,7 +10,6 @@ import static toystore.tests.system.pages.OfficeSuite.field;
 import static toystore.tests.system.pages.OfficeSuite.link;
 import static toystore.tests.system.pages.OfficeSuite.row;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import java.io.IOException;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.journal.PoolCalledOff;
 import toystore.tests.support.suites.LongSuite;
@@ -184,7 +184,8 @@ class ShowOfficeTest {
         "add-pool Owl2 'quantity':30,'group':'Owls','starts_at':'2099-07-02T18:00:00Z'",
         "add-pool Open 'quantity':25,'title':'Public','group':'Owls','part_of':'Owl2'",
         "add Early 'title':'Adult','price':20,'quantity':99,'uses':[{'name':'Owl1','quantity':1}]",
-        "add Late 'title':'Adult','price':25,'quantity':99,'allow_oversell':true,'uses':[{'name':'Owl2','quantity':1}]");
+        "add Late"
+            + " 'title':'Adult','price':25,'quantity':99,'allow_oversell':true,'uses':[{'name':'Owl2','quantity':1}]");
     long order = data(shop.order("Early", 1, "ada")).path("order_number").asLong();
     String proof = store.proofOption(order);
     String code = store.toyctl().succeeds("ticket", "list", "" + order, proof, "-q").out().strip();
@@ -233,7 +234,8 @@ class ShowOfficeTest {
 
   @Test
   @DisplayName(
-      "Places count once if a colleague adds them first, or if a sale and a lost answer come between")
+      "Places count once if a colleague adds them first, or if a sale and a lost answer come"
+          + " between")
   void placesAreAddedOnce() {
     shop.change(
         "add-pool Lear 'quantity':10,'group':'Lear','starts_at':'2099-06-01T18:00:00Z'",
@@ -283,7 +285,7 @@ class ShowOfficeTest {
         "{'quantity':3,'restock':true,'pay_back':true,'once':'%s'}"
             .formatted(PoolCalledOff.label("Faust"));
     // The first test has restored the store, so the refund needs its proof.
-    String[] headers = {"Idempotency-Key", "refund", "Order-Proof", line.get("proof").asText()};
+    String[] headers = {"Idempotency-Key", "refund", "Order-Proof", line.get("proof").asString()};
     data(shop.post("/orders/" + order + "/cancellations", refund, headers));
     Page counter = open("sell");
     row(counter, "Box").locator("button").click();
@@ -410,11 +412,12 @@ class ShowOfficeTest {
         .until(() -> shop.post("/pools/Tosca1/call-off", keep).json().at("/data/done").asBoolean());
 
     Page page = open("");
-    assertThat(search(page, seat.get("code").asText()).locator("tbody .badge"))
+    assertThat(search(page, seat.get("code").asString()).locator("tbody .badge"))
         .hasText("Called off");
-    assertThat(search(page, pass.get("code").asText()).locator("tbody"))
+    assertThat(search(page, pass.get("code").asString()).locator("tbody"))
         .containsText(Pattern.compile("Valid.*Tue 1 Sept? 2099, 20:00 is called off"));
-    assertThat(search(page, seat.get("order_number").asText()).getByLabel("Order with this number"))
+    assertThat(
+            search(page, seat.get("order_number").asString()).getByLabel("Order with this number"))
         .containsText("(called off)");
   }
 

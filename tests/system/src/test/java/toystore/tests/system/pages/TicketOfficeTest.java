@@ -12,7 +12,6 @@ import static toystore.tests.system.pages.OfficeSuite.loseAnswers;
 import static toystore.tests.system.pages.OfficeSuite.row;
 import static toystore.tests.system.pages.OfficeSuite.tile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -49,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
@@ -87,7 +87,8 @@ class TicketOfficeTest {
 
   private static final Pattern INSTRUCTION =
       Pattern.compile(
-          "(Collect|Return|(?<=card )and) \u20ac([0-9,]+\\.[0-9]{2})(?: (?:in|by) (cash|card))?(?=\\.| and)");
+          "(Collect|Return|(?<=card )and) \u20ac([0-9,]+\\.[0-9]{2})(?: (?:in|by)"
+              + " (cash|card))?(?=\\.| and)");
   private static final Pattern JARGON =
       Pattern.compile("(?i)\\b(units?|pools?)\\b|[0-9a-f]{12}|counter:|show-\\d");
   private static final DateTimeFormatter BEGINNING =
@@ -160,7 +161,7 @@ class TicketOfficeTest {
         .forEach(label -> net.put(label, new BigDecimal("0.00")));
     for (JsonNode row :
         api.get(clerk, "/reports/takings?day=" + tonight.toLocalDate() + "&zone=" + zone)) {
-      net.replace(row.path("paid_by").asText(), row.get("net").decimalValue().setScale(2));
+      net.replace(row.path("paid_by").asString(), row.get("net").decimalValue().setScale(2));
     }
     return net;
   }
@@ -351,7 +352,8 @@ class TicketOfficeTest {
   @Test
   @Order(1)
   @DisplayName(
-      "With 40 shows and no terminal, a venue corrects, postpones, enlarges, exchanges, calls off, and closes the till")
+      "With 40 shows and no terminal, a venue corrects, postpones, enlarges, exchanges, calls off,"
+          + " and closes the till")
   void dayInASeason() throws IOException {
     for (int show = 29; show >= -10; show--) {
       addShow(4 * show, show == 0 ? "Macbteh" : "Concert no. " + (show + 11));
@@ -782,7 +784,8 @@ class TicketOfficeTest {
 
   @Test
   @DisplayName(
-      "An order's page replaces a code, keeps a used ticket, and refunds chosen tickets or an amount once")
+      "An order's page replaces a code, keeps a used ticket, and refunds chosen tickets or an"
+          + " amount once")
   void ticketsOfAnOrder() throws IOException {
     Page page = open(clerk, "sell");
     long order = sell(page, "Long tour", 3, "Cash");
@@ -829,7 +832,8 @@ class TicketOfficeTest {
 
   @Test
   @DisplayName(
-      "A sale counts once after its tab is closed, and a colleague finishes a free one from the overview")
+      "A sale counts once after its tab is closed, and a colleague finishes a free one from the"
+          + " overview")
   void salesSurviveAClosedTab() throws IOException {
     Page closed = open(clerk, "sell");
     beginSale(closed, "Short tour", 2, "Card");

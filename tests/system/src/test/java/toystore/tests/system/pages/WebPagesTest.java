@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.frontend.http.CrossOriginReads;
 import toystore.internal.http.ApiException;
@@ -331,7 +331,7 @@ class WebPagesTest {
                     .json()
                     .at("/data/groups")
                     .valueStream()
-                    .filter(group -> group.path("group").asText().equals("order"))
+                    .filter(group -> group.path("group").asString().equals("order"))
                     .mapToLong(group -> group.path("term").asLong())
                     .sum(),
             term -> term > 0);
@@ -406,7 +406,7 @@ class WebPagesTest {
     TestBrowser.screenshot(page, "shop-payment-stopped");
     page.evaluate("wake()");
     assertThat(page.locator(".basket")).containsText("The reservation is released");
-    assertThat(checkoutsOf(page).findValuesAsText("state"))
+    assertThat(checkoutsOf(page).findValuesAsString("state"))
         .containsExactlyInAnyOrder("confirmed", "confirmed", "released", "released");
   }
 
@@ -458,7 +458,7 @@ class WebPagesTest {
     TestBrowser.checkAccessibility(page);
     clickAndLoseAnswers(page, "Pay", page.locator(".basket"));
     assertThat(page.locator(".receipts .total")).containsText("3.30");
-    assertThat(checkoutsOf(page).findValuesAsText("state")).containsExactly("confirmed");
+    assertThat(checkoutsOf(page).findValuesAsString("state")).containsExactly("confirmed");
     clickAndLoseAnswers(page, "Buy Box", product(page, "Box"));
     assertThat(page.getByText("You bought it once")).isVisible();
 
@@ -513,7 +513,7 @@ class WebPagesTest {
     button(page, "Reserve").click();
     button(page, "Abandon").click();
     assertThat(page.locator(".receipts li")).containsText("2 × Stall");
-    assertThat(checkoutsOf(page).findValuesAsText("state"))
+    assertThat(checkoutsOf(page).findValuesAsString("state"))
         .containsExactly("released", "expired", "confirmed");
   }
 
@@ -590,7 +590,7 @@ class WebPagesTest {
     assertThat(basket).containsText("a draw gives you your place");
     assertThat(basket).containsText(twoHours);
     assertThat(basket).containsText("for afterwards: 1 × Whale");
-    assertThat(checkoutsOf(page).findValuesAsText("state")).containsExactly("waiting");
+    assertThat(checkoutsOf(page).findValuesAsString("state")).containsExactly("waiting");
     TestBrowser.screenshot(page, "queue-draw");
   }
 
@@ -605,7 +605,7 @@ class WebPagesTest {
         """
         {"lines":[{"name":"Child","quantity":1}],"customer":"rival","wait":true}
         """;
-    String id = store.post("/checkouts", rival).json().at("/data/id").asText();
+    String id = store.post("/checkouts", rival).json().at("/data/id").asString();
     skipUntil(product(page, "Adult"), "All reserved");
     TestBrowser.screenshot(page, "queue-place");
     assertThat(store.post("/checkouts/" + id + "/confirm", "{}").status()).isEqualTo(200);
@@ -616,7 +616,7 @@ class WebPagesTest {
   private static void sleepUntilTheTurn(Page page) {
     page.evaluate("asleep = offline = true");
     change("{\"action\":\"restock\",\"name\":\"Hall\",\"quantity\":2}");
-    poll().until(() -> checkoutsOf(page).findValuesAsText("state").contains("reserved"));
+    poll().until(() -> checkoutsOf(page).findValuesAsString("state").contains("reserved"));
     // The timers stay off, so only waking can make the page ask.
     poll()
         .until(
@@ -660,7 +660,7 @@ class WebPagesTest {
     assertThat(button(page, "Add Adult")).isDisabled();
     press(page, "Reserve");
     assertThat(basket).containsText("The sale has closed.");
-    assertThat(checkoutsOf(page).findValuesAsText("state"))
+    assertThat(checkoutsOf(page).findValuesAsString("state"))
         .containsExactly("confirmed", "released", "expired");
   }
 
@@ -907,7 +907,7 @@ class WebPagesTest {
     String number =
         requireNonNull(page.locator(".receipts strong").textContent()).replace("Order ", "");
     JsonNode order = store.get(store.frontEnd() + "/orders/" + number + "?view=full").json();
-    long placed = Instant.parse(order.at("/data/placed_at").asText()).toEpochMilli();
+    long placed = Instant.parse(order.at("/data/placed_at").asString()).toEpochMilli();
     poll()
         .until(
             () -> Instant.parse(page.locator(".receipts time").getAttribute("datetime")),
@@ -1102,7 +1102,7 @@ class WebPagesTest {
     assertThat(page.locator(".receipts .facts")).containsText("attempts");
     assertThat(page.locator(".receipts li")).hasCount(1);
     assertThat(product(page, "Fox")).containsText("98 in stock");
-    assertThat(checkoutsOf(page).findValuesAsText("state"))
+    assertThat(checkoutsOf(page).findValuesAsString("state"))
         .containsExactlyInAnyOrder("released", "confirmed");
   }
 

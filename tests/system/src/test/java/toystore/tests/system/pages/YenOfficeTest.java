@@ -6,7 +6,6 @@ import static toystore.tests.system.pages.OfficeSuite.button;
 import static toystore.tests.system.pages.OfficeSuite.field;
 import static toystore.tests.system.pages.OfficeSuite.tile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 

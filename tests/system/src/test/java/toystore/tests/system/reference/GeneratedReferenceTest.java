@@ -2,12 +2,12 @@ package toystore.tests.system.reference;
 
 import static toystore.tests.system.reference.GeneratedPage.assertCurrent;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Compares the generated pages of the reference with their sources. With {@code -Dreference.renew},

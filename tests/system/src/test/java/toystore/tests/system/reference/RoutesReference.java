@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static toystore.tests.system.reference.MarkdownPage.code;
 import static toystore.tests.system.reference.MarkdownPage.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Describes the routes and the types of an OpenAPI document. */
 final class RoutesReference {
@@ -57,7 +57,8 @@ final class RoutesReference {
         .containsExactlyInAnyOrderElementsOf(routes.stream().map(Route::name).toList());
 
     page.add(
-        "This page has every route with an example. [The API](./api.md) has the rules that connect them.");
+        "This page has every route with an example. [The API](./api.md) has the rules that connect"
+            + " them.");
     page.add(text(document.get("info")));
     page.table(
         List.of("route", "purpose"),
@@ -65,7 +66,7 @@ final class RoutesReference {
             .map(route ->
                 List.of(
                     link(code(route.name()), route.name()),
-                    route.operation().get("summary").asText()))
+                    route.operation().get("summary").asString()))
             .toList());
     page.add("The examples run one after the other, in a store that begins like this:");
     example(sections[0]);
@@ -86,7 +87,7 @@ final class RoutesReference {
   private void describe(Route route, String example) {
     JsonNode operation = route.operation();
     page.add("## " + route.name());
-    page.add(operation.get("summary").asText() + " " + text(operation));
+    page.add(operation.get("summary").asString() + " " + text(operation));
     example(example);
     page.table(
         List.of("parameter", "in", "type", "meaning"),
@@ -95,8 +96,8 @@ final class RoutesReference {
             .map(this::resolved)
             .map(each ->
                 List.of(
-                    code(each.get("name").asText()),
-                    each.get("in").asText(),
+                    code(each.get("name").asString()),
+                    each.get("in").asString(),
                     type(each.get("schema"))
                         + (each.path("required").asBoolean() ? ", required" : ""),
                     text(each)))
@@ -138,7 +139,7 @@ final class RoutesReference {
   }
 
   private static String nameOf(JsonNode reference) {
-    return reference.get("$ref").asText().replaceFirst(".*/", "");
+    return reference.get("$ref").asString().replaceFirst(".*/", "");
   }
 
   private void example(String commands) {
@@ -151,7 +152,7 @@ final class RoutesReference {
       return fields(prefix.replaceFirst("\\.$", "[]."), schema.get("items"));
     }
     List<List<String>> rows = new ArrayList<>();
-    List<String> required = schema.path("required").valueStream().map(JsonNode::asText).toList();
+    List<String> required = schema.path("required").valueStream().map(JsonNode::asString).toList();
     for (var field : schema.path("properties").properties()) {
       String name = prefix + field.getKey();
       String optional = required.contains(field.getKey()) ? "" : ", optional";
@@ -166,16 +167,16 @@ final class RoutesReference {
     if (schema.has("$ref")) {
       type = link(nameOf(schema), nameOf(schema));
     } else if (schema.has("const")) {
-      type = code(schema.get("const").asText());
+      type = code(schema.get("const").asString());
     } else if (schema.has("enum")) {
-      type = either(schema.get("enum").valueStream().map(value -> code(value.asText())));
+      type = either(schema.get("enum").valueStream().map(value -> code(value.asString())));
     } else if (schema.has("items")) {
       type =
           "list of " + type(schema.get("items")) + range(schema, "minItems", "maxItems", " items");
     } else if (schema.has("type")) {
       JsonNode names = schema.get("type");
       type =
-          (names.isArray() ? either(names.valueStream().map(JsonNode::asText)) : names.asText())
+          (names.isArray() ? either(names.valueStream().map(JsonNode::asString)) : names.asString())
               + range(schema, "minimum", "maximum", "")
               + range(schema, "minLength", "maxLength", " characters");
     } else {
@@ -187,7 +188,7 @@ final class RoutesReference {
                   .map(RoutesReference::type));
     }
     return type
-        + (schema.has("default") ? ", default " + code(schema.get("default").asText()) : "");
+        + (schema.has("default") ? ", default " + code(schema.get("default").asString()) : "");
   }
 
   private static String either(Stream<String> types) {
@@ -195,8 +196,8 @@ final class RoutesReference {
   }
 
   private static String range(JsonNode schema, String lowest, String highest, String unit) {
-    String from = schema.path(lowest).asText();
-    String to = schema.path(highest).asText();
+    String from = schema.path(lowest).asString();
+    String to = schema.path(highest).asString();
     if (to.isEmpty()) {
       return from.isEmpty() ? "" : " (at least " + from + unit + ")";
     }
@@ -204,11 +205,11 @@ final class RoutesReference {
   }
 
   private JsonNode resolved(JsonNode node) {
-    return node.has("$ref") ? document.at(node.get("$ref").asText().substring(1)) : node;
+    return node.has("$ref") ? document.at(node.get("$ref").asString().substring(1)) : node;
   }
 
   /** The description, with one line for each paragraph. */
   private static String text(JsonNode node) {
-    return node.path("description").asText().strip().replaceAll("(?<!\n)\n(?![\n-])", " ");
+    return node.path("description").asString().strip().replaceAll("(?<!\n)\n(?![\n-])", " ");
   }
 }

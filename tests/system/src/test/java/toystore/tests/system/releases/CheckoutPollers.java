@@ -3,7 +3,6 @@ package toystore.tests.system.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.releases.HostFrontEnd.Call;
 
 /**
@@ -47,7 +47,7 @@ final class CheckoutPollers implements AutoCloseable {
     first.data(Call.post("/product-changes", QUEUE));
     waiting = create(first, "{'lines':[{'name':'Gig','quantity':1}],'customer':'fan','wait':true}");
     confirmed = create(first, "{'lines':[{'name':'Tux','quantity':2}],'confirm':true}");
-    codes = first.get(confirmed + "/tickets").findValuesAsText("code");
+    codes = first.get(confirmed + "/tickets").findValuesAsString("code");
     assertThat(codes).hasSize(2);
     pollers =
         frontEnds.stream()
@@ -57,7 +57,7 @@ final class CheckoutPollers implements AutoCloseable {
   }
 
   private static String create(HostFrontEnd frontEnd, String basket) throws IOException {
-    return "/checkouts/" + frontEnd.data(Call.post("/checkouts", basket)).required("id").asText();
+    return "/checkouts/" + frontEnd.data(Call.post("/checkouts", basket)).required("id").asString();
   }
 
   private void poll(Poller poller) {
@@ -76,10 +76,10 @@ final class CheckoutPollers implements AutoCloseable {
   }
 
   private void read(HostFrontEnd frontEnd) throws IOException, InterruptedException {
-    assertThat(frontEnd.getAtOnce(waiting).path("state").asText()).isEqualTo("waiting");
-    assertThat(frontEnd.getAtOnce(confirmed).path("state").asText()).isEqualTo("confirmed");
+    assertThat(frontEnd.getAtOnce(waiting).path("state").asString()).isEqualTo("waiting");
+    assertThat(frontEnd.getAtOnce(confirmed).path("state").asString()).isEqualTo("confirmed");
     JsonNode tickets = frontEnd.getAtOnce(confirmed + "/tickets");
-    assertThat(tickets.findValuesAsText("code")).isEqualTo(codes);
+    assertThat(tickets.findValuesAsString("code")).isEqualTo(codes);
   }
 
   /** Spares the front end of one host during its restart. The others are polled meanwhile. */

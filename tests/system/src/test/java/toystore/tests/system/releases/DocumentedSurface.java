@@ -1,7 +1,5 @@
 package toystore.tests.system.releases;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -20,6 +18,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 import toystore.tests.support.files.FileTrees;
 
 /**
@@ -97,7 +97,7 @@ final class DocumentedSurface {
           Set<String> parts = item(method.toUpperCase(Locale.ROOT) + " " + path.getKey());
           for (JsonNode reference : operation.path("parameters")) {
             JsonNode parameter = resolved(reference);
-            addFields(parameter.get("name").asText(), parameter.path("schema"), parts);
+            addFields(parameter.get("name").asString(), parameter.path("schema"), parts);
           }
           addBody("request", operation.path("requestBody"), parts);
           addBody("answer", operation.at("/responses/200"), parts);
@@ -115,9 +115,9 @@ final class DocumentedSurface {
   private void addFields(String path, JsonNode reference, Set<String> parts) {
     JsonNode schema = resolved(reference);
     parts.add(path);
-    schema.path("enum").forEach(word -> parts.add(path + "=" + word.asText()));
+    schema.path("enum").forEach(word -> parts.add(path + "=" + word.asString()));
     if (schema.has("const")) {
-      parts.add(path + "=" + schema.get("const").asText());
+      parts.add(path + "=" + schema.get("const").asString());
     }
     schema.path("properties").forEachEntry((name, of) -> addFields(path + ":" + name, of, parts));
     if (schema.has("items")) {
@@ -129,7 +129,7 @@ final class DocumentedSurface {
   }
 
   private JsonNode resolved(JsonNode node) {
-    return node.has("$ref") ? resolved(api.at(node.get("$ref").asText().substring(1))) : node;
+    return node.has("$ref") ? resolved(api.at(node.get("$ref").asString().substring(1))) : node;
   }
 
   private void addMetrics() throws IOException {

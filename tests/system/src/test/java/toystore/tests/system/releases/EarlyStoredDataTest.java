@@ -3,7 +3,6 @@ package toystore.tests.system.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import toystore.client.Tickets;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Ticket;
@@ -65,12 +65,12 @@ class EarlyStoredDataTest {
           .hasSize(3)
           .allSatisfy(replica -> {
             assertThat(replica.get("orders").asLong()).isEqualTo(FIRST_RELEASE_ORDERS);
-            assertThat(replica.get("result").asText()).isEqualTo("equal");
+            assertThat(replica.get("result").asString()).isEqualTo("equal");
           });
       assertThat(store.get(store.frontEnd() + "/orders/11").json().get("data").toString())
           .isEqualTo("{\"number\":11,\"name\":\"Fox\",\"quantity\":97}");
       JsonNode full = store.get(store.frontEnd() + "/orders/11?view=full").json();
-      assertThat(full.at("/data/proof").asText())
+      assertThat(full.at("/data/proof").asString())
           .as("a proof never changes")
           .isEqualTo("9a028519234a5439");
       assertThat(store.quantities())
@@ -151,7 +151,7 @@ class EarlyStoredDataTest {
       store.toyctl().succeeds("up");
 
       assertContinues(store, "at-backup.txt", WRITTEN_ORDERS);
-      assertThat(store.get(store.frontEnd() + "/restores").json().findValuesAsText("first_order"))
+      assertThat(store.get(store.frontEnd() + "/restores").json().findValuesAsString("first_order"))
           .containsExactly("" + WRITTEN_ORDERS);
     }
   }
@@ -159,12 +159,13 @@ class EarlyStoredDataTest {
   private static void assertReportBeginsAfterArchive(TestStore store) {
     JsonNode kept =
         store.get(store.frontEnd() + "/orders/" + ARCHIVED_ORDERS + "?view=full").json();
-    LocalDate day = LocalDate.parse(kept.at("/data/placed_at").asText().substring(0, 10));
+    LocalDate day = LocalDate.parse(kept.at("/data/placed_at").asString().substring(0, 10));
     String report = store.frontEnd() + "/reports/sales";
     for (String range : List.of("", "?from=" + day)) {
       TestStore.Answer gone = store.get(report + range);
       assertThat(gone.status()).as("%s", gone).isEqualTo(410);
-      assertThat(gone.json().at("/error/first_day").asText()).isEqualTo(day.plusDays(1).toString());
+      assertThat(gone.json().at("/error/first_day").asString())
+          .isEqualTo(day.plusDays(1).toString());
       ApiDocument.read(store).check(new ApiDocument.Operation("GET", "/reports/sales"), gone);
     }
     assertThat(store.get(report + "?from=" + day.plusDays(1)).status()).isEqualTo(200);
@@ -227,8 +228,8 @@ class EarlyStoredDataTest {
         .json()
         .get("data")
         .valueStream()
-        .filter(product -> product.get("name").asText().equals(name))
-        .map(product -> product.get("restock").asText())
+        .filter(product -> product.get("name").asString().equals(name))
+        .map(product -> product.get("restock").asString())
         .findFirst()
         .orElseThrow();
   }

@@ -3,7 +3,6 @@ package toystore.tests.system.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -23,6 +22,7 @@ import java.util.UUID;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 
 /** The front end of one host, as a program with a token and plain HTTP sees it. */
@@ -116,7 +116,7 @@ record HostFrontEnd(HttpClient http, String url, Map<String, String> headers) {
 
   /** The reason for which the request gets status 409. */
   String refusal(Call call) throws IOException {
-    return expect(409, call).at("/error/reason").asText();
+    return expect(409, call).at("/error/reason").asString();
   }
 
   /** Every way to read a product must show this quantity at once. */
@@ -126,7 +126,7 @@ record HostFrontEnd(HttpClient http, String url, Map<String, String> headers) {
           .as("%s%s", name, view)
           .isEqualTo(quantity);
       assertThat(get("/products" + view))
-          .filteredOn(product -> product.get("name").asText().equals(name))
+          .filteredOn(product -> product.get("name").asString().equals(name))
           .map(product -> product.get("quantity").asInt())
           .as("%s in the list%s", name, view)
           .containsExactly(quantity);
@@ -134,10 +134,10 @@ record HostFrontEnd(HttpClient http, String url, Map<String, String> headers) {
   }
 
   void awaitState(JsonNode checkout, String state) {
-    String path = "/checkouts/" + checkout.required("id").asText();
+    String path = "/checkouts/" + checkout.required("id").asString();
     await(path + " is " + state)
         .pollDelay(Duration.ZERO)
         .pollInSameThread()
-        .until(() -> get(path).get("state").asText(), state::equals);
+        .until(() -> get(path).get("state").asString(), state::equals);
   }
 }

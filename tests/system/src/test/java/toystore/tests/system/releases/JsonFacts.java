@@ -1,7 +1,7 @@
 package toystore.tests.system.releases;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Describes JSON as facts about a store. A fact begins with the path of a field. */
 final class JsonFacts {

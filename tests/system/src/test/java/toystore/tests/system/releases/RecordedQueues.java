@@ -3,11 +3,11 @@ package toystore.tests.system.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 import toystore.protocol.api.Draw;
 import toystore.tests.system.releases.Transcript.Request;
 
@@ -61,7 +61,7 @@ final class RecordedQueues {
   }
 
   private String recorded(String key) {
-    return transcript.data(StoredDataTest.withKey(requests, sale + "-" + key)).get("id").asText();
+    return transcript.data(StoredDataTest.withKey(requests, sale + "-" + key)).get("id").asString();
   }
 
   private String enter(String pool, String customer) {
@@ -69,12 +69,12 @@ final class RecordedQueues {
         "{'lines':[{'name':'%s seat','quantity':1}],'customer':'%s','wait':true}"
             .formatted(pool, customer);
     JsonNode entry = transcript.data(Request.post(operator, "/checkouts", pool + customer, basket));
-    assertThat(entry.get("state").asText()).isEqualTo("waiting");
-    return entry.get("id").asText();
+    assertThat(entry.get("state").asString()).isEqualTo("waiting");
+    return entry.get("id").asString();
   }
 
   private String state(String checkout) {
-    return transcript.data(Request.get(operator, "/checkouts/" + checkout)).get("state").asText();
+    return transcript.data(Request.get(operator, "/checkouts/" + checkout)).get("state").asString();
   }
 
   private void awaitTurn(String checkout) {
@@ -85,10 +85,10 @@ final class RecordedQueues {
     return transcript
         .data(Request.get(operator, "/events?limit=1000&view=full"))
         .valueStream()
-        .filter(event -> event.get("type").asText().equals("pool.drawn"))
+        .filter(event -> event.get("type").asString().equals("pool.drawn"))
         .map(event -> event.get("data"))
-        .filter(draw -> draw.get("name").asText().equals(pool))
-        .map(draw -> new Draw(pool, draw.get("seed").asText(), draw.get("entries").asInt()))
+        .filter(draw -> draw.get("name").asString().equals(pool))
+        .map(draw -> new Draw(pool, draw.get("seed").asString(), draw.get("entries").asInt()))
         .toList();
   }
 }

@@ -28,7 +28,7 @@ public final class RecordedStore {
   /** Like {@link TestStore#awaitHealthy}, also for a store that has only one order replica. */
   static void awaitHealthy(TestStore store) {
     if (isForOneServer(store)) {
-      await().until(() -> store.status().get("health").asText(), "healthy"::equals);
+      await().until(() -> store.status().get("health").asString(), "healthy"::equals);
     } else {
       store.awaitHealthy();
     }

@@ -3,9 +3,9 @@ package toystore.tests.system.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.releases.Transcript.Request;
@@ -40,7 +40,7 @@ final class RecordedTasks {
    */
   void assertAdmissionsAndAmountsBind(boolean refundedValue) {
     String order = order("guests");
-    String code = read(order + "/tickets").at("/0/code").asText();
+    String code = read(order + "/tickets").at("/0/code").asString();
     String scan = "{'code':'" + code + "','at':'" + sale + " Hall','undo':%b}";
     assertThat(outcome("/admissions", scan.formatted(false))).isEqualTo("already_admitted");
     assertThat(outcome("/admissions", scan.formatted(true))).isEqualTo("200");
@@ -64,7 +64,7 @@ final class RecordedTasks {
   int assertExchangesEnd(boolean keepsReservations) {
     for (String stage : EXCHANGES) {
       String old = order("old-" + stage);
-      String id = recorded("new-" + stage).get("id").asText();
+      String id = recorded("new-" + stage).get("id").asString();
       boolean getsTicket = stage.equals("bought") || (keepsReservations && !stage.equals("owed"));
 
       assertThat(outcome(old + "/cancellations", CANCEL_OLD_TICKET.formatted(id)))
@@ -97,7 +97,7 @@ final class RecordedTasks {
             .json();
 
     assertThat(result.get("amount").asDouble()).isEqualTo(55);
-    assertThat(result.findValuesAsText("earlier_orders")).containsExactly("1", "1");
+    assertThat(result.findValuesAsString("earlier_orders")).containsExactly("1", "1");
     for (String progress : List.of("refunded", "due")) {
       assertThat(amounts(order("seat-" + progress))).containsExactly(40.0);
       assertThat(states(order("seat-" + progress))).containsExactly("cancelled", "cancelled");
@@ -112,15 +112,15 @@ final class RecordedTasks {
    */
   void assertExchangeCallOffAndPayoutAreWhole() {
     String seats = "/orders/" + recorded("counter").requiredAt("/lines/0/order_number");
-    String id = recorded("exchange").requiredAt("/checkout/id").asText();
+    String id = recorded("exchange").requiredAt("/checkout/id").asString();
     JsonNode exchanged = read("/checkouts/" + id);
     String passes = "/orders/" + exchanged.requiredAt("/lines/0/order_number");
     String pool = sale + "-Ball";
     assertThat("/orders/" + exchanged.get("exchange_of")).isEqualTo(seats);
-    assertThat(exchanged.path("paid_by").asText()).isEqualTo("cash");
+    assertThat(exchanged.path("paid_by").asString()).isEqualTo("cash");
     JsonNode evening = read("/pools/" + pool);
     assertThat(List.of("state", "called_off", "group", "starts_at"))
-        .map(field -> evening.path(field).asText())
+        .map(field -> evening.path(field).asString())
         .containsExactly("closed", "done", "Winter", "2999-02-01T19:00:00Z");
 
     // A repetition of the call-off must refund nothing more.
@@ -131,9 +131,9 @@ final class RecordedTasks {
     assertThat(amounts(seats)).containsExactly(3.0, 18.5, 18.5);
     assertThat(amounts(passes)).containsExactly(100.0);
     JsonNode refunds = read(seats + "/cancellations?view=all");
-    assertThat(refunds.at("/0/paid_by").asText()).isEqualTo("card");
-    assertThat(refunds.at("/1/exchanged_for").asText()).isEqualTo(id);
-    assertThat(refunds.at("/2/called_off").asText()).isEqualTo(pool);
+    assertThat(refunds.at("/0/paid_by").asString()).isEqualTo("card");
+    assertThat(refunds.at("/1/exchanged_for").asString()).isEqualTo(id);
+    assertThat(refunds.at("/2/called_off").asString()).isEqualTo(pool);
     assertThat(states(seats)).containsExactly("cancelled", "cancelled");
     assertThat(states(passes)).containsExactly("cancelled", "cancelled");
 
@@ -179,7 +179,7 @@ final class RecordedTasks {
         .map(part ->
             part.get("amount").asDouble()
                 + " "
-                + (part.get("pay_back").asBoolean() ? "shop" : part.path("counts_under").asText())
+                + (part.get("pay_back").asBoolean() ? "shop" : part.path("counts_under").asString())
                 + (part.has("part_of") ? " of " + part.get("part_of") : ""))
         .toList();
   }
@@ -188,7 +188,7 @@ final class RecordedTasks {
     JsonNode account = read(order + "/payouts");
     assertThat(account.get("owed").asDouble()).as("%s", account).isEqualTo(owed);
     assertThat(account.get("payouts"))
-        .map(paid -> paid.get("amount").asDouble() + " " + paid.get("paid_by").asText())
+        .map(paid -> paid.get("amount").asDouble() + " " + paid.get("paid_by").asString())
         .containsExactly(payouts);
   }
 
@@ -205,7 +205,7 @@ final class RecordedTasks {
   }
 
   private List<String> states(String orderOrCheckout) {
-    return read(orderOrCheckout + "/tickets").findValuesAsText("state");
+    return read(orderOrCheckout + "/tickets").findValuesAsString("state");
   }
 
   private List<Double> amounts(String order) {
@@ -218,6 +218,6 @@ final class RecordedTasks {
   private String outcome(String path, String body) {
     String key = UUID.randomUUID().toString();
     TestStore.Answer answer = transcript.send(Request.post(operator, path, key, body));
-    return answer.json().at("/error/reason").asText("" + answer.status());
+    return answer.json().at("/error/reason").asString("" + answer.status());
   }
 }

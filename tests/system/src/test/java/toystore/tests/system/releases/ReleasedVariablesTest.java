@@ -2,8 +2,6 @@ package toystore.tests.system.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;
@@ -62,7 +62,7 @@ class ReleasedVariablesTest {
             .json();
 
     Map<String, String> today = new TreeMap<>();
-    shown.forEach(row -> today.put(row.get("key").asText(), row.get("value").asText()));
+    shown.forEach(row -> today.put(row.get("key").asString(), row.get("value").asString()));
     assertThat(released.keySet())
         .filteredOn(key -> !warnings.contains("'" + key + "' has no effect"))
         .isNotEmpty()
@@ -71,7 +71,7 @@ class ReleasedVariablesTest {
 
   private static void addSettings(String key, JsonNode value, Map<String, String> settings) {
     if (value.isValueNode()) {
-      settings.put(key, value.asText());
+      settings.put(key, value.asString());
     }
     value.forEachEntry((name, inner) -> addSettings(key + "." + name, inner, settings));
   }

@@ -5,7 +5,6 @@ import static toystore.tests.system.hosts.DeployedStore.BASKET;
 import static toystore.tests.system.hosts.DeployedStore.PAUSE;
 import static toystore.tests.system.hosts.DeployedStore.TUX;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Checkout;
 import toystore.tests.support.suites.LongSuite;
@@ -97,7 +97,7 @@ class RollingUpgradeTest {
               Call.post(
                   "/checkouts",
                   "{'lines':[{'name':'Tux','quantity':1}],'customer':'buyer %d'}".formatted(host));
-          String reserved = first.data(cart).get("id").asText();
+          String reserved = first.data(cart).get("id").asString();
           if (host < 3) {
             int upgraded = host;
             pollers.without(host, () -> store.on(upgraded, "restart", "--rolling").succeeded());
@@ -113,9 +113,9 @@ class RollingUpgradeTest {
           store.finishStep(buyers, "upgrade of host " + host);
           pollers.assertNoError();
           assertThat(first.data(PURCHASE).get("order_number")).isEqualTo(order);
-          assertThat(first.data(cart).get("id").asText()).isEqualTo(reserved);
+          assertThat(first.data(cart).get("id").asString()).isEqualTo(reserved);
           JsonNode paid = last.data(Call.post("/checkouts/" + reserved + "/confirm", "{}"));
-          assertThat(paid.get("state").asText()).isEqualTo("confirmed");
+          assertThat(paid.get("state").asString()).isEqualTo("confirmed");
           if (host == 1) {
             store.on(1, "token", "revoke", "leaked").succeeded();
             store.awaitRefusal(leaked, 3);
@@ -190,7 +190,11 @@ class RollingUpgradeTest {
     }
 
     private String restockOf(DeployedStore store, String name) throws Exception {
-      return store.on(1, "product", "get", name, "--full", "-ojson").json().at("/restock").asText();
+      return store
+          .on(1, "product", "get", name, "--full", "-ojson")
+          .json()
+          .at("/restock")
+          .asString();
     }
 
     private void upgradeLastFrontEndBesideADoor(
@@ -205,9 +209,9 @@ class RollingUpgradeTest {
 
       store.awaitAcceptance(door, 1);
       String order = "/orders/" + last.data(PURCHASE.withNewKey()).get("order_number");
-      String code = last.get(order + "/tickets").at("/0/code").asText();
+      String code = last.get(order + "/tickets").at("/0/code").asString();
       Call scan = Call.post("/admissions", "{'code':'" + code + "','at':'Tux'}");
-      assertThat(first.withToken(door).data(scan).get("admissions").findValuesAsText("by"))
+      assertThat(first.withToken(door).data(scan).get("admissions").findValuesAsString("by"))
           .containsExactly("north");
       first.withToken(door).expect(403, Call.get(order));
       first.withToken(door).expect(403, PURCHASE.withNewKey());
@@ -231,7 +235,7 @@ class RollingUpgradeTest {
         for (int host = 1; host <= 3; host++) {
           // That release can refuse a valid token while its first request reads the file.
           var frontEnd = new HostFrontEnd(http, store.frontEnd(host), Map.of()).withToken(secret);
-          assertThat(frontEnd.get("/products/Tux").get("name").asText()).isEqualTo("Tux");
+          assertThat(frontEnd.get("/products/Tux").get("name").asString()).isEqualTo("Tux");
         }
         var frontEnd = new HostFrontEnd(http, store.frontEnd(1), Map.of()).withToken(secret);
         var purchase = new Call("/orders", "{'name':'Tux','quantity':1}", "before the upgrade");

@@ -59,11 +59,11 @@ class SkippedReleaseTest {
       ToyctlProcess old = toyctl(store, PreviousRelease.BEFORE_LAST);
       old.run("up", "--skip-cache", WAIT).succeeded();
       long first = store.buy("Tux", 1);
-      List<String> pids = old.run("status", "-o", "json").json().findValuesAsText("pid");
+      List<String> pids = old.run("status", "-o", "json").json().findValuesAsString("pid");
 
       assertThat(store.toyctl().run("restart", "--rolling").exitedWith(1).err())
           .contains("catalog", "order-1", "frontend", "a release before 2.0.0", "toyctl down");
-      assertThat(old.run("status", "-o", "json").json().findValuesAsText("pid"))
+      assertThat(old.run("status", "-o", "json").json().findValuesAsString("pid"))
           .isNotEmpty()
           .isEqualTo(pids);
 

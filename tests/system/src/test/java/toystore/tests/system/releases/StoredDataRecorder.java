@@ -3,7 +3,6 @@ package toystore.tests.system.releases;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.ToyctlProcess;
@@ -231,7 +231,7 @@ final class StoredDataRecorder {
         Stream.of(List.of("token"), List.of(arguments), List.of("-o", "json"))
             .flatMap(List::stream)
             .toArray(String[]::new);
-    return store.toyctl().run(command).succeeded().json().required("secret").asText();
+    return store.toyctl().run(command).succeeded().json().required("secret").asString();
   }
 
   private void sell(String sale, String retired) {
@@ -407,7 +407,7 @@ final class StoredDataRecorder {
     JsonNode bought = post(shop, "/orders", sale + "-guests", purchase(sale + " Family", 3, "gus"));
     String order = "/orders/" + bought.get("order_number");
     List<String> codes =
-        transcript.data(Request.get(shop, order + "/tickets")).findValuesAsText("code");
+        transcript.data(Request.get(shop, order + "/tickets")).findValuesAsString("code");
     String scan = "{'code':'%s','at':'" + sale + " Hall','undo':%b}";
     post(door, "/admissions", sale + "-in", scan.formatted(codes.getFirst(), false));
     post(shop, order + "/tickets/1/replace", sale + "-stolen", "{}");
@@ -603,7 +603,7 @@ final class StoredDataRecorder {
   private void awaitState(String shop, String checkout, String state) {
     Awaitility.await(checkout + " is " + state)
         .until(
-            () -> transcript.data(Request.get(shop, checkout)).get("state").asText(),
+            () -> transcript.data(Request.get(shop, checkout)).get("state").asString(),
             state::equals);
   }
 
@@ -620,7 +620,7 @@ final class StoredDataRecorder {
 
   /** Creates a checkout, and returns its path. */
   private String reserve(String secret, String key, String basket) {
-    String path = "/checkouts/" + post(secret, "/checkouts", key, basket).get("id").asText();
+    String path = "/checkouts/" + post(secret, "/checkouts", key, basket).get("id").asString();
     requests.add(Request.get(secret, path));
     return path;
   }

@@ -6,7 +6,6 @@ import static toystore.tests.system.releases.StoredDataRecorder.ARCHIVED_ORDERS;
 import static toystore.tests.system.releases.StoredDataRecorder.UNWRITTEN;
 import static toystore.tests.system.releases.StoredDataRecorder.WRITTEN;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.DatabaseFiles;
@@ -171,7 +171,7 @@ class StoredDataTest {
       for (String sale : List.of(WRITTEN, UNWRITTEN)) {
         for (String state : List.of("reserved", "extended", "expired")) {
           JsonNode paid = confirm(transcript, withKey(requests, sale + "-" + state)).json();
-          assertThat(paid.findValuesAsText("order_number"))
+          assertThat(paid.findValuesAsString("order_number"))
               .as("%s", paid)
               .containsExactly("" + next, "" + (next + 1));
           next += 2;
@@ -278,7 +278,7 @@ class StoredDataTest {
     for (String sale : sales) {
       for (String state : List.of("reserved", "extended", "expired")) {
         JsonNode refused = confirm(transcript, withKey(requests, sale + "-" + state)).json();
-        assertThat(refused.at("/error/reason").asText()).as("%s", refused).isEqualTo("expired");
+        assertThat(refused.at("/error/reason").asString()).as("%s", refused).isEqualTo("expired");
       }
     }
     for (String sale : salesWith("drawn", requests)) {
@@ -310,7 +310,8 @@ class StoredDataTest {
   private static void assertStoppedReplicasLackTheSecondSale(Path directory) throws IOException {
     Path data = directory.resolve("data");
     assertThat(DatabaseFiles.rows(data, "order-1", "orders", "SELECT COUNT(*) FROM journal"))
-        .containsExactly(manifest(backup(directory, "data-backups")).at("/journal/count").asText());
+        .containsExactly(
+            manifest(backup(directory, "data-backups")).at("/journal/count").asString());
     assertThat(DatabaseFiles.rows(data, "catalog", "catalog", "SELECT name FROM product_changes"))
         .anyMatch(name -> name.startsWith(WRITTEN))
         .noneMatch(name -> name.startsWith(UNWRITTEN));
@@ -321,7 +322,7 @@ class StoredDataTest {
       throws IOException {
     RecordedStore.awaitHealthy(store);
     if (RecordedStore.isForOneServer(store)) {
-      List<String> processes = store.status().at("/cluster/nodes").findValuesAsText("pid");
+      List<String> processes = store.status().at("/cluster/nodes").findValuesAsString("pid");
       assertThat(processes).containsOnly(processes.getFirst());
     }
     store.assertExact();
@@ -382,7 +383,7 @@ class StoredDataTest {
 
   /** Pays for the checkout that a request has created, even if it is late. */
   private static TestStore.Answer confirm(Transcript transcript, Request creation) {
-    String path = "/checkouts/" + transcript.data(creation).get("id").asText() + "/confirm";
+    String path = "/checkouts/" + transcript.data(creation).get("id").asString() + "/confirm";
     return transcript.send(Request.post(creation.secret(), path, null, "{'if_expired':'retry'}"));
   }
 
@@ -394,7 +395,7 @@ class StoredDataTest {
     String refunds = order + "/cancellations";
     JsonNode tickets = transcript.data(Request.get(shop, order + "/tickets"));
     assertThat(tickets)
-        .map(ticket -> scan(transcript, shop, ticket, ticket.get("name").asText()))
+        .map(ticket -> scan(transcript, shop, ticket, ticket.get("name").asString()))
         .containsExactly("1", "cancelled", "cancelled", "cancelled");
 
     transcript.data(Request.post(shop, refunds, "amount", "{'quantity':0,'amount':10}"));
@@ -418,10 +419,10 @@ class StoredDataTest {
 
   /** Returns the places that were admitted, or the reason of the refusal. */
   private static String scan(Transcript transcript, String secret, JsonNode ticket, String at) {
-    String code = ticket.get("code").asText();
+    String code = ticket.get("code").asString();
     String body = "{'code':'%s','at':'%s'}".formatted(code, at);
     TestStore.Answer answer = transcript.send(Request.post(secret, "/admissions", code, body));
-    return answer.json().at(answer.status() == 200 ? "/data/places" : "/error/reason").asText();
+    return answer.json().at(answer.status() == 200 ? "/data/places" : "/error/reason").asString();
   }
 
   private static void assertSells(
@@ -429,7 +430,7 @@ class StoredDataTest {
       throws IOException {
     Request old = withKey(requests, WRITTEN + "-at-once");
     JsonNode bought = transcript.data(new Request(old.secret(), old.path(), "new", old.body()));
-    assertThat(bought.findValuesAsText("order_number")).containsExactly("" + next);
+    assertThat(bought.findValuesAsString("order_number")).containsExactly("" + next);
     store
         .toyctl()
         .succeeds(

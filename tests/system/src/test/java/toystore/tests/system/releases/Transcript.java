@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -19,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.Credentials;
 import toystore.internal.codec.Json;
@@ -72,19 +72,19 @@ final class Transcript implements AutoCloseable {
   TestStore.Answer send(Request request) {
     TestStore.Answer answer = send(request, null);
     if (answer.status() == OrderProof.MISSING) {
-      answer = sendProven(request, answer.json().at("/error/requested").asText());
+      answer = sendProven(request, answer.json().at("/error/requested").asString());
       assertThat(answer.header("Idempotent-Replayed")).as("%s", request).isNotEqualTo("true");
     } else if (request.path().matches("/orders/\\d+/tickets")
         && answer.status() == 200
         && !answer.json().at("/data/0").has("code")) {
-      answer = sendProven(request, answer.json().at("/data/0/order_number").asText());
+      answer = sendProven(request, answer.json().at("/data/0/order_number").asString());
     }
     return answer;
   }
 
   private TestStore.Answer sendProven(Request request, String order) {
     JsonNode account = data(Request.get(request.secret(), "/orders/" + order + "/payouts"));
-    return send(request, account.get("proof").asText());
+    return send(request, account.get("proof").asString());
   }
 
   private TestStore.Answer send(Request request, @Nullable String proof) {

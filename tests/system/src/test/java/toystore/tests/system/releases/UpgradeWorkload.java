@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.Expected;
 import toystore.tests.system.releases.HostFrontEnd.Call;
 
@@ -81,8 +81,8 @@ final class UpgradeWorkload {
     JsonNode released = first.data(checkout("Adult#", 3, ""));
     second.assertLeft(named("Family#"), 0);
     assertNobodyBuys("Adult#", "out_of_stock");
-    assertThat(second.data(end(paid, "confirm")).get("state").asText()).isEqualTo("confirmed");
-    assertThat(second.data(end(released, "release")).get("state").asText()).isEqualTo("released");
+    assertThat(second.data(end(paid, "confirm")).get("state").asString()).isEqualTo("confirmed");
+    assertThat(second.data(end(released, "release")).get("state").asString()).isEqualTo("released");
     first.data(cancel(order, "'quantity':1,'restock':true,'amount':10"));
     second.assertLeft(named("Family#"), 1);
 
@@ -118,26 +118,26 @@ final class UpgradeWorkload {
     JsonNode drawn = first.data(enter("drawn"));
     JsonNode leaving = first.data(enter("leaving"));
     assertThat(second.refusal(end(drawn, "confirm"))).isEqualTo("waiting");
-    assertThat(second.data(end(leaving, "release")).get("state").asText()).isEqualTo("released");
+    assertThat(second.data(end(leaving, "release")).get("state").asString()).isEqualTo("released");
     first.data(change("{'action':'set','name':'Box#','opens_at':'none'}"));
     second.awaitState(drawn, "reserved");
 
     JsonNode next = second.data(enter("next"));
     JsonNode last = first.data(enter("last"));
     assertNobodyBuys("Seat#", "others_waiting");
-    assertThat(second.data(end(drawn, "confirm")).get("state").asText()).isEqualTo("confirmed");
+    assertThat(second.data(end(drawn, "confirm")).get("state").asString()).isEqualTo("confirmed");
     second.data(change("{'action':'restock','name':'Box#','quantity':1}"));
     second.expect(409, buy("Seat#", 1, ""));
     second.awaitState(next, "reserved");
-    assertThat(first.get(pathOf(last)).get("state").asText()).isEqualTo("waiting");
+    assertThat(first.get(pathOf(last)).get("state").asString()).isEqualTo("waiting");
     second.data(end(next, "release"));
     first.awaitState(last, "reserved");
   }
 
   private void admitAndRefund() throws IOException {
     assertReported("Ferry#", 5, 0, 0, 50);
-    String code = first.data(Call.post(ferry + "/tickets/5/replace", "{}")).get("code").asText();
-    assertThat(second.get(ferry + "/tickets").findValuesAsText("code")).endsWith(code);
+    String code = first.data(Call.post(ferry + "/tickets/5/replace", "{}")).get("code").asString();
+    assertThat(second.get(ferry + "/tickets").findValuesAsString("code")).endsWith(code);
     String scan = named("{'code':'" + code + "','at':'Ferry#','undo':%b}");
     assertHappensOnce(Call.post("/admissions", scan.formatted(false)), "already_admitted");
     assertHappensOnce(cancel(ferry, "'quantity':0,'amount':3,'once':'rain'"), "already_refunded");
@@ -152,7 +152,7 @@ final class UpgradeWorkload {
     assertThat(repeated(one.withNewKey()).get("remaining").asInt()).isEqualTo(1);
     second.expect(409, one.withNewKey());
     second.data(Call.post("/admissions", scan.formatted(true)));
-    assertThat(first.get(ferry + "/tickets").findValuesAsText("state"))
+    assertThat(first.get(ferry + "/tickets").findValuesAsString("state"))
         .containsExactly("cancelled", "cancelled", "cancelled", "cancelled", "valid");
     assertThat(second.get(ferry + "/cancellations?view=all"))
         .map(made -> made.get("quantity").asInt(), made -> made.get("amount").asInt())
@@ -177,7 +177,7 @@ final class UpgradeWorkload {
 
     Call callOff = Call.post(named("/pools/Recital#/call-off"), "{'fair_share':true}");
     await().pollInSameThread().until(() -> first.data(callOff).get("done").asBoolean());
-    assertThat(second.get(named("/pools/Recital#")).get("state").asText()).isEqualTo("closed");
+    assertThat(second.get(named("/pools/Recital#")).get("state").asString()).isEqualTo("closed");
     assertThat(refundsOf(paidOnline)).containsExactly("20 true");
     assertThat(second.get(exchanged + "/payouts").get("owed").asInt()).isEqualTo(40);
     Call payout = Call.post(paidInCash + "/payouts", "{'paid_by':'cash'}");
@@ -200,7 +200,7 @@ final class UpgradeWorkload {
     List<String> names = List.of(named("Ferry#"), named("Tour#"), named("Stalls#"));
     assertThat(feed)
         .map(event -> event.get("data"))
-        .filteredOn(data -> names.contains(data.path("name").asText()))
+        .filteredOn(data -> names.contains(data.path("name").asString()))
         .filteredOn(data -> data.path("pay_back").asBoolean())
         .map(data -> data.get("amount").asInt())
         .containsExactly(3, 10, 10, 20, 20);
@@ -221,7 +221,7 @@ final class UpgradeWorkload {
     Call last = Call.post("/orders", "{'name':'Tux','quantity':1}");
     JsonNode end = frontEnd.data(last).get("order_number");
     while (events.stream().noneMatch(event -> end.equals(event.at("/data/number")))) {
-      String after = events.isEmpty() ? "" : "&after=" + events.getLast().get("id").asText();
+      String after = events.isEmpty() ? "" : "&after=" + events.getLast().get("id").asString();
       frontEnd.get("/events?view=all&limit=1000" + after).forEach(events::add);
     }
     return events;
@@ -234,7 +234,8 @@ final class UpgradeWorkload {
     // A later release can add fields.
     JsonNode shorter = answer.size() < again.size() ? answer : again;
     shorter
-        .fieldNames()
+        .propertyNames()
+        .iterator()
         .forEachRemaining(name -> assertThat(again.get(name)).as(name).isEqualTo(answer.get(name)));
     return answer;
   }
@@ -308,7 +309,7 @@ final class UpgradeWorkload {
   }
 
   private static String pathOf(JsonNode checkout) {
-    return "/checkouts/" + checkout.required("id").asText();
+    return "/checkouts/" + checkout.required("id").asString();
   }
 
   private static String orderOf(JsonNode checkout) {

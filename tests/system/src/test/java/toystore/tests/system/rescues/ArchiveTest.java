@@ -156,7 +156,7 @@ class ArchiveTest {
 
   private static void assertCatalogCanBeRestored(TestStore store) throws IOException {
     ToyctlInTest toyctl = store.toyctl();
-    String old = toyctl.run("backup", "list", "-o", "json").json().at("/0/name").asText();
+    String old = toyctl.run("backup", "list", "-o", "json").json().at("/0/name").asString();
     toyctl.run("backup", "create").succeeded();
     // The new backup contains the archived orders, so it can serve as the archive.
     toyctl.run("archive", "check", "--archive", store.data() + "-backups").succeeded();

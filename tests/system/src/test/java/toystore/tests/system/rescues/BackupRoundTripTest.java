@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -20,6 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.settings.RecordedSettings;
 import toystore.settings.Role;
@@ -138,7 +138,7 @@ class BackupRoundTripTest {
                     imitation(random),
                     "confirm",
                     true));
-        paths.add("/checkouts/" + checkout.get("id").asText());
+        paths.add("/checkouts/" + checkout.get("id").asString());
       }
       List<JsonNode> before = read(store, paths);
       awaitObserved(store, "/metrics", "toystore_backup_age_seconds \\+Inf");
@@ -155,7 +155,7 @@ class BackupRoundTripTest {
       toyctl.run("up").succeeded();
 
       assertThat(read(store, paths)).isEqualTo(before);
-      awaitObserved(store, "/backups", made.json().get("name").asText());
+      awaitObserved(store, "/backups", made.json().get("name").asString());
       store.assertExact();
     }
   }

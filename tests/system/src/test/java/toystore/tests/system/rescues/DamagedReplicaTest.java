@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
@@ -126,11 +126,11 @@ class DamagedReplicaTest {
         .atMost(TIMEOUT)
         .until(() -> {
           JsonNode now = store().status("order-1");
-          return now.get("state").asText().equals("ready") && now.get("pid").asLong() != pid;
+          return now.get("state").asString().equals("ready") && now.get("pid").asLong() != pid;
         });
     assertThat(store().status("order-1").get("restarts").asInt()).isPositive();
     store().toyctl().succeeds("stop", "order-1");
-    assertThat(store().status("order-1").get("state").asText()).isEqualTo("stopped");
+    assertThat(store().status("order-1").get("state").asString()).isEqualTo("stopped");
     store().startNode("order-1");
   }
 
@@ -186,7 +186,7 @@ class DamagedReplicaTest {
     await()
         .atMost(TIMEOUT)
         .until(
-            () -> store().status(NODE).get("reason").asText(),
+            () -> store().status(NODE).get("reason").asString(),
             text -> text.contains("No space left on device"));
   }
 
@@ -207,7 +207,7 @@ class DamagedReplicaTest {
   }
 
   private static void assertAllEqual() {
-    assertThat(store().verify().succeeded().json().get("result").asText()).isEqualTo("equal");
+    assertThat(store().verify().succeeded().json().get("result").asString()).isEqualTo("equal");
   }
 
   private static Path home() {

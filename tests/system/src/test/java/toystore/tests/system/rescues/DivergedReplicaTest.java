@@ -34,8 +34,8 @@ class DivergedReplicaTest {
               store::status,
               status ->
                   status.get("warnings").toString().contains("run 'toyctl heal order-1'")
-                      && status.get("leader").asText().equals(TestStore.LEADER));
-      assertThat(store.verify().json().get("replicas").findValuesAsText("result"))
+                      && status.get("leader").asString().equals(TestStore.LEADER));
+      assertThat(store.verify().json().get("replicas").findValuesAsString("result"))
           .containsExactlyInAnyOrder("diverged", "equal", "equal");
 
       store.toyctl().succeeds("heal", "order-1");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 import toystore.client.StoreException;
 import toystore.client.Tickets;
 import toystore.client.ToyStore;
@@ -252,11 +252,11 @@ class TimeTravelTest {
         .anyMatch(sale -> copied.contains(sale) && !listed.contains(sale.customer()))) {
       await("the warning of status")
           .untilAsserted(() ->
-              assertThat(store.status().at("/backup/losses/0").asText())
+              assertThat(store.status().at("/backup/losses/0").asString())
                   .contains("lists them all"));
       Matcher file =
           Pattern.compile("(\\S+) lists them all")
-              .matcher(store.status().at("/backup/losses/0").asText());
+              .matcher(store.status().at("/backup/losses/0").asString());
       assertThat(file.find()).isTrue();
       Pattern.compile("(?m)^sale,.*(buyer-\\d+)")
           .matcher(Files.readString(Path.of(file.group(1))))
@@ -351,8 +351,8 @@ class TimeTravelTest {
   private List<String> note(JsonNode rows) {
     List<String> buyers =
         rows.valueStream()
-            .filter(row -> row.get("kind").asText().equals("sale"))
-            .map(row -> row.get("customer").asText())
+            .filter(row -> row.get("kind").asString().equals("sale"))
+            .map(row -> row.get("customer").asString())
             .toList();
     assertThat(live).map(Sale::customer).noneMatch(buyers::contains);
     listed.addAll(buyers);

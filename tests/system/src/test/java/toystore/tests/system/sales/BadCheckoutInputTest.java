@@ -2,13 +2,13 @@ package toystore.tests.system.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.tests.system.SharedStore;
@@ -111,10 +111,14 @@ class BadCheckoutInputTest {
     String order = "/orders/" + store.buy("Emu", 1);
     String checkout =
         "/checkouts/"
-            + store.post("/checkouts", "{\"lines\":[" + LINE + "]}").json().at("/data/id").asText();
+            + store
+                .post("/checkouts", "{\"lines\":[" + LINE + "]}")
+                .json()
+                .at("/data/id")
+                .asString();
     try {
       String code =
-          store.get(store.frontEnd() + order + "/tickets").json().findPath("code").asText();
+          store.get(store.frontEnd() + order + "/tickets").json().findPath("code").asString();
       List<String> before = state(store);
 
       REQUESTS
@@ -163,7 +167,7 @@ class BadCheckoutInputTest {
               store.post("/admissions", scan.toString()),
               store.get(store.frontEnd() + ApiPaths.ticket(text)))) {
         assertThat(answer.status()).as("%.80s: %s", text, answer.body()).isEqualTo(404);
-        assertThat(answer.json().at("/error/message").asText())
+        assertThat(answer.json().at("/error/message").asString())
             .isEqualTo("no ticket has this code");
       }
     }
@@ -191,7 +195,7 @@ class BadCheckoutInputTest {
               : store.get(store.frontEnd() + parts[1]);
       String what = "%.120s with %.40s: %s".formatted(line, value, answer.body());
       assertThat(answer.status()).as(what).isEqualTo(400);
-      assertThat(answer.json().at("/error/message").asText()).as(what).contains(parts[0]);
+      assertThat(answer.json().at("/error/message").asString()).as(what).contains(parts[0]);
     }
   }
 

@@ -109,7 +109,7 @@ class DescribedStoreTest {
       store.assertExact();
 
       String tickets = store.get(store.frontEnd() + "/orders/" + order + "/tickets").body();
-      String code = Json.tree(tickets.getBytes(UTF_8)).at("/data/0/code").asText();
+      String code = Json.tree(tickets.getBytes(UTF_8)).at("/data/0/code").asString();
       assertThat(scan(store, code, "Public").body()).contains("wrong_place");
       store.kill("catalog");
       assertThat(scan(store, code, "Public").body()).contains("wrong_place");

@@ -3,8 +3,6 @@ package toystore.tests.system.sales;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvSchema;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.ClockShim;
 import toystore.tests.system.PastEvents;

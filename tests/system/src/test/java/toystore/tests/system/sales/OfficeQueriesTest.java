@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.TestStore;
 
@@ -50,7 +50,8 @@ class OfficeQueriesTest {
       TestStore.Answer page = store.get(store.frontEnd() + path);
       assertThat(page.status()).as("%s", page).isEqualTo(200);
       for (JsonNode item : page.json().get("data")) {
-        items.add(Stream.of(fields).map(field -> item.path(field).asText()).collect(joining(" ")));
+        items.add(
+            Stream.of(fields).map(field -> item.path(field).asString()).collect(joining(" ")));
       }
       path = page.header("Link").replaceAll("^<|>.*", "");
     }
@@ -64,7 +65,8 @@ class OfficeQueriesTest {
         store,
         "'action':'add-pool','name':'Gro\u00dfe B\u00fchne','quantity':9",
         "'action':'add','name':'Caf\u00e9 & 50% Row','price':1,'quantity':9",
-        "'action':'add','name':'Row of the CAFE','price':1,'quantity':9,'uses':[{'name':'Gro\u00dfe B\u00fchne','quantity':1}]",
+        "'action':'add','name':'Row of the CAFE','price':1,'quantity':9,'uses':[{'name':'Gro\u00dfe"
+            + " B\u00fchne','quantity':1}]",
         "'action':'add','name':'Old cafe row','price':1,'quantity':9",
         "'action':'retire','name':'Old cafe row'");
     try {
@@ -129,7 +131,7 @@ class OfficeQueriesTest {
     for (String query = start; !query.isEmpty(); ) {
       JsonNode step = store.get(store.frontEnd() + "/reports/minutes?" + query).json().get("data");
       for (JsonNode minute : step.get("minutes")) {
-        assertThat(minute.get("minute").asText()).endsWith(":00Z");
+        assertThat(minute.get("minute").asString()).endsWith(":00Z");
         sold += minute.get("sold").asLong();
         revenue = revenue.add(minute.get("revenue").decimalValue());
       }
@@ -153,7 +155,7 @@ class OfficeQueriesTest {
               .get(store.frontEnd() + "/orders/" + first + "?view=full")
               .json()
               .at("/data/placed_at")
-              .asText();
+              .asString();
       long placedMs = Instant.parse(placed).toEpochMilli();
 
       assertThat(sums(store, "since_ms=" + placedMs)).isEqualTo("3 for 0.30");

@@ -3,7 +3,6 @@ package toystore.tests.system.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.support.random.Seeds;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.TestStore.Answer;
@@ -67,7 +67,7 @@ class PlainSellerTest {
       var _ = run("order", "cancel", "" + sale.number(), "1", "--restock");
     }
     ledger.sales().forEach(this::assertUntouched);
-    assertThat(get("/reports/takings").findValuesAsText("paid_by")).as("labels").isEmpty();
+    assertThat(get("/reports/takings").findValuesAsString("paid_by")).as("labels").isEmpty();
 
     addRun();
     var _ = run("archive", "create", "--keep=1");
@@ -226,7 +226,7 @@ class PlainSellerTest {
     JsonNode line = checkout.at("/lines/0");
     ledger.sell(
         line.get("order_number").asLong(),
-        line.get("proof").asText(),
+        line.get("proof").asString(),
         product,
         quantity,
         cents(checkout.get("total")));
@@ -246,7 +246,7 @@ class PlainSellerTest {
         List.copyOf(sale.pools()),
         pool -> {
           for (JsonNode ticket : withCodes(sale)) {
-            String scan = "{'code':'%s','at':'%s'}".formatted(ticket.get("code").asText(), pool);
+            String scan = "{'code':'%s','at':'%s'}".formatted(ticket.get("code").asString(), pool);
             if (noted("admit", post("/admissions", scan).status() == 200)) {
               ledger.admit(sale, pool);
             }
@@ -307,7 +307,7 @@ class PlainSellerTest {
   }
 
   private int valid(Sale sale) {
-    List<String> states = get(path(sale) + "/tickets").findValuesAsText("state");
+    List<String> states = get(path(sale) + "/tickets").findValuesAsString("state");
     return states.size() - Collections.frequency(states, "cancelled");
   }
 

@@ -8,7 +8,6 @@ import static toystore.tests.system.BoxOffice.product;
 import static toystore.tests.system.BoxOffice.refused;
 import static toystore.tests.system.BoxOffice.waits;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.BoxOffice;
 import toystore.tests.system.SharedStore;
@@ -54,7 +54,7 @@ class PoolRulesTest {
 
   private List<JsonNode> events(String after) {
     List<JsonNode> events = new ArrayList<>();
-    for (String place = after; ; place = events.getLast().get("id").asText()) {
+    for (String place = after; ; place = events.getLast().get("id").asString()) {
       JsonNode page = data(shop.get("/events?limit=1000&after=" + place));
       if (page.isEmpty()) {
         return events;
@@ -115,7 +115,7 @@ class PoolRulesTest {
     assertThat(shop.show("/products/Family", "quantity")).isEqualTo("50");
     assertThat(shop.tryChange("set Adult 'restock':'auto'").status()).isEqualTo(400);
     refused(shop.tryChange("retire Hall"), "in_use");
-    assertThat(shop.get("/products").json().findValuesAsText("name")).doesNotContain("Hall");
+    assertThat(shop.get("/products").json().findValuesAsString("name")).doesNotContain("Hall");
     assertThat(shop.get("/product-changes?limit=1000").body()).contains("add-pool");
     assertThat(
             List.of(
@@ -144,7 +144,8 @@ class PoolRulesTest {
 
     assertThat(fields(refused(shop.order("Chair", 2, "bo"), "limit_exceeded"), "lines message"))
         .isEqualTo(
-            "[{'name':'Deck','wanted':2,'available':1}] the customer would pass a limit: it allows 1 more of 'Deck', 2 wanted");
+            "[{'name':'Deck','wanted':2,'available':1}] the customer would pass a limit: it allows"
+                + " 1 more of 'Deck', 2 wanted");
     assertThat(fields(data(shop.order("Chair", 1, "bo")), "order_number"))
         .isEqualTo(Long.toString(order + 1));
 
@@ -163,7 +164,7 @@ class PoolRulesTest {
     shop.await("/pools/Deck", "quantity reserved sold", "14 0 6");
     JsonNode pools = store.verify().succeeded().json().path("pools");
     assertThat(pools).allMatch(pool -> pool.path("exact").asBoolean());
-    assertThat(pools.findValuesAsText("name")).contains("Deck", "Roof");
+    assertThat(pools.findValuesAsString("name")).contains("Deck", "Roof");
   }
 
   @Test
@@ -197,7 +198,7 @@ class PoolRulesTest {
     shop.await("/pools/Barn", "state", "open");
     assertThat(Instant.now()).isAfter(opening);
     String[] key = {"Idempotency-Key", "stall"};
-    String paid = "/checkouts/" + data(shop.tryCheckout("Stall 1", "", key)).get("id").asText();
+    String paid = "/checkouts/" + data(shop.tryCheckout("Stall 1", "", key)).get("id").asString();
     String dropped = shop.checkout("Stall 1", "", "reserved");
     late.forEach(checkout -> shop.await(checkout, "state", "expired"));
 
@@ -255,7 +256,7 @@ class PoolRulesTest {
 
     JsonNode entered = data(shop.tryCheckout("Cot 1", waits("ed"), key));
 
-    String checkout = "/checkouts/" + entered.get("id").asText();
+    String checkout = "/checkouts/" + entered.get("id").asString();
     assertThat(fields(entered, "state expires_in ahead")).isEqualTo("waiting - 0");
     assertThat(data(shop.tryCheckout("Cot 1", waits("ed"), key))).isEqualTo(entered);
     refused(shop.tryCheckout("Cot 1", waits("ed")), "already_waiting");

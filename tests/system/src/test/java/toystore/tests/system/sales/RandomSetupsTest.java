@@ -3,8 +3,6 @@ package toystore.tests.system.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import toystore.internal.codec.Json;
 import toystore.tests.support.random.Seeds;
 import toystore.tests.system.TestStore;
@@ -241,7 +241,7 @@ class RandomSetupsTest {
       return false;
     }
     long order = answer.json().at("/data/lines/0/order_number").asLong();
-    String code = get("/orders/" + order + "/tickets").json().at("/data/0/code").asText();
+    String code = get("/orders/" + order + "/tickets").json().at("/data/0/code").asString();
     sales.add(
         new Sale(
             order,
@@ -256,7 +256,7 @@ class RandomSetupsTest {
     Map<String, Integer> uses = new LinkedHashMap<>();
     product
         .path("uses")
-        .forEach(use -> uses.put(use.get("name").asText(), use.get("quantity").asInt()));
+        .forEach(use -> uses.put(use.get("name").asString(), use.get("quantity").asInt()));
     return uses;
   }
 
@@ -295,7 +295,7 @@ class RandomSetupsTest {
     var scan = Map.of("code", sales.removeLast().code(), "at", marker);
     await()
         .until(() ->
-            post("/admissions", scan).json().at("/error/reason").asText().equals("wrong_place"));
+            post("/admissions", scan).json().at("/error/reason").asString().equals("wrong_place"));
   }
 
   private boolean admit(String code, String at) {
@@ -359,7 +359,7 @@ class RandomSetupsTest {
                 || stored
                     .getOrDefault(use.getKey(), MissingNode.getInstance())
                     .path("part_of")
-                    .asText()
+                    .asString()
                     .equals(evening))
         .mapToInt(Map.Entry::getValue)
         .max()

@@ -3,7 +3,6 @@ package toystore.tests.system.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.tests.support.files.FileTrees;
 import toystore.tests.support.suites.LongSuite;
@@ -103,7 +103,7 @@ class RehearsalTest {
             NODES.stream()
                 .noneMatch(node -> Files.exists(data.resolve(node).resolve("rehearsal"))));
 
-    assertThat(rehearsal().path("phase").asText()).isEqualTo("given-up");
+    assertThat(rehearsal().path("phase").asString()).isEqualTo("given-up");
     assertThat(toyctl.run("events").succeeded().out())
         .contains("a sale opens soon")
         .containsPattern("frontend has given up its rehearsal after [1-9]");

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 import static toystore.tests.system.sales.RandomCheckoutsTest.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.http.HttpClient;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 import toystore.client.FollowedOrders;
 import toystore.client.Sales;
 import toystore.client.StoreAccess;
@@ -123,7 +123,7 @@ class SaleOperationsTest {
       store.startNode("catalog");
       expect("409 out_of_stock", () -> sales.create(seats("fay", 1), "none"));
       assertThat(store.quantities()).containsEntry("Tux", 100L);
-      assertThat(store.verify().succeeded().json().findValuesAsText("shortfall"))
+      assertThat(store.verify().succeeded().json().findValuesAsString("shortfall"))
           .endsWith("0", "3");
       assertThat(run(store, "product adjust Seat 4")).contains(" 1 in stock");
 
@@ -171,7 +171,8 @@ class SaleOperationsTest {
 
   @Test
   @DisplayName(
-      "Pools, limits and places survive an archive, heals, a restart and another engine; a restore ends the queue")
+      "Pools, limits and places survive an archive, heals, a restart and another engine; a restore"
+          + " ends the queue")
   void eventSurvivesEveryTask() throws Exception {
     try (TestStore store = TestStore.startWithShippedProducts("catalog: {replicas: 3}");
         ToyStore client = new ToyStore(List.of(store.frontEnd()), PATIENCE)) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.tests.system.Expected;
 
 /**
@@ -145,15 +145,15 @@ final class SequentialShop {
 
   /** Makes one change of {@code POST /product-changes}. */
   Expected change(JsonNode change) {
-    String action = change.get("action").asText();
-    String name = change.get("name").asText();
+    String action = change.get("action").asString();
+    String name = change.get("name").asString();
     Item item = items.computeIfAbsent(name, _ -> new Item(name, action.equals("add-pool")));
     long quantity = change.path("quantity").asLong();
     String opensAt = time(change.path("opens_at"), item.opensAt);
     String closesAt = time(change.path("closes_at"), item.closesAt);
     boolean queue = change.path("queue").asBoolean(item.queue);
     Map<String, Integer> uses = new LinkedHashMap<>(change.has("uses") ? Map.of() : item.uses);
-    change.path("uses").forEach(u -> uses.put(u.get("name").asText(), u.get("quantity").asInt()));
+    change.path("uses").forEach(u -> uses.put(u.get("name").asString(), u.get("quantity").asInt()));
     List<Item> users = items.values().stream().filter(i -> i.uses.containsKey(name)).toList();
     if ((opensAt != null && closesAt != null && closesAt.compareTo(opensAt) <= 0)
         || uses.keySet().stream().filter(pool -> item(pool).queue).count() > 1
@@ -181,7 +181,9 @@ final class SequentialShop {
   }
 
   private static @Nullable String time(JsonNode given, @Nullable String before) {
-    return given.isMissingNode() ? before : given.asText().equals("none") ? null : given.asText();
+    return given.isMissingNode()
+        ? before
+        : given.asString().equals("none") ? null : given.asString();
   }
 
   private Stream<Item> withPools(Item item) {
@@ -527,7 +529,7 @@ final class SequentialShop {
   }
 
   private void draw(Item pool, JsonNode published) {
-    String seed = published.path("seed").asText();
+    String seed = published.path("seed").asString();
     assertThat(seed).matches("[0-9a-f]{64}");
     int placed = (int) pool.waiting.stream().filter(cart -> cart.placed).count();
     List<Cart> entries = pool.waiting.subList(placed, pool.waiting.size());

@@ -3,8 +3,6 @@ package toystore.tests.system.sales;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.internal.codec.Json;
 import toystore.protocol.api.Basket;
 import toystore.tests.system.Expected;
@@ -88,7 +88,7 @@ final class ShopComparison {
       wanted.add(model.view(cart).and("state", "expired", "expires_in", null));
     }
     JsonNode answer = withPresentLines(request, send(request), wanted);
-    cart.id = answer.path("id").asText();
+    cart.id = answer.path("id").asString();
     compare(answer, wanted);
     checkAhead(cart, answer);
     return cart;
@@ -165,8 +165,8 @@ final class ShopComparison {
 
   private void compare(JsonNode answer, List<Expected> allowed) {
     assertAny(answer, allowed);
-    String result = answer.path("reason").asText(answer.path("code").asText("200"));
-    seen.merge((result + " " + answer.path("cause").asText()).strip(), 1, Integer::sum);
+    String result = answer.path("reason").asString(answer.path("code").asString("200"));
+    seen.merge((result + " " + answer.path("cause").asString()).strip(), 1, Integer::sum);
     int frontEnd = 1 + frontEnds.nextInt(2);
     boolean atRest = model.due().isEmpty();
     followFeed(frontEnd);
@@ -174,7 +174,7 @@ final class ShopComparison {
       store.eventually(() -> readStock(frontEnd, false));
     }
     for (JsonNode now : readStock(frontEnd, false)) {
-      JsonNode before = shown.put(now.get("name").asText(), now);
+      JsonNode before = shown.put(now.get("name").asString(), now);
       if (before != null) {
         long growth = now.get("version").asLong() - before.get("version").asLong();
         assertThat(growth)
@@ -189,17 +189,17 @@ final class ShopComparison {
   /** Just after a change of uses, only the order log finds that a basket passes a pool's limit. */
   private boolean holdsNothing(JsonNode answer) {
     boolean limitOfPool =
-        answer.path("reason").asText().equals("limit_exceeded")
-            && answer.findValuesAsText("name").stream().allMatch(name -> model.item(name).pool);
+        answer.path("reason").asString().equals("limit_exceeded")
+            && answer.findValuesAsString("name").stream().allMatch(name -> model.item(name).pool);
     return answer.has("code")
         && !limitOfPool
-        && !answer.path("cause").asText().equals("limit_exceeded");
+        && !answer.path("cause").asString().equals("limit_exceeded");
   }
 
   private void followFeed(int frontEnd) {
     while (feed.size() < model.events.size() || !model.due().isEmpty()) {
       String path =
-          "/events" + (feed.isEmpty() ? "" : "?after=" + feed.getLast().get("id").asText());
+          "/events" + (feed.isEmpty() ? "" : "?after=" + feed.getLast().get("id").asString());
       List<JsonNode> page = new ArrayList<>();
       store.eventually(() -> {
         store.get(frontEnd, path).forEach(page::add);
@@ -217,7 +217,7 @@ final class ShopComparison {
   }
 
   private void accept(JsonNode event) {
-    String type = event.path("type").asText();
+    String type = event.path("type").asString();
     if (feed.size() == model.events.size()) {
       assertAny(event, allowedEvents());
       model.allowed().stream()
@@ -238,11 +238,11 @@ final class ShopComparison {
     List<JsonNode> all = new ArrayList<>();
     store.get(frontEnd, "/products?view=full").forEach(all::add);
     store.get(frontEnd, "/pools").forEach(all::add);
-    all.removeIf(each -> each.path("name").asText().equals("Tux"));
+    all.removeIf(each -> each.path("name").asString().equals("Tux"));
     List<Item> onSale = model.items.values().stream().filter(item -> !item.retired).toList();
     assertThat(all).hasSameSizeAs(onSale);
     for (JsonNode each : all) {
-      Item item = model.item(each.get("name").asText());
+      Item item = model.item(each.get("name").asString());
       assertAny(each, List.of(model.view(item, lagging)));
       if (!item.pool) {
         assertAny(
@@ -292,6 +292,6 @@ final class ShopComparison {
 
   /** Checks that the feed has no event that the model lacks. */
   void compareEndOfFeed() {
-    assertList(store.get(1, "/events?after=" + feed.getLast().get("id").asText()), List.of());
+    assertList(store.get(1, "/events?after=" + feed.getLast().get("id").asString()), List.of());
   }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 import static toystore.tests.system.sales.RandomCheckoutsTest.expect;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import toystore.client.Sales;
 import toystore.client.Tickets;
 import toystore.client.ToyStore;
@@ -130,7 +130,7 @@ class TicketApiTest {
   private static String outcome(TestStore.Answer answer) {
     return answer.status() == 200
         ? answer.header("Idempotent-Replayed").isEmpty() ? "done" : "repeated"
-        : answer.json().at("/error/reason").asText(answer.body());
+        : answer.json().at("/error/reason").asString(answer.body());
   }
 
   private static List<Integer> numbers(int count) {
@@ -244,7 +244,7 @@ class TicketApiTest {
       for (String next = "/checkouts/" + id + "/tickets?limit=" + limit; !next.isEmpty(); ) {
         TestStore.Answer page = store.get(store.frontEnd() + next);
         assertThat(page.json().get("data")).as("%s", page).hasSizeBetween(1, limit);
-        codes.addAll(page.json().findValuesAsText("code"));
+        codes.addAll(page.json().findValuesAsString("code"));
         next = page.header("Link").replaceAll("<|>.*", "");
       }
       assertThat(codes).isEqualTo(all.stream().map(Ticket::code).toList());
@@ -415,17 +415,17 @@ class TicketApiTest {
     assertThat(data(order + "/tickets").findValues("value"))
         .map(JsonNode::asDouble)
         .containsExactly(0.0, 27.5);
-    assertThat(data("/checkouts/" + made.at("/checkout/id").asText()))
+    assertThat(data("/checkouts/" + made.at("/checkout/id").asString()))
         .isEqualTo(made.get("checkout"));
     assertThat(data("/pools/" + ApiPaths.encode(friday)).get("quantity").asInt()).isEqualTo(997);
     assertThat(outcome(post(order + "/exchanges", body))).isEqualTo("cancelled");
     // The test may run at midnight.
     assertThat(
-            data(order + "/cancellations?view=all").findValuesAsText("time").stream()
+            data(order + "/cancellations?view=all").findValuesAsString("time").stream()
                 .map(time -> time.substring(0, 10))
                 .distinct()
                 .flatMap(day -> data("/reports/takings?day=" + day).valueStream())
-                .filter(row -> row.path("paid_by").asText().equals(till))
+                .filter(row -> row.path("paid_by").asString().equals(till))
                 .mapToDouble(row -> row.get("net").asDouble())
                 .sum())
         .isEqualTo(-28.5);

@@ -1,6 +1,5 @@
 package toystore.lab.grade.judge;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** A value that the grader needs from an answer, and a key of {@code fields} in a store's file. */
 public enum AnswerField {
@@ -53,10 +53,10 @@ public enum AnswerField {
   }
 
   private boolean fits(JsonNode value) {
-    boolean whole = Dialects.whole(value.asText()) != null;
+    boolean whole = Dialects.whole(value.asString("")) != null;
     return switch (this) {
-      case NAME -> value.isTextual() && !whole;
-      case PRICE -> value.isNumber() || value.isTextual();
+      case NAME -> value.isString() && !whole;
+      case PRICE -> value.isNumber() || value.isString();
       default -> whole;
     };
   }

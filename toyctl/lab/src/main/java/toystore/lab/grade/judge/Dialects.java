@@ -1,17 +1,15 @@
 package toystore.lab.grade.judge;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 import toystore.lab.grade.judge.ShopReply.Found;
 import toystore.lab.grade.judge.ShopReply.InStock;
 import toystore.lab.grade.judge.ShopReply.Placed;
@@ -29,8 +27,7 @@ public record Dialects(
     Map<AnswerField, String> fields,
     Consumer<String> notes,
     BiConsumer<AnswerField, String> guesses) {
-  private static final ObjectReader JSON =
-      new JsonMapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private static final JsonMapper JSON = new JsonMapper();
   private static final Pattern WHOLE = Pattern.compile("\\s*(-?[0-9]{1,18})(\\.0*)?\\s*");
 
   public ShopReply read(ShopRequest request, int status, String body) {
@@ -45,7 +42,7 @@ public record Dialects(
     }
     if (hasError(data)) {
       notes.accept("An error has the status 200.");
-      return new Refused(isUnsure(data.path("error").path("code").asInt()));
+      return new Refused(isUnsure(data.path("error").path("code").asInt(0)));
     }
     ShopReply reply =
         switch (request) {
@@ -69,7 +66,9 @@ public record Dialects(
   /** Some stores always send the field, and leave it empty after a success. */
   private static boolean hasError(JsonNode data) {
     JsonNode error = data.path("error");
-    return error.isTextual() ? !error.asText().isEmpty() : !error.isEmpty() || error.asBoolean();
+    return error.isString()
+        ? !error.asString().isEmpty()
+        : !error.isEmpty() || error.asBoolean(false);
   }
 
   /** An answer, its part inside {@code data}, and the product that it is about. */
@@ -83,7 +82,7 @@ public record Dialects(
     Long quantity = number(value(answer, AnswerField.STOCK, answer.data.path("quantity")));
     // The name of a described product can be a key of its answer.
     boolean described = fields.containsKey(AnswerField.STOCK);
-    String name = answer.data.path("name").textValue();
+    String name = answer.data.path("name").stringValue(null);
     if (quantity != null && name == null && !described) {
       guess(answer, AnswerField.STOCK);
     }
@@ -125,7 +124,7 @@ public record Dialects(
 
   private ShopReply order(Answer answer, long asked) {
     Long number = number(value(answer, AnswerField.NUMBER, orderNumber(answer.data)));
-    String name = value(answer, AnswerField.NAME, answer.data.path("name")).textValue();
+    String name = value(answer, AnswerField.NAME, answer.data.path("name")).stringValue(null);
     Long quantity = number(value(answer, AnswerField.QUANTITY, answer.data.path("quantity")));
     if (quantity == null) {
       Unreadable noQuantity = lacks(answer, AnswerField.QUANTITY);
@@ -160,8 +159,8 @@ public record Dialects(
   }
 
   private @Nullable Long number(JsonNode field) {
-    Long number = whole(field.asText());
-    if (number != null && field.isTextual()) {
+    Long number = whole(field.asString(""));
+    if (number != null && field.isString()) {
       notes.accept("Numbers are sent as text.");
     }
     return number;
@@ -177,7 +176,7 @@ public record Dialects(
   static JsonNode json(String text) {
     try {
       return JSON.readTree(text);
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       return MissingNode.getInstance();
     }
   }

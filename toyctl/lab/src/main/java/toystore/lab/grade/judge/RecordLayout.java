@@ -1,6 +1,5 @@
 package toystore.lab.grade.judge;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The three fields that hold an order in the rows of a replica's file. Nobody declares the format:
@@ -31,10 +31,10 @@ record RecordLayout(String number, String name, String quantity) {
   /** Divides JSON, lines of JSON, or other lines into rows of named fields. */
   static List<Map<String, String>> rows(String text) {
     List<Map<String, String>> rows = new ArrayList<>();
-    boolean whole = Dialects.json(text).isContainerNode();
+    boolean whole = Dialects.json(text).isContainer();
     for (String part : whole ? List.of(text) : text.lines().toList()) {
       JsonNode json = Dialects.json(part);
-      if (json.isContainerNode()) {
+      if (json.isContainer()) {
         addRows(json, Map.of(), rows);
       } else {
         rows.add(fields(part));
@@ -55,14 +55,14 @@ record RecordLayout(String number, String name, String quantity) {
     Map<String, String> outer = new LinkedHashMap<>();
     children.forEach((key, child) -> {
       if (child.isValueNode()) {
-        row.put("field " + key, child.asText());
-        outer.put("outer " + key, child.asText());
+        row.put("field " + key, child.asString());
+        outer.put("outer " + key, child.asString());
       }
     });
     row.putAll(around);
     rows.add(row);
     children.forEach((key, child) -> {
-      if (child.isContainerNode()) {
+      if (child.isContainer()) {
         outer.put("key", key);
         addRows(child, outer, rows);
       }

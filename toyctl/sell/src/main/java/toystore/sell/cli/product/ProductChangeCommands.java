@@ -2,7 +2,6 @@ package toystore.sell.cli.product;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 import toystore.client.ToyStore;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
@@ -358,12 +358,12 @@ public final class ProductChangeCommands {
     }
 
     private boolean isSelected(JsonNode change) {
-      return name == null || ProductName.canonical(name).equals(change.path("name").asText());
+      return name == null || ProductName.canonical(name).equals(change.path("name").asString());
     }
 
     private boolean addColumns(JsonNode change) {
       if (isSelected(change)) {
-        change.fieldNames().forEachRemaining(columns::add);
+        change.propertyNames().forEach(columns::add);
         end = change.path("number").asLong();
       }
       return true;
@@ -397,9 +397,9 @@ public final class ProductChangeCommands {
       for (JsonNode change : changes) {
         table.row(
             Instant.ofEpochMilli(change.path("time_ms").longValue()),
-            change.path("user").asText(),
-            change.path("action").asText(),
-            change.path("name").asText(),
+            change.path("user").asString(),
+            change.path("action").asString(),
+            change.path("name").asString(),
             change.has(PRICE) ? change.get(PRICE).decimalValue().setScale(2) : null,
             change.has(QUANTITY) ? Unlimited.shown(change.get(QUANTITY).longValue()) : null,
             change.path("version").longValue(),
@@ -414,11 +414,11 @@ public final class ProductChangeCommands {
 
     private static String note(String field, JsonNode value) {
       if (!field.equals("uses")) {
-        return value.asText();
+        return value.asString();
       }
       List<PoolUse> uses = new ArrayList<>();
       value.forEach(
-          use -> uses.add(new PoolUse(use.path("name").asText(), use.path(QUANTITY).asInt())));
+          use -> uses.add(new PoolUse(use.path("name").asString(), use.path(QUANTITY).asInt())));
       return UsesText.format(uses);
     }
   }

@@ -3,7 +3,6 @@ package toystore.sell.cli.productfile;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 import toystore.internal.stored.catalog.SaleSetup;
 import toystore.internal.stored.catalog.Stock;
@@ -120,10 +120,10 @@ class EditedEventTest {
         sent.add(
             "%s %s %s%s"
                 .formatted(
-                    change.get("action").asText(),
-                    change.get("name").asText(),
-                    change.path("quantity").asText(),
-                    change.path("opens_at").asText())
+                    change.get("action").asString(),
+                    change.get("name").asString(),
+                    change.path("quantity").asString(),
+                    change.path("opens_at").asString())
                 .strip());
       }
       return Reply.data(List.of());

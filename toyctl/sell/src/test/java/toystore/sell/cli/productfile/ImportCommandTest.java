@@ -84,7 +84,7 @@ class ImportCommandTest {
             String.join(
                     " ",
                     Stream.of("action", "name", "quantity")
-                        .map(field -> change.path(field).asText())
+                        .map(field -> change.path(field).asString())
                         .toList())
                 .strip());
       }
@@ -204,7 +204,7 @@ class ImportCommandTest {
     CliHarness.Result plain = cli.run("product", "export");
     assertThat(plain.out()).isEqualTo("name,price,quantity,restock,limit\nStalls,20.00,6,auto,0\n");
     assertThat(plain.err()).contains(SET, "'Stalls' has 4 reserved", "export --with-reserved");
-    assertThat(cli.run("product", "export", "-o", "json").json().get(0).fieldNames())
+    assertThat(cli.run("product", "export", "-o", "json").json().get(0).propertyNames().iterator())
         .toIterable()
         .containsExactly("name", "price", "quantity", "restock", "limit");
 

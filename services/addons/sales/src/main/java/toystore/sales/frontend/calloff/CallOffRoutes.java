@@ -1,11 +1,11 @@
 package toystore.sales.frontend.calloff;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.http.ProofHeader;

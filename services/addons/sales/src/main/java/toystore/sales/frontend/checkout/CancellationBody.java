@@ -1,11 +1,11 @@
 package toystore.sales.frontend.checkout;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.internal.http.ApiException;
@@ -39,7 +39,8 @@ final class CancellationBody {
     boolean payBack = body.has("pay_back") ? body.flag("pay_back") : !body.has("paid_by");
     if (payBack && body.has("paid_by")) {
       throw ApiException.badRequest(
-          "paid_by says that staff have given the money back, so pay_back cannot be true; leave one of them out");
+          "paid_by says that staff have given the money back, so pay_back cannot be true; leave one"
+              + " of them out");
     }
     return new CheckoutRequest.Cancel(
         IdempotencyKey.requiredId(request, Long.toString(order)),

@@ -1,6 +1,5 @@
 package toystore.sales.frontend.checkout;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.http.ProofHeader;

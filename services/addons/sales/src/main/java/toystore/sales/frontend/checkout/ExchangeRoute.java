@@ -3,11 +3,11 @@ package toystore.sales.frontend.checkout;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.math.BigDecimal;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.frontend.http.ProofHeader;

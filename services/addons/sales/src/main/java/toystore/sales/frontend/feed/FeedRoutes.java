@@ -1,12 +1,12 @@
 package toystore.sales.frontend.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.http.PagedStreams;
 import toystore.frontend.leader.OrderReader;
 import toystore.internal.codec.Json;
@@ -49,8 +49,9 @@ public record FeedRoutes(OrderReader replicas) {
     List<PagedStreams.Event> events = new ArrayList<>();
     for (JsonNode event : page.path("data")) {
       events.add(
-          new PagedStreams.Event(event.path("id").asText(), event.path("type").asText(), event));
+          new PagedStreams.Event(
+              event.path("id").asString(), event.path("type").asString(), event));
     }
-    return new PagedStreams.Page(events, page.path("next").asText());
+    return new PagedStreams.Page(events, page.path("next").asString());
   }
 }

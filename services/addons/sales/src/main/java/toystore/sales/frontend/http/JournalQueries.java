@@ -1,6 +1,5 @@
 package toystore.sales.frontend.http;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -29,17 +28,19 @@ public record JournalQueries(OrderReader replicas) {
   public record Page(byte[] json, boolean empty, @Nullable String next) {
     /** The client gets the bytes of a {@link Found} up to the end of its data. */
     static Page of(Encoded<? extends Found<?>> found) throws IOException {
-      try (JsonParser in = Json.parser(found.bytes())) {
-        in.nextToken();
-        in.nextValue();
-        long start = in.currentLocation().getByteOffset();
-        in.skipChildren();
-        int end = (int) in.currentLocation().getByteOffset();
-        byte[] json = Arrays.copyOf(found.bytes(), end + 1);
-        json[end] = '}';
-        in.nextValue();
-        return new Page(json, end == start + 1, in.getValueAsString());
-      }
+      return Json.scan(
+          found.bytes(),
+          in -> {
+            in.nextToken();
+            in.nextValue();
+            long start = in.currentLocation().getByteOffset();
+            in.skipChildren();
+            int end = (int) in.currentLocation().getByteOffset();
+            byte[] json = Arrays.copyOf(found.bytes(), end + 1);
+            json[end] = '}';
+            in.nextValue();
+            return new Page(json, end == start + 1, in.getValueAsString());
+          });
     }
   }
 

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import static toystore.frontend.FrontendFixtures.message;
 import static toystore.frontend.FrontendFixtures.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.JsonNode;
 import toystore.frontend.FrontendFixtures;
 import toystore.frontend.leader.OrderReader;
 import toystore.internal.codec.Json;
@@ -106,7 +106,7 @@ class RevenueReportRouteTest {
 
   private List<String> values(String field) throws Exception {
     return Json.tree(server.get("/report").body().getBytes(StandardCharsets.UTF_8))
-        .findValuesAsText(field);
+        .findValuesAsString(field);
   }
 
   @Test
@@ -153,7 +153,7 @@ class RevenueReportRouteTest {
     asked.clear();
     HttpResponse<String> some =
         server.get("/report?by=product&product=a,a%CC%88&product=Tux&product=Tux&product=Yak");
-    assertThat(Json.mapper().readTree(some.body()).findValuesAsText("name"))
+    assertThat(Json.mapper().readTree(some.body()).findValuesAsString("name"))
         .containsExactly("Tux", "a,\u00e4");
     assertThat(asked).singleElement().asString().endsWith("after=4");
     String tag = some.headers().firstValue("ETag").orElseThrow();
@@ -163,7 +163,7 @@ class RevenueReportRouteTest {
     assertThat(
             Json.mapper()
                 .readTree(server.get("/report?product=Tux").body())
-                .findValuesAsText("day"))
+                .findValuesAsString("day"))
         .containsExactly("2027-01-08", "2027-01-09");
     assertThat(List.of("/report?product=", "/report?product", "/days?by=day", "/days?product=Tux"))
         .allSatisfy(bad -> assertThat(server.get(bad).statusCode()).as(bad).isEqualTo(400));
@@ -303,7 +303,7 @@ class RevenueReportRouteTest {
         .contains("that can be had is 2027-01-09")
         .endsWith(",\"first_day\":\"2027-01-09\"}}");
     assertThat(List.of(problem.at("/first_day"), problem.at("/error/first_day")))
-        .allMatch(day -> day.asText().equals("2027-01-09"));
+        .allMatch(day -> day.asString().equals("2027-01-09"));
     assertThat(server.get("/report?form=2027-01-09").body())
         .contains("400", "\"suggestion\":\"from\"");
   }

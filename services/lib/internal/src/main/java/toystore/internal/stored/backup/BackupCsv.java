@@ -2,23 +2,27 @@ package toystore.internal.stored.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.SequenceWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.SequenceWriter;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
+import tools.jackson.dataformat.csv.CsvWriteFeature;
+import toystore.internal.codec.JacksonCalls;
 import toystore.internal.codec.Json;
 import toystore.internal.codec.RecordShape;
 import toystore.internal.codec.StrictMapper;
@@ -39,9 +43,9 @@ final class BackupCsv<T> {
   private static final CsvMapper MAPPER =
       StrictMapper.build(
           CsvMapper.builder()
-              .disable(CsvParser.Feature.FAIL_ON_MISSING_HEADER_COLUMNS)
-              .enable(CsvParser.Feature.EMPTY_UNQUOTED_STRING_AS_NULL)
-              .enable(CsvGenerator.Feature.ALWAYS_QUOTE_EMPTY_STRINGS)
+              .disable(CsvReadFeature.FAIL_ON_MISSING_HEADER_COLUMNS)
+              .enable(CsvReadFeature.EMPTY_UNQUOTED_STRING_AS_NULL)
+              .enable(CsvWriteFeature.ALWAYS_QUOTE_EMPTY_STRINGS)
               .addModule(asJson(SaleSetup.class))
               .addModule(asJson(SetupChange.class))
               .annotationIntrospector(new Json.DeclaredNulls()));
@@ -71,35 +75,93 @@ final class BackupCsv<T> {
     return new SimpleModule(nested.getName())
         .addSerializer(
             nested,
-            new JsonSerializer<V>() {
+            new ValueSerializer<V>() {
               @Override
-              public void serialize(V value, JsonGenerator out, SerializerProvider unused)
-                  throws IOException {
+              public void serialize(V value, JsonGenerator out, SerializationContext unused) {
                 out.writeString(new String(Json.toJson(value), UTF_8));
               }
             })
         .addDeserializer(
             nested,
-            new JsonDeserializer<V>() {
+            new ValueDeserializer<V>() {
               @Override
-              public V deserialize(JsonParser in, DeserializationContext unused)
-                  throws IOException {
-                return Json.fromJson(in.getText().getBytes(UTF_8), nested);
+              public V deserialize(JsonParser in, DeserializationContext unused) {
+                try {
+                  return Json.fromJson(in.getString().getBytes(UTF_8), nested);
+                } catch (IOException e) {
+                  throw JacksonIOException.construct(e);
+                }
               }
             });
   }
 
   /** Closing the writer closes the stream. */
-  SequenceWriter write(OutputStream out) throws IOException {
-    return MAPPER
-        .writerFor(type)
-        .with(schema)
-        .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
-        .writeValues(out);
+  Writer<T> write(OutputStream out) throws IOException {
+    var writer =
+        MAPPER.writerFor(type).with(schema).without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+    return new Writer<>(JacksonCalls.get(() -> writer.writeValues(out)));
   }
 
-  /** Closing the iterator closes the stream. */
-  MappingIterator<T> read(InputStream in) throws IOException {
-    return MAPPER.readerFor(type).with(schema).readValues(new BoundedLines(in));
+  /** Closing the reader closes the stream. */
+  Reader<T> read(InputStream in) throws IOException {
+    var reader = MAPPER.readerFor(type).with(schema);
+    return new Reader<>(JacksonCalls.get(() -> reader.<T>readValues(new BoundedLines(in))));
+  }
+
+  /** Writes the rows of one file. */
+  static final class Writer<T> implements Closeable {
+    private final SequenceWriter rows;
+
+    private Writer(SequenceWriter rows) {
+      this.rows = rows;
+    }
+
+    void write(T row) throws IOException {
+      JacksonCalls.run(() -> rows.write(row));
+    }
+
+    void writeAll(List<T> page) throws IOException {
+      JacksonCalls.run(() -> rows.writeAll(page));
+    }
+
+    void flush() throws IOException {
+      JacksonCalls.run(rows::flush);
+    }
+
+    @Override
+    public void close() throws IOException {
+      JacksonCalls.run(rows::close);
+    }
+  }
+
+  /** Reads the rows of one file. */
+  static final class Reader<T> implements Closeable {
+    private final MappingIterator<T> rows;
+
+    private Reader(MappingIterator<T> rows) {
+      this.rows = rows;
+    }
+
+    /** Returns a reader that has no rows. */
+    static <T> Reader<T> empty() {
+      return new Reader<>(MappingIterator.emptyIterator());
+    }
+
+    boolean hasNext() throws IOException {
+      return JacksonCalls.get(rows::hasNextValue);
+    }
+
+    T next() throws IOException {
+      return JacksonCalls.get(rows::nextValue);
+    }
+
+    List<T> readAll() throws IOException {
+      return JacksonCalls.get(rows::readAll);
+    }
+
+    @Override
+    public void close() throws IOException {
+      JacksonCalls.run(rows::close);
+    }
   }
 }

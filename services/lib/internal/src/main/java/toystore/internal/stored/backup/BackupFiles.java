@@ -1,8 +1,5 @@
 package toystore.internal.stored.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.SequenceWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import toystore.db.log.files.BoundedInput;
 import toystore.internal.codec.Json;
 import toystore.internal.codec.Sha256;
@@ -49,12 +47,12 @@ public final class BackupFiles {
   public static BackupFiles open(Path directory) throws IOException {
     Path file = directory.resolve(MANIFEST);
     byte[] bytes = MANIFEST_INPUT.bytes(file);
-    JsonNode format = Json.mapper().readTree(bytes).path("format");
-    if (format.asInt() < 1 || format.asInt() > BackupManifest.FORMAT) {
+    JsonNode format = Json.tree(bytes).path("format");
+    if (format.asInt(0) < 1 || format.asInt() > BackupManifest.FORMAT) {
       throw new IOException(
           file
               + " has the format "
-              + format.asText("of another program")
+              + format.asString("of another program")
               + ", but this version of the store reads only format 1 to "
               + BackupManifest.FORMAT);
     }
@@ -103,7 +101,7 @@ public final class BackupFiles {
   public List<Stock> products() throws IOException {
     Path file = checked(manifest.products().name(), manifest.products().sha256());
     try (InputStream in = Files.newInputStream(file);
-        MappingIterator<Stock> rows = BackupCsv.PRODUCTS.read(in)) {
+        BackupCsv.Reader<Stock> rows = BackupCsv.PRODUCTS.read(in)) {
       return rows.readAll();
     }
   }
@@ -192,7 +190,7 @@ public final class BackupFiles {
   /** Writes rows to a file, and returns the SHA-256 hash of the file. */
   private static <T> String write(Path file, List<T> rows, BackupCsv<T> format) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (SequenceWriter writer = format.write(bytes)) {
+    try (var writer = format.write(bytes)) {
       writer.writeAll(rows);
     }
     Files.write(file, bytes.toByteArray());

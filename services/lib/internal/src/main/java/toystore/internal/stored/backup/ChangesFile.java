@@ -1,7 +1,5 @@
 package toystore.internal.stored.backup;
 
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.SequenceWriter;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,7 +27,7 @@ public final class ChangesFile implements Closeable {
     List<ProductChangeLine> after(long number) throws E;
   }
 
-  private final MappingIterator<ProductChangeLine> rows;
+  private final BackupCsv.Reader<ProductChangeLine> rows;
 
   ChangesFile(Path file) throws IOException {
     InputStream in = Files.newInputStream(file);
@@ -47,7 +45,7 @@ public final class ChangesFile implements Closeable {
     MessageDigest digest = Sha256.newDigest();
     long count = 0;
     try (OutputStream file = Files.newOutputStream(directory.resolve(NAME));
-        SequenceWriter writer =
+        var writer =
             BackupCsv.CHANGES.write(
                 new BufferedOutputStream(new DigestOutputStream(file, digest)))) {
       for (var page = pages.after(-1);
@@ -63,16 +61,16 @@ public final class ChangesFile implements Closeable {
   /** Returns the next changes, or none after the last one. */
   public List<ProductChangeLine> nextPage() throws IOException {
     List<ProductChangeLine> page = new ArrayList<>();
-    while (page.size() < PAGE_ROWS && rows.hasNextValue()) {
-      page.add(rows.nextValue());
+    while (page.size() < PAGE_ROWS && rows.hasNext()) {
+      page.add(rows.next());
     }
     return page;
   }
 
   /** Reads the rest of the file, and fails if a line is no change. */
   public void check() throws IOException {
-    while (rows.hasNextValue()) {
-      rows.nextValue();
+    while (rows.hasNext()) {
+      rows.next();
     }
   }
 

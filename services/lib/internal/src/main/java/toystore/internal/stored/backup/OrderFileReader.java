@@ -1,6 +1,5 @@
 package toystore.internal.stored.backup;
 
-import com.fasterxml.jackson.databind.MappingIterator;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +14,7 @@ import toystore.internal.stored.order.LoggedOrder;
 public final class OrderFileReader implements Closeable {
   private final Path directory;
   private final Iterator<BackupManifest.OrderFile> files;
-  private MappingIterator<LoggedOrder> rows = MappingIterator.emptyIterator();
+  private BackupCsv.Reader<LoggedOrder> rows = BackupCsv.Reader.empty();
   private Path file;
 
   public OrderFileReader(Path directory, Iterable<BackupManifest.OrderFile> files) {
@@ -31,7 +30,7 @@ public final class OrderFileReader implements Closeable {
    */
   public @Nullable LoggedOrder next() throws IOException {
     try {
-      while (!rows.hasNextValue()) {
+      while (!rows.hasNext()) {
         if (!files.hasNext()) {
           return null;
         }
@@ -39,13 +38,13 @@ public final class OrderFileReader implements Closeable {
         file = directory.resolve(files.next().name());
         rows = open(file);
       }
-      return rows.nextValue();
+      return rows.next();
     } catch (IOException e) {
       throw new IOException(file + " cannot be read: " + e.getMessage(), e);
     }
   }
 
-  private static MappingIterator<LoggedOrder> open(Path file) throws IOException {
+  private static BackupCsv.Reader<LoggedOrder> open(Path file) throws IOException {
     InputStream in = Files.newInputStream(file);
     try {
       return BackupCsv.ORDERS.read(new GZIPInputStream(in, 1 << 16));

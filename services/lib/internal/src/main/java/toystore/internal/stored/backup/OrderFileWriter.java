@@ -1,6 +1,5 @@
 package toystore.internal.stored.backup;
 
-import com.fasterxml.jackson.databind.SequenceWriter;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -19,7 +18,7 @@ public final class OrderFileWriter implements Closeable {
   private final FileOutputStream file;
   private final DigestOutputStream hashed;
   private final FastGzip compressed;
-  private final SequenceWriter rows;
+  private final BackupCsv.Writer<LoggedOrder> rows;
   private long count;
 
   /** The better levels take several times as long, and save less than a tenth of the space. */

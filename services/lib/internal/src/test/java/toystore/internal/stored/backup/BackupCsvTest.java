@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +45,9 @@ class BackupCsvTest {
       rows.add(new Row(2, "Tux", text, 0L));
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    CSV.write(bytes).writeAll(rows).close();
+    try (var writer = CSV.write(bytes)) {
+      writer.writeAll(rows);
+    }
     assertThat(read(bytes.toString(UTF_8))).isEqualTo(rows);
   }
 
@@ -60,6 +63,23 @@ class BackupCsvTest {
             "number,name\n,Tux\n")) {
       assertThatThrownBy(() -> read(text)).as(text).isInstanceOf(IOException.class);
     }
+  }
+
+  @Test
+  @DisplayName("The failure of a stream reaches the caller unchanged")
+  void failureOfStreamIsPassedOn() throws IOException {
+    IOException full = new IOException("No space left on device");
+    OutputStream disk =
+        new OutputStream() {
+          @Override
+          public void write(int b) throws IOException {
+            throw full;
+          }
+        };
+    var writer = new BackupCsv<>(Texts.class).write(disk);
+    Texts large = new Texts("x".repeat(100_000), "y");
+
+    assertThatThrownBy(() -> writer.write(large)).isSameAs(full);
   }
 
   record Texts(String first, String last) {}
@@ -102,13 +122,15 @@ class BackupCsvTest {
             .toList();
     BackupCsv<Texts> csv = new BackupCsv<>(Texts.class);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    csv.write(bytes).writeAll(rows).close();
+    try (var writer = csv.write(bytes)) {
+      writer.writeAll(rows);
+    }
 
     try (var read = csv.read(new ByteArrayInputStream(bytes.toByteArray()))) {
       for (Texts row : rows) {
-        assertThat(read.nextValue()).isEqualTo(row);
+        assertThat(read.next()).isEqualTo(row);
       }
-      assertThat(read.hasNextValue()).isFalse();
+      assertThat(read.hasNext()).isFalse();
     }
   }
 }

@@ -34,7 +34,9 @@ class ReleasedBackupTest {
     }
     LoggedOrder order = new LoggedOrder(1, A, B, NAME, 2, 3, 4, NOW, 5, "0f".repeat(16));
     ByteArrayOutputStream csv = new ByteArrayOutputStream();
-    BackupCsv.ORDERS.write(csv).write(order).close();
+    try (var rows = BackupCsv.ORDERS.write(csv)) {
+      rows.write(order);
+    }
 
     assertThat(Json.toJson(order)).isEqualTo(released.get(0));
     assertThat(csv.toByteArray()).isEqualTo(released.get(1));

@@ -1,0 +1,59 @@
+package toystore.internal.codec;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+
+/**
+ * Turns the exceptions of Jackson into checked ones. The store recognises a damaged file, a full
+ * disk and a bad request by an {@link IOException}. Jackson's exceptions are unchecked, and would
+ * pass the code that handles these cases.
+ */
+public final class JacksonCalls {
+  /** Reads something with Jackson. */
+  @FunctionalInterface
+  public interface Query<T extends @Nullable Object> {
+    T get() throws IOException;
+  }
+
+  /** Writes or closes something with Jackson. */
+  @FunctionalInterface
+  public interface Action {
+    void run() throws IOException;
+  }
+
+  /**
+   * Signals bytes that Jackson cannot read. The message is Jackson's, and is not meant for users.
+   */
+  public static final class MalformedDataException extends IOException {
+    private MalformedDataException(JacksonException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  private JacksonCalls() {}
+
+  public static <T extends @Nullable Object> T get(Query<T> query) throws IOException {
+    try {
+      return query.get();
+    } catch (JacksonException e) {
+      throw checked(e);
+    }
+  }
+
+  public static void run(Action action) throws IOException {
+    try {
+      action.run();
+    } catch (JacksonException e) {
+      throw checked(e);
+    }
+  }
+
+  /** Returns the stream's own exception if a stream has failed. */
+  static IOException checked(JacksonException e) {
+    return e instanceof JacksonIOException stream
+        ? stream.getCause()
+        : new MalformedDataException(e);
+  }
+}
