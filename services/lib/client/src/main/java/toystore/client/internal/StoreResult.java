@@ -72,7 +72,7 @@ public sealed interface StoreResult<T> {
     @Override
     public @Nullable String requestId() {
       JsonNode id = error.path("request_id");
-      return id.isTextual() ? id.textValue() : null;
+      return id.stringValue(null);
     }
   }
 

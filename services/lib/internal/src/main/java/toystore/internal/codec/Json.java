@@ -143,9 +143,7 @@ public final class Json {
     return switch (e) {
       case UnrecognizedPropertyException _ -> "unknown " + field;
       case InvalidNullException _ -> field + " must not be null";
-      // Jackson misses a field when it reaches the end of the field's object.
-      case MismatchedInputException wrong when wrong.getCurrentToken() == JsonToken.END_OBJECT ->
-          field + " is missing";
+      case MismatchedInputException wrong when isMissing(wrong) -> field + " is missing";
       case InputCoercionException _ -> field + " is out of range";
       case MismatchedInputException wrong when wrong.getTargetType() != null -> {
         boolean element = !path.isEmpty() && path.getLast().getIndex() >= 0;
@@ -156,6 +154,17 @@ public final class Json {
       }
       default -> null;
     };
+  }
+
+  /**
+   * Jackson misses a field at the end of an object, unless that object is the field's own value.
+   */
+  private static boolean isMissing(MismatchedInputException e) {
+    return e.getCurrentToken() == JsonToken.END_OBJECT
+        && !e.getPath().isEmpty()
+        && e.getPath().getLast().getPropertyName() instanceof String field
+        && e.processor() instanceof JsonParser tokens
+        && !field.equals(tokens.currentName());
   }
 
   private static String kind(Class<?> type) {

@@ -81,6 +81,8 @@ class JsonBindingTest {
   @CsvSource({
     "'\"pid\":123456', '\"pid\":\"123456\"', must be a whole number",
     "'\"pid\":123456', '\"pid\":1.5', must be a whole number",
+    "'\"pid\":123456', '\"pid\":{}', must be a whole number",
+    "'\"leader\":\"order-3\"', '\"leader\":{}', must be a string",
     "'\"pid\":123456', '\"pid\":null', must not be null",
     "'\"pid\":123456', '\"pid\":99999999999999999999', range",
     "'\"pid\":123456', '\"pid\":1,\"pid\":2', Duplicate Object property",

@@ -277,7 +277,7 @@ class RandomSetupsTest {
         assertThat(admit(sale.code(), name)).as("%s at %s", sale, pool).isEqualTo(isOwn && admits);
         if (isOwn && admits && noted("admission")) {
           assertThat(admit(sale.code(), name)).as("%s again at %s", sale, pool).isFalse();
-          assertThat(visited.add(pool.path("part_of").asText(name)))
+          assertThat(visited.add(pool.path("part_of").asString(name)))
               .as("%s once on the evening of %s", sale, pool)
               .isTrue();
         }

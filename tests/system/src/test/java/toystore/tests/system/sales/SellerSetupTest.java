@@ -99,13 +99,13 @@ class SellerSetupTest {
 
   private String code(long order) {
     String tickets = store.frontEnd() + "/orders/" + order + "/tickets";
-    return store.get(tickets).json().at("/data/0/code").asText();
+    return store.get(tickets).json().at("/data/0/code").asString();
   }
 
   private String scan(String code, String at) {
     String body = "{\"code\":\"%s\",\"at\":\"%s\"}".formatted(code, at);
     var answer = store.post("/admissions", body, "Idempotency-Key", UUID.randomUUID().toString());
-    return answer.status() == 200 ? "admitted" : answer.json().at("/error/reason").asText();
+    return answer.status() == 200 ? "admitted" : answer.json().at("/error/reason").asString();
   }
 
   /** The doors learn of a change of a pool within two seconds. */
