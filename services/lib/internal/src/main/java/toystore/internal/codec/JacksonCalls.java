@@ -3,7 +3,6 @@ package toystore.internal.codec;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Turns the exceptions of Jackson into checked ones. The store recognises a damaged file, a full
@@ -52,8 +51,11 @@ public final class JacksonCalls {
 
   /** Returns the stream's own exception if a stream has failed. */
   static IOException checked(JacksonException e) {
-    return e instanceof JacksonIOException stream
-        ? stream.getCause()
-        : new MalformedDataException(e);
+    for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
+      if (cause instanceof IOException stream) {
+        return stream;
+      }
+    }
+    return new MalformedDataException(e);
   }
 }

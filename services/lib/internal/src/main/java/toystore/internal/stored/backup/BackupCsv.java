@@ -43,7 +43,9 @@ final class BackupCsv<T> {
   private static final CsvMapper MAPPER =
       StrictMapper.build(
           CsvMapper.builder()
-              .disable(CsvReadFeature.FAIL_ON_MISSING_HEADER_COLUMNS)
+              .disable(
+                  CsvReadFeature.FAIL_ON_MISSING_HEADER_COLUMNS,
+                  CsvReadFeature.FAIL_ON_DUPLICATE_HEADER_COLUMNS)
               .enable(CsvReadFeature.EMPTY_UNQUOTED_STRING_AS_NULL)
               .enable(CsvWriteFeature.ALWAYS_QUOTE_EMPTY_STRINGS)
               .addModule(asJson(SaleSetup.class))
