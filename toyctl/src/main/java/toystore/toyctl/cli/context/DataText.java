@@ -40,6 +40,9 @@ public final class DataText {
         .configure(YAMLWriteFeature.MINIMIZE_QUOTES, !json(value).contains("\\n"))
         .build()
         .writeValueAsString(tree(value))
+        // Readers of YAML 1.1 take these for line breaks. They occur only inside quotation marks.
+        .replace("\u2028", "\\L")
+        .replace("\u2029", "\\P")
         .stripTrailing();
   }
 
