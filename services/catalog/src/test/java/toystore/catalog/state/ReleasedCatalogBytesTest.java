@@ -28,12 +28,13 @@ import toystore.catalog.product.ProductRow;
 import toystore.internal.codec.Json;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.message.MessageCodec;
+import toystore.internal.stored.catalog.Door;
 import toystore.tests.support.releases.Recording;
 
 /**
  * The classes of release c94a95a4 wrote {@code released.hex}, those of 1.1.0 {@code
- * released-pools.hex}, those of 1.3.0 {@code released-seasons.hex}, and those of 2.0.0 {@code
- * released-fence.hex}.
+ * released-pools.hex}, those of 1.3.0 {@code released-seasons.hex}, those of 2.0.0 {@code
+ * released-fence.hex}, and those of 2.1.0 {@code released-setups.hex}.
  */
 class ReleasedCatalogBytesTest {
   private static List<CatalogCommand> commands(Recording released) throws IOException {
@@ -46,7 +47,13 @@ class ReleasedCatalogBytesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"released.hex", "released-pools.hex", "released-seasons.hex"})
+  @ValueSource(
+      strings = {
+        "released.hex",
+        "released-pools.hex",
+        "released-seasons.hex",
+        "released-setups.hex"
+      })
   @DisplayName("Commands, pages and the hash of a fence keep their released bytes and meaning")
   void keepsReleasedBytes(String file) throws IOException {
     Recording released = new Recording(getClass(), file);
@@ -60,6 +67,18 @@ class ReleasedCatalogBytesTest {
     var fence = new StockFences.Fence(1, time, rows.products(), rows.openHolds());
     assertThat(Json.toJson(fence.comparable())).isEqualTo(released.nextBytes());
     assertThat(released.rest()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("The stored number of an unlimited stock and the mark of a pool keep their meaning")
+  void keepsUnlimitedStockAndDoors() throws IOException {
+    var first =
+        (CatalogCommand.Import)
+            commands(new Recording(getClass(), "released-setups.hex")).getFirst();
+
+    assertThat(first.lines())
+        .map(line -> Door.of(line.quantity(), requireNonNull(line.terms())))
+        .containsExactly(Door.UNLIMITED, Door.WITHOUT_EVENING);
   }
 
   @Test

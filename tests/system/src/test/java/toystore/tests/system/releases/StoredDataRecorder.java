@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -29,11 +30,12 @@ import toystore.tests.system.rescues.LostServerTest;
  *
  * <p>A store has certificates and three catalog replicas. It was once restored, which dropped an
  * order and repeated a replacement. It then runs the same sale twice, with every kind of request.
- * The first sale reaches H2, an archive and a backup. One replica of each group stops in order
- * before the second sale, and the others are killed after it; only a leader has then written it to
- * H2. Beside the data lie a backup of the killed store, and one that has the second sale only in
- * its pieces. {@linkplain Transcript Transcripts} have the answers before the kill, after a restore
- * of the first backup, and after one of the pieces.
+ * Between the two sales, it has the currency JPY for one order. The first sale reaches H2, an
+ * archive and a backup. One replica of each group stops in order before the second sale, and the
+ * others are killed after it; only a leader has then written it to H2. Beside the data lie a backup
+ * of the killed store, and one that has the second sale only in its pieces. {@linkplain Transcript
+ * Transcripts} have the answers before the kill, after a restore of the first backup, and after one
+ * of the pieces.
  *
  * <p>A store for one server has the settings of {@code config init --one-server}, which lie beside
  * its data. Its only process is killed after the second sale.
@@ -158,6 +160,7 @@ final class StoredDataRecorder {
     restore("--dir=" + earlier, String.valueOf(moment.getFileName()));
 
     sell(WRITTEN, "Whale");
+    refundInYen(settings);
     long orders = transcript.data(Request.get(operator, "/orders?limit=1000")).size();
     store.assertExact();
     run("archive", "create", "--keep=" + (orders - ARCHIVED_ORDERS));
@@ -247,6 +250,8 @@ final class StoredDataRecorder {
     beginCallOff(sale, shop);
     exchangeAndCallOff(sale, shop);
     refundInParts(sale, shop);
+    enterStockOnce(sale, shop);
+    refundByCard(sale, shop);
     cancel(sale, shop, ticket);
   }
 
@@ -548,6 +553,86 @@ final class StoredDataRecorder {
       expect(200, Request.get(shop, order + path));
       expect(200, Request.get(shop, calledOff + path));
     }
+  }
+
+  /**
+   * Leaves an unlimited pool and product, an evening with the default close, a pool that yields to
+   * evenings, an accepted risk, and an undo that names its admission.
+   */
+  private void enterStockOnce(String sale, String shop) {
+    change(
+        sale + "-unlimited",
+        """
+        {'action':'add-pool','name':'%1$s-Run','quantity':'unlimited','limit':9},
+        {'action':'add-pool','name':'%1$s-Play','quantity':9,'starts_at':'2999-03-01T19:00:00Z'},
+        {'action':'add-pool','name':'%1$s-Quota','quantity':9},
+        {'action':'add-pool','name':'%1$s-Loge','quantity':4,'part_of':'%1$s-Play','door':true},
+        {'action':'add','name':'%1$s-Loge seat','price':20,'quantity':'unlimited',
+         'allow_oversell':true,
+         'uses':[{'name':'%1$s-Run','quantity':1},{'name':'%1$s-Play','quantity':1},
+                 {'name':'%1$s-Quota','quantity':1},{'name':'%1$s-Loge','quantity':1}]}
+        """
+            .formatted(sale));
+    JsonNode order = post(shop, "/orders", sale + "-loge", purchase(sale + "-Loge seat", 1, "lou"));
+    String tickets = "/orders/" + order.get("order_number") + "/tickets";
+    String code = transcript.data(Request.get(shop, tickets)).at("/0/code").asString();
+    String scan = "{'code':'" + code + "','at':'" + sale + "-%s'%s}";
+    JsonNode in = post(operator, "/admissions", sale + "-play", scan.formatted("Play", ""));
+    String undo = ",'undo':true,'admission':'%s'".formatted(in.at("/admissions/0/time").asString());
+    post(operator, "/admissions", sale + "-named-undo", scan.formatted("Play", undo));
+    // The doors learn of a new pool within two seconds, and admit everybody until then.
+    Awaitility.await("the door of the quota")
+        .until(() -> scanOnce(scan.formatted("Quota", "")).body().contains("wrong_place"));
+    expect(
+        409, Request.post(operator, "/admissions", sale + "-quota", scan.formatted("Quota", "")));
+    expect(200, Request.get(operator, "/setup-risks"));
+  }
+
+  private TestStore.Answer scanOnce(String scan) {
+    return transcript.send(
+        Request.post(operator, "/admissions", UUID.randomUUID().toString(), scan));
+  }
+
+  /** Leaves a refund, an exchange and a payout, of which each has a part by card. */
+  private void refundByCard(String sale, String shop) {
+    String pool = sale + "-Recital";
+    addEvent(pool);
+    String lines = "'lines':[{'name':'" + pool + " %s','quantity':%d}],'paid_by':'cash'";
+    JsonNode sold =
+        post(shop, "/checkouts", pool, "{'confirm':true," + lines.formatted("pass", 3) + "}");
+    String order = "/orders/" + sold.at("/lines/0/order_number");
+    String refund = "{'quantity':1,'restock':true%s}";
+    String byCard = "'paid_by':'cash','by_card':8";
+    post(shop, order + "/cancellations", pool + "-refund", refund.formatted("," + byCard));
+    post(
+        shop,
+        order + "/exchanges",
+        pool + "-exchange",
+        "{'units':[1],'by_card':8," + lines.formatted("seat", 1) + "}");
+    post(shop, order + "/cancellations", pool + "-owed", refund.formatted(""));
+    post(shop, order + "/payouts", pool + "-payout", "{" + byCard + "}");
+    expect(200, Request.get(shop, order + "/cancellations?view=all"));
+    expect(200, Request.get(shop, order + "/payouts"));
+  }
+
+  /**
+   * Leaves a refund that was divided in whole yen. The store then goes on without a currency, so
+   * only the stored unit keeps the values of these tickets whole.
+   */
+  private void refundInYen(Path settings) throws IOException {
+    String usual = Files.readString(settings);
+    store.down();
+    up(Files.writeString(settings, usual + "currency: JPY\n"));
+    addEvent("Kabuki");
+    JsonNode bought = post(operator, "/orders", "yen", purchase("Kabuki seat", 3, "yui"));
+    String order = "/orders/" + bought.get("order_number");
+    post(operator, order + "/cancellations", "yen-goodwill", "{'quantity':0,'amount':10}");
+    JsonNode refund =
+        post(operator, order + "/cancellations", "yen-ticket", "{'quantity':1,'restock':true}");
+    assertThat(refund.required("amount").decimalValue()).isEqualByComparingTo("17");
+    expect(200, Request.get(operator, order + "/tickets"));
+    store.down();
+    up(Files.writeString(settings, usual));
   }
 
   /** Returns an order of three tickets. Of each, the shop took 20, staff 30, and 10 were free. */

@@ -44,6 +44,12 @@ class ReleasedSalesBytesTest {
   }
 
   @Test
+  @DisplayName("An undo that names its admission has the bytes of release 2.1.0")
+  void keepsNamedUndos() throws IOException {
+    assertKept("released-undos.txt");
+  }
+
+  @Test
   @DisplayName("Exchanges and call-offs have the bytes of release 1.3.0")
   void keepsSeasons() throws IOException {
     CallOffChoices choices = ((PoolCalledOff) assertKept("released-seasons.txt").get(3)).choices();
