@@ -18,7 +18,6 @@ import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.SetupField;
 import toystore.internal.stored.catalog.SetupRisks;
-import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.catalog.UsesChange;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
@@ -140,25 +139,9 @@ public final class SetupRules {
   /** Judges the rows as the request has left them so far. */
   private SetupRisks risks() {
     return new SetupRisks(
-        new SetupRisks.Rows() {
-          @Override
-          public @Nullable Stock get(String name) {
-            ProductRow row = row(name);
-            return row == null ? null : row.stock();
-          }
-
-          @Override
-          public Stream<Stock> users(String pool) {
-            return SetupRules.this.users(pool).map(ProductRow::stock);
-          }
-
-          @Override
-          public Stream<Stock> shares(String evening) {
-            return withChanged(products.shared().shares(evening))
-                .filter(row -> evening.equals(row.saleSetup().described().partOf()))
-                .map(ProductRow::stock);
-          }
-        });
+        name -> Optional.ofNullable(row(name)).map(ProductRow::stock).orElse(null),
+        pool -> users(pool).map(ProductRow::stock),
+        evening -> shares(evening).map(ProductRow::stock));
   }
 
   /**
@@ -215,6 +198,11 @@ public final class SetupRules {
   public Stream<ProductRow> users(String pool) {
     return withChanged(products.shared().usersAfter(pool, -1))
         .filter(row -> !row.retired() && UsesChange.places(row.saleSetup().uses(), pool) > 0);
+  }
+
+  private Stream<ProductRow> shares(String evening) {
+    return withChanged(products.shared().shares(evening))
+        .filter(row -> evening.equals(row.saleSetup().described().partOf()));
   }
 
   /** The named rows and the changed ones, each once. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.PoolUse;
@@ -22,20 +23,9 @@ import toystore.protocol.api.PoolUse;
  * import, so that the import does not stop in the middle.
  *
  * <p>Replicas run these rules while they apply an entry, so a change of a rule needs a feature
- * level. One object judges one state of the catalog.
+ * level.
  */
 public final class SetupRisks {
-  /** One state of the catalog. All replicas return the rows in the same order. */
-  public interface Rows {
-    @Nullable Stock get(String name);
-
-    /** The products on sale that use a pool. */
-    Stream<Stock> users(String pool);
-
-    /** The shares of an evening, also the retired ones, whose tickets stay valid. */
-    Stream<Stock> shares(String evening);
-  }
-
   /**
    * What is wrong with a product or pool.
    *
@@ -43,16 +33,38 @@ public final class SetupRisks {
    * @param acceptable whether a seller may accept the risk with {@code allow_oversell}
    */
   public record Risk(String name, String fact, boolean acceptable) {
+    static Risk needsConsent(String name, String fact) {
+      return new Risk(name, fact, true);
+    }
+
+    static Risk neverAccepted(String name, String fact) {
+      return new Risk(name, fact, false);
+    }
+
     public String message() {
       return "'" + name + "' " + fact;
     }
   }
 
-  private final Rows rows;
+  private final Function<String, @Nullable Stock> rows;
+  private final Function<String, Stream<Stock>> users;
+  private final Function<String, Stream<Stock>> shares;
   private final Map<String, List<Stock>> publicShares = new HashMap<>();
 
-  public SetupRisks(Rows rows) {
+  /**
+   * Judges one state of the catalog. All replicas must give the rows in the same order.
+   *
+   * @param rows gives the product or pool with a name
+   * @param users gives the products on sale that use a pool
+   * @param shares gives the shares of an evening, also the retired ones, whose tickets stay valid
+   */
+  public SetupRisks(
+      Function<String, @Nullable Stock> rows,
+      Function<String, Stream<Stock>> users,
+      Function<String, Stream<Stock>> shares) {
     this.rows = rows;
+    this.users = users;
+    this.shares = shares;
   }
 
   /** Judges a catalog that has exactly these rows. */
@@ -71,22 +83,9 @@ public final class SetupRisks {
       }
     }
     return new SetupRisks(
-        new Rows() {
-          @Override
-          public @Nullable Stock get(String name) {
-            return byName.get(name);
-          }
-
-          @Override
-          public Stream<Stock> users(String pool) {
-            return users.getOrDefault(pool, List.of()).stream();
-          }
-
-          @Override
-          public Stream<Stock> shares(String evening) {
-            return shares.getOrDefault(evening, List.of()).stream();
-          }
-        });
+        byName::get,
+        pool -> users.getOrDefault(pool, List.of()).stream(),
+        evening -> shares.getOrDefault(evening, List.of()).stream());
   }
 
   /**
@@ -96,8 +95,8 @@ public final class SetupRisks {
   public List<Risk> since(SetupRisks before, Collection<String> changed) {
     Set<Risk> risks = new LinkedHashSet<>();
     for (String name : changed) {
-      Stock row = requireNonNull(rows.get(name));
-      Stock old = before.rows.get(name);
+      Stock row = requireNonNull(rows.apply(name));
+      Stock old = before.rows.apply(name);
       risks.addAll(newSince(before, name));
       if (old == null || row.retired()) {
         continue;
@@ -108,7 +107,7 @@ public final class SetupRisks {
       }
       risks.addAll(ofChangedPool(old, row));
       if (concernsUsers(old, row)) {
-        rows.users(name).forEach(user -> risks.addAll(newSince(before, user.name())));
+        users.apply(name).forEach(user -> risks.addAll(newSince(before, user.name())));
       }
     }
     return List.copyOf(risks);
@@ -128,7 +127,7 @@ public final class SetupRisks {
 
   /** The risks that a product or pool has as it stands. */
   public List<Risk> of(String name) {
-    Stock row = rows.get(name);
+    Stock row = rows.apply(name);
     if (row == null || row.retired()) {
       return List.of();
     }
@@ -137,7 +136,7 @@ public final class SetupRisks {
 
   /** The risks of the products on sale that use a pool. */
   public List<Risk> ofUsers(String pool) {
-    return rows.users(pool).flatMap(user -> ofProduct(user).stream()).toList();
+    return users.apply(pool).flatMap(user -> ofProduct(user).stream()).toList();
   }
 
   private static List<Risk> ofPool(Stock pool) {
@@ -147,10 +146,10 @@ public final class SetupRisks {
                 || described.partOf() != null
                 || Boolean.TRUE.equals(described.door()))
         ? List.of(
-            new Risk(
+            Risk.neverAccepted(
                 pool.name(),
-                "is unlimited and counts no places, so it cannot have starts_at, part_of or a door",
-                false))
+                "is unlimited and counts no places, so it cannot have starts_at, part_of or a"
+                    + " door"))
         : List.of();
   }
 
@@ -158,15 +157,14 @@ public final class SetupRisks {
     List<Risk> risks = new ArrayList<>();
     String name = product.name();
     List<Stock> pools =
-        uses(product).stream().flatMap(use -> Stream.ofNullable(rows.get(use.name()))).toList();
+        uses(product).stream().flatMap(use -> Stream.ofNullable(rows.apply(use.name()))).toList();
     if (Unlimited.is(product.stocked())
         && pools.stream().allMatch(pool -> door(pool) == Door.UNLIMITED)) {
       risks.add(
-          new Risk(
+          Risk.neverAccepted(
               name,
               "is unlimited, so it needs a pool that counts; give it such a pool, or a number as"
-                  + " its quantity",
-              false));
+                  + " its quantity"));
     }
     boolean hasEvening = pools.stream().anyMatch(pool -> door(pool) == Door.EVENING);
     for (Stock pool : pools) {
@@ -174,19 +172,17 @@ public final class SetupRisks {
       String evening = partOf(pool);
       if (evening != null && places(product, evening) < places) {
         risks.add(
-            new Risk(
+            Risk.neverAccepted(
                 name,
                 "uses the share '%s' without as many places of its evening, so the evening could oversell; it must also use '%s=%d'"
-                    .formatted(pool.name(), evening, places),
-                false));
+                    .formatted(pool.name(), evening, places)));
       }
       if (hasEvening && door(pool) == Door.FOR_ALL && pool.saleSetup().described().door() == null) {
         risks.add(
-            new Risk(
+            Risk.needsConsent(
                 name,
                 "gets in at its evening, and once more at '%s'; set the door of that pool to yes or no"
-                    .formatted(pool.name()),
-                true));
+                    .formatted(pool.name())));
       }
       Stock other = otherDoor(pool, pools.stream());
       if (other != null && other.name().compareTo(pool.name()) > 0) {
@@ -195,11 +191,10 @@ public final class SetupRisks {
       for (Stock share : isGuest(product) ? List.<Stock>of() : publicShares(pool)) {
         if (places(product, share.name()) < places) {
           risks.add(
-              new Risk(
+              Risk.needsConsent(
                   name,
                   "can take the places that '%s' holds back for guests, unless it also uses '%s=%d'"
-                      .formatted(pool.name(), share.name(), places),
-                  true));
+                      .formatted(pool.name(), share.name(), places)));
         }
       }
     }
@@ -214,17 +209,16 @@ public final class SetupRisks {
     List<Risk> risks = new ArrayList<>();
     String risk = new UsesChange(from, to, taken(old)).risk();
     if (risk != null) {
-      risks.add(new Risk(product.name(), risk + "; uses replaces all pools", true));
+      risks.add(Risk.needsConsent(product.name(), risk + "; uses replaces all pools"));
     }
     for (PoolUse use : from) {
       long missing = taken(old) * (places(product, use.name()) - use.quantity());
       if (missing > 0 && counts(use)) {
         risks.add(
-            new Risk(
+            Risk.needsConsent(
                 product.name(),
                 "could oversell, because the pool '%s' does not count the further %d that its earlier sales and reservations would need"
-                    .formatted(use.name(), missing),
-                true));
+                    .formatted(use.name(), missing)));
       }
     }
     return risks;
@@ -234,36 +228,33 @@ public final class SetupRisks {
     List<Risk> risks = new ArrayList<>();
     if (old.retired() && taken(old) > 0) {
       risks.add(
-          new Risk(
+          Risk.needsConsent(
               pool.name(),
               "is a retired pool with sales, whose tickets would get in again, and be refunded by a"
-                  + " call-off; choose another name",
-              true));
+                  + " call-off; choose another name"));
     }
     if (Unlimited.is(old.stocked()) != Unlimited.is(pool.stocked())
         && !(old.retired() && taken(old) == 0)) {
       risks.add(
-          new Risk(
+          Risk.neverAccepted(
               pool.name(),
               "cannot change between unlimited and a number; add another pool, and let the products"
-                  + " use it",
-              false));
+                  + " use it"));
     }
     // The products on sale are judged by their uses, but nobody knows those of former products.
     long former = concernsUsers(old, pool) ? takenByFormerProducts(old) : 0;
     String evening = partOf(pool);
     if (former > 0 && evening != null && !evening.equals(partOf(old))) {
       risks.add(
-          new Risk(
+          Risk.needsConsent(
               pool.name(),
               "could oversell '%s', which may not count %d of its earlier sales and reservations"
-                  .formatted(evening, former),
-              true));
+                  .formatted(evening, former)));
     }
     if (former > 0 && !door(old).admits()) {
       String whole = eveningOf(pool);
       Stock other =
-          otherDoor(pool, Stream.concat(Stream.ofNullable(rows.get(whole)), rows.shares(whole)));
+          otherDoor(pool, Stream.concat(Stream.ofNullable(rows.apply(whole)), shares.apply(whole)));
       if (other != null) {
         risks.add(admitsTwice(pool.name(), pool, other));
       }
@@ -273,7 +264,7 @@ public final class SetupRisks {
 
   private long takenByFormerProducts(Stock pool) {
     return taken(pool)
-        - rows.users(pool.name()).mapToLong(user -> taken(user) * places(user, pool.name())).sum();
+        - users.apply(pool.name()).mapToLong(user -> taken(user) * places(user, pool.name())).sum();
   }
 
   /** If a pool admits, one of these pools that admits on the same evening too, or else null. */
@@ -287,11 +278,10 @@ public final class SetupRisks {
   }
 
   private static Risk admitsTwice(String name, Stock pool, Stock other) {
-    return new Risk(
+    return Risk.needsConsent(
         name,
         "could let a ticket in twice on one evening, at '%s' and at '%s'; set the door of one of them to no"
-            .formatted(pool.name(), other.name()),
-        true);
+            .formatted(pool.name(), other.name()));
   }
 
   /**
@@ -304,8 +294,8 @@ public final class SetupRisks {
     return publicShares.computeIfAbsent(
         evening.name(),
         name -> {
-          List<Stock> shares = rows.shares(name).filter(share -> !share.retired()).toList();
-          return shares.stream().filter(share -> isPublic(share, evening, shares)).toList();
+          List<Stock> all = shares.apply(name).filter(share -> !share.retired()).toList();
+          return all.stream().filter(share -> isPublic(share, evening, all)).toList();
         });
   }
 
@@ -319,7 +309,8 @@ public final class SetupRisks {
 
   /** The number of an evening's free tickets for guests, as the box office makes them. */
   public long guestTickets(Stock evening) {
-    return rows.users(evening.name())
+    return users
+        .apply(evening.name())
         .filter(user -> isGuest(user) && user.priceCents() == 0 && uses(user).size() == 1)
         .mapToLong(Stock::stocked)
         .sum();
@@ -330,12 +321,12 @@ public final class SetupRisks {
   }
 
   private boolean counts(PoolUse use) {
-    Stock pool = rows.get(use.name());
+    Stock pool = rows.apply(use.name());
     return pool == null || !Unlimited.is(pool.stocked());
   }
 
   private boolean isOnSale(String name) {
-    Stock row = rows.get(name);
+    Stock row = rows.apply(name);
     return row != null && !row.retired();
   }
 
