@@ -175,12 +175,12 @@ public final class OrderRoutes {
   private int bytes(long first, int limit, boolean withBuyers) {
     int count = Math.clamp(log.head().orders() - first, 0, limit);
     int bytes = count * BYTES_PER_ORDER;
-    return count > 0 && withBuyers
-        ? bytes
-            + Math.max(
-                log.journal().bytesOfPlacing(first),
-                log.journal().bytesOfPlacing(first + count - 1))
-        : bytes;
+    if (count == 0 || !withBuyers) {
+      return bytes;
+    }
+    int ofFirst = log.journal().bytesOfPlacing(first);
+    int ofLast = count == 1 ? ofFirst : log.journal().bytesOfPlacing(first + count - 1);
+    return bytes + Math.max(ofFirst, ofLast);
   }
 
   private <T> Encoded<Data<List<T>>> orders(
