@@ -8,6 +8,7 @@
   <packaging>pom</packaging>
   <name>toy store</name>
   <description>A replicated order store that loses nothing. Versions and checks, nothing else.</description>
+  <licenses><license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url></license></licenses>
 
   <modules>
     <module>tests/support</module>
@@ -35,6 +36,8 @@
     <module>toyctl/deploy</module>
     <module>toyctl/lab</module>
     <module>toyctl/distribution</module>
+    <module>toyctl/packed</module>
+    <module>clients/junit</module>
     <module>tests/system</module>
   </modules>
 
@@ -50,6 +53,8 @@
     <jar.lists.libraries>false</jar.lists.libraries>
     <!-- Only a module outside the core may set this. -->
     <uses.add-ons>false</uses.add-ons>
+    <!-- Only the modules that a shop depends on set this to false. "mvn deploy" publishes those. -->
+    <publish.skip>true</publish.skip>
 
     <!-- docs/internals/architecture.md says what to check before you upgrade Helidon, H2 or Ratis. -->
     <helidon.version>4.5.5</helidon.version>
@@ -110,7 +115,7 @@
     <!-- The seed of the random tests. In -Plong it is empty, and each test draws its own. -->
     <seed>91</seed>
     <!-- The list of libraries takes 12 s, and only an archive needs it. -->
-    <sbom.phase>none</sbom.phase>
+    <sbom.phase>install</sbom.phase>
   </properties>
 
   <dependencyManagement>
@@ -139,6 +144,7 @@
       <dependency><groupId>toystore</groupId><artifactId>toystore-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-deploy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-junit</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -214,25 +220,6 @@
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.9.1</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
-        <!-- For the two modules that a shop installs. A build that only packages runs neither. -->
-        <plugin>
-          <artifactId>maven-source-plugin</artifactId>
-          <version>3.5.0</version>
-          <executions><execution><phase>verify</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
-        </plugin>
-        <plugin>
-          <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.12.0</version>
-          <configuration>
-            <excludePackageNames>toystore.client.internal</excludePackageNames>
-            <doclint>none</doclint>
-            <quiet>true</quiet>
-            <detectOfflineLinks>false</detectOfflineLinks>
-          </configuration>
-          <executions><execution><phase>verify</phase><goals><goal>jar</goal></goals></execution></executions>
-        </plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
       </plugins>
     </pluginManagement>
@@ -310,6 +297,52 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <!-- What a shop needs besides the jars is made in the phase install, so "mvn verify" pays nothing for it. -->
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.5.0</version>
+        <configuration><skipSource>${publish.skip}</skipSource></configuration>
+        <executions><execution><phase>install</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <skip>${publish.skip}</skip>
+          <excludePackageNames>toystore.client.internal</excludePackageNames>
+          <doclint>none</doclint>
+          <quiet>true</quiet>
+          <detectOfflineLinks>false</detectOfflineLinks>
+        </configuration>
+        <executions><execution><phase>install</phase><goals><goal>jar</goal></goals></execution></executions>
+      </plugin>
+      <!-- A published POM has no parent, no plugins and no dependencies of tests. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.9.0</version>
+        <configuration>
+          <skip>${publish.skip}</skip>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <pomElements><description>resolve</description><profiles>remove</profiles></pomElements>
+        </configuration>
+        <executions><execution><phase>install</phase><goals><goal>flatten</goal></goals></execution></executions>
+      </plugin>
+      <!-- The default execution would run before the other plugins of its phase. -->
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution><id>default-install</id><phase>none</phase></execution>
+          <execution><id>last-of-its-phase</id><phase>install</phase><goals><goal>install</goal></goals></execution>
+        </executions>
+      </plugin>
+      <!-- A build that fails publishes nothing. -->
+      <plugin>
+        <artifactId>maven-deploy-plugin</artifactId>
+        <version>3.2.0</version>
+        <configuration><skip>${publish.skip}</skip><deployAtEnd>true</deployAtEnd></configuration>
+      </plugin>
     </plugins>
   </build>
 
@@ -381,6 +414,7 @@
          unchecked file look up to date. -->
     <profile>
       <id>lint</id>
+      <modules><module>.ci/lint/spring</module></modules>
       <build>
         <defaultGoal>test-compile</defaultGoal>
         <directory>${project.basedir}/target/lint</directory>

@@ -8,6 +8,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-deploy</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><scope>test</scope></dependency>

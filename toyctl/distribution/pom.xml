@@ -124,6 +124,7 @@
               <outputDirectory>${dist}</outputDirectory>
               <outputName>bom</outputName>
               <skipAttach>true</skipAttach>
+              <skipNotDeployed>false</skipNotDeployed>
             </configuration>
           </execution>
         </executions>

@@ -7,17 +7,10 @@
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
   </dependencies>
+  <properties>
+    <publish.skip>false</publish.skip>
+  </properties>
   <profiles>
-    <profile>
-      <id>quick</id>
-      <activation><property><name>quick</name></property></activation>
-      <build>
-        <plugins>
-          <plugin><artifactId>maven-source-plugin</artifactId></plugin>
-          <plugin><artifactId>maven-javadoc-plugin</artifactId></plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- With this dependency, the install for a shop would compile the test support too. -->
     <profile>
       <id>tests</id>

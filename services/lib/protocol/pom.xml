@@ -7,16 +7,7 @@
   <dependencies>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <activation><property><name>quick</name></property></activation>
-      <build>
-        <plugins>
-          <plugin><artifactId>maven-source-plugin</artifactId></plugin>
-          <plugin><artifactId>maven-javadoc-plugin</artifactId></plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+  <properties>
+    <publish.skip>false</publish.skip>
+  </properties>
 </project>

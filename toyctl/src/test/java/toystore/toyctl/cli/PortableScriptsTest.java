@@ -70,7 +70,9 @@ class PortableScriptsTest {
     assertThat(
             Stream.concat(
                 FileTrees.children(home.resolve("bin")).stream(),
-                Stream.of(home.resolve("toyctl/distribution/build"))))
+                Stream.of(
+                    home.resolve("toyctl/distribution/build"),
+                    home.resolve("clients/junit/src/main/resources/toystore/junit/guard.bash"))))
         .allSatisfy(script ->
             assertThat(Files.readAllLines(script))
                 .filteredOn(PortableScriptsTest::failsOnMacOs)

@@ -88,8 +88,9 @@ class SourceConventionsTest {
     for (CompilationUnitTree unit : units) {
       String file = SourceTree.relative(Path.of(unit.getSourceFile().toUri())).toString();
       String module = file.substring(0, file.indexOf("/src/"));
-      // The folders below services and toyctl only group modules.
-      String prefix = module.replaceFirst("^(services|toyctl)/(.*/)?", "").replace('/', '.');
+      // The folders below clients, services and toyctl only group modules.
+      String prefix =
+          module.replaceFirst("^(clients|services|toyctl)/(.*/)?", "").replace('/', '.');
       String name = String.valueOf(unit.getPackageName());
 
       assertThat(name + ".").as(file).startsWith("toystore." + prefix + ".");

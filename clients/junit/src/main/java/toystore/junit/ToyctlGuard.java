@@ -1,0 +1,138 @@
+package toystore.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs the commands of the packed distribution on a store in a temporary directory. A child
+ * process, {@code guard.bash}, runs them one after the other. It stops the store and deletes the
+ * directory when this object is closed or this JVM ends, also by {@code kill -9}.
+ */
+final class ToyctlGuard implements AutoCloseable {
+  private static final String ARCHIVE = "toystore-distribution.tar.gz";
+  private static final Duration STOP_TIME = Duration.ofMinutes(1);
+
+  /** The result of a command. Its output is JSON. */
+  record Answer(int exitCode, String output, String errors) {
+    void requireSuccess() {
+      if (exitCode != 0) {
+        throw failure();
+      }
+    }
+
+    /** A field of the output. The exit code does not matter, because a warning changes it. */
+    String text(String field) {
+      JsonNode value = JsonMapper.shared().readTree(output).path(field);
+      if (!value.isString()) {
+        throw failure();
+      }
+      return value.asString();
+    }
+
+    private IllegalStateException failure() {
+      return new IllegalStateException(
+          "a command for the test store has failed: " + errors + output);
+    }
+  }
+
+  private final Path directory;
+  private final Process guard;
+
+  private ToyctlGuard(Path directory, Process guard) {
+    this.directory = directory;
+    this.guard = guard;
+  }
+
+  /**
+   * Unpacks the distribution, and starts no node yet.
+   *
+   * @param settings the store's settings as environment variables
+   */
+  static ToyctlGuard unpack(Map<String, String> settings) {
+    try (InputStream archive = resource("/" + ARCHIVE);
+        InputStream script = resource("guard.bash")) {
+      Path directory = Files.createTempDirectory("toystore-junit").toAbsolutePath();
+      Files.copy(archive, directory.resolve(ARCHIVE));
+      String text = new String(script.readAllBytes(), UTF_8);
+      ProcessBuilder builder =
+          new ProcessBuilder("bash", "-pc", text, "toystore-junit", directory.toString())
+              .redirectError(ProcessBuilder.Redirect.DISCARD);
+      // The shop's own variables, such as TOYSTORE_URL, would count as settings of the store.
+      builder.environment().keySet().removeIf(name -> name.startsWith("TOYSTORE_"));
+      builder.environment().putAll(settings);
+      builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+      ToyctlGuard toyctl = new ToyctlGuard(directory, builder.start());
+      try {
+        toyctl.nextAnswer().requireSuccess();
+        return toyctl;
+      } catch (IOException | RuntimeException e) {
+        toyctl.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the test store cannot be unpacked", e);
+    }
+  }
+
+  private static InputStream resource(String name) {
+    InputStream content = ToyctlGuard.class.getResourceAsStream(name);
+    if (content == null) {
+      throw new IllegalStateException(
+          name + " is not on the class path; depend on toystore-junit without exclusions");
+    }
+    return content;
+  }
+
+  /**
+   * Runs a command, which has its own time limit.
+   *
+   * @param arguments words that are separated by spaces
+   */
+  Answer run(String arguments) {
+    try {
+      Writer input = guard.outputWriter(UTF_8);
+      input.write(arguments + "\n");
+      input.flush();
+      return nextAnswer();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the test store cannot run \"" + arguments + "\"", e);
+    }
+  }
+
+  private Answer nextAnswer() throws IOException {
+    String exitCode = guard.inputReader(UTF_8).readLine();
+    if (exitCode == null) {
+      throw new IOException("the process that runs its commands has ended");
+    }
+    return new Answer(
+        Integer.parseInt(exitCode),
+        Files.readString(directory.resolve("out")),
+        Files.readString(directory.resolve("err")));
+  }
+
+  /** Waits until the store has stopped and its directory is gone. */
+  @Override
+  public void close() {
+    try {
+      guard.getOutputStream().close();
+      if (!guard.waitFor(STOP_TIME)) {
+        throw new IOException("it still runs after " + STOP_TIME.toSeconds() + " s");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the test store in " + directory + " has not stopped", e);
+    } catch (InterruptedException _) {
+      // The guard goes on by itself.
+      Thread.currentThread().interrupt();
+    }
+  }
+}
