@@ -28,7 +28,9 @@ final class ClientPrograms {
 
   private ClientPrograms() {}
 
+  /** A test with the JUnit extension is compiled with the class path of this JVM instead. */
   static void compile(Path source, Path classes) throws IOException {
+    boolean isTest = Files.readString(source).contains("import toystore.junit.");
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     int code =
         ToolProvider.getSystemJavaCompiler()
@@ -40,7 +42,7 @@ final class ClientPrograms {
                 "-d",
                 classes.toString(),
                 "-cp",
-                classPath(List.of()),
+                isTest ? System.getProperty("java.class.path") : classPath(List.of()),
                 source.toString());
     assertThat(code).as(messages.toString(UTF_8)).isZero();
   }

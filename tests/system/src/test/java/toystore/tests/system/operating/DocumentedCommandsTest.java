@@ -83,7 +83,7 @@ public class DocumentedCommandsTest {
   private static final String UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern BLOCK =
-      Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
+      Pattern.compile("^```([\\w .]*)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 
   /** A command with its here-document, or with the lines that continue it, which are indented. */
   private static final Pattern COMMAND =
