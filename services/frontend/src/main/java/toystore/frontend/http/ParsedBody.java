@@ -52,13 +52,16 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
 
   public static ParsedBody of(byte[] bytes, int maxTokens) {
     ArrayNode values = NODES.arrayNode();
-    Fault fault;
     try {
-      fault = Json.scan(bytes, json -> read(json, values, maxTokens));
+      return Json.scan(
+          bytes,
+          json -> {
+            Fault fault = read(json, values, maxTokens);
+            return new ParsedBody(values.path(0), fault);
+          });
     } catch (IOException _) {
-      fault = Fault.SYNTAX;
+      return new ParsedBody(values.path(0), Fault.SYNTAX);
     }
-    return new ParsedBody(values.path(0), fault);
   }
 
   private static @Nullable Fault read(JsonParser json, ArrayNode values, int maxTokens) {

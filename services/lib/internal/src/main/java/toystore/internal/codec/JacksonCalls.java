@@ -1,7 +1,6 @@
 package toystore.internal.codec;
 
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -12,7 +11,7 @@ import tools.jackson.core.JacksonException;
 public final class JacksonCalls {
   /** Reads something with Jackson. */
   @FunctionalInterface
-  public interface Query<T extends @Nullable Object> {
+  public interface Query<T> {
     T get() throws IOException;
   }
 
@@ -33,7 +32,7 @@ public final class JacksonCalls {
 
   private JacksonCalls() {}
 
-  public static <T extends @Nullable Object> T get(Query<T> query) throws IOException {
+  public static <T> T get(Query<T> query) throws IOException {
     try {
       return query.get();
     } catch (JacksonException e) {

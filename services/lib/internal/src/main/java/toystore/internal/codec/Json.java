@@ -73,13 +73,12 @@ public final class Json {
 
   /** Reads the tokens of a text one after the other. */
   @FunctionalInterface
-  public interface TokenReader<T extends @Nullable Object> {
+  public interface TokenReader<T> {
     T read(JsonParser tokens) throws IOException;
   }
 
   /** Passes a parser to the reader. The parser does not look for repeated fields. */
-  public static <T extends @Nullable Object> T scan(byte[] bytes, TokenReader<T> reader)
-      throws IOException {
+  public static <T> T scan(byte[] bytes, TokenReader<T> reader) throws IOException {
     try (JsonParser tokens = TOKENS.createParser(ObjectReadContext.empty(), bytes)) {
       return reader.read(tokens);
     } catch (JacksonException e) {
@@ -160,9 +159,9 @@ public final class Json {
    * Jackson misses a field at the end of an object, unless that object is the field's own value.
    */
   private static boolean isMissing(MismatchedInputException e) {
-    return e.getCurrentToken() == JsonToken.END_OBJECT
-        && !e.getPath().isEmpty()
-        && e.getPath().getLast().getPropertyName() instanceof String field
+    String field = e.getPath().isEmpty() ? null : e.getPath().getLast().getPropertyName();
+    return field != null
+        && e.getCurrentToken() == JsonToken.END_OBJECT
         && e.processor() instanceof JsonParser tokens
         && !field.equals(tokens.currentName());
   }
