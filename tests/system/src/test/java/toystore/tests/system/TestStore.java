@@ -16,18 +16,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
+import toystore.client.ToyStore;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.StoreResult;
-import toystore.internal.codec.JacksonCalls;
+import toystore.client.internal.Transport;
 import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
-import toystore.internal.http.ShortProduct;
 import toystore.internal.message.ReplicaHashes;
-import toystore.internal.time.Deadline;
+import toystore.protocol.api.Product;
 import toystore.tests.support.files.KeptAfterFailure;
 import toystore.tests.support.ports.TestPorts;
-import toystore.toyctl.cluster.StoreClient;
 import toystore.toyctl.cluster.datadir.NodeLog;
 
 /**
@@ -311,13 +309,8 @@ public final class TestStore implements AutoCloseable {
     return "{\"name\":\"" + name + "\",\"quantity\":" + quantity + "}";
   }
 
-  /** A client of the first front end. Only one thread may use the client. */
-  private StoreClient client() {
-    return client(1);
-  }
-
-  private StoreClient client(int frontEnd) {
-    return new StoreClient(http, List.of(frontEnd(frontEnd)), 0);
+  private Transport client(int frontEnd) {
+    return new Transport(http, List.of(frontEnd(frontEnd)), 0);
   }
 
   /** Buys a product and returns the order number. Fails if the purchase does not succeed. */
@@ -328,8 +321,7 @@ public final class TestStore implements AutoCloseable {
   /** Does the same as {@link #buy} at the front end with this id. */
   public long buyAt(int frontEnd, String name, int quantity) {
     try {
-      return succeeded(client(frontEnd).buy(name, quantity, null, Deadline.in(REQUEST_TIMEOUT)))
-          .orderNumber();
+      return succeeded(client(frontEnd).buy(name, quantity, null, REQUEST_TIMEOUT)).orderNumber();
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
@@ -351,7 +343,7 @@ public final class TestStore implements AutoCloseable {
   public Map<String, Long> quantities() {
     try {
       Map<String, Long> quantities = new TreeMap<>();
-      for (ShortProduct product : succeeded(client().products(Deadline.in(REQUEST_TIMEOUT)))) {
+      for (Product product : new ToyStore(client(1), REQUEST_TIMEOUT, false).products()) {
         quantities.put(product.name(), product.quantity());
       }
       return quantities;

@@ -94,7 +94,7 @@ public final class SaleDemo {
         };
     try (CheckoutChecker check = new CheckoutChecker(store.frontEnds(), violations, readers);
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor()) {
-      Promoter promoter = new Promoter(check.client(0), ledger);
+      Promoter promoter = new Promoter(check.store(0), ledger);
       promoter.announce();
       SaleDemo demo =
           new SaleDemo(

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import toystore.client.Sales;
 import toystore.client.ToyStore;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.Transport;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.Product;
 import toystore.toyctl.cluster.ErrorText;
-import toystore.toyctl.cluster.StoreClient;
 
 /**
  * Runs shoppers, and follows the feed for a {@link CheckoutLedger} while nodes fail. At the end,
@@ -81,13 +81,17 @@ public final class CheckoutChecker implements AutoCloseable {
   }
 
   /** The client to which {@link #sales} belongs. */
-  ToyStore store(int number) {
-    return client(number).store(PATIENCE, true);
+  public ToyStore store(int number) {
+    return store(number, PATIENCE);
   }
 
-  /** Like {@link #sales}, for the other requests. */
-  public StoreClient client(int number) {
-    return new StoreClient(http, frontEnds, number % frontEnds.size());
+  ToyStore store(int number, Duration patience) {
+    return new ToyStore(transport(number), patience, true);
+  }
+
+  /** Like {@link #sales}, for single attempts. */
+  Transport transport(int number) {
+    return new Transport(http, frontEnds, number % frontEnds.size());
   }
 
   public CheckoutLedger.Totals totals() {

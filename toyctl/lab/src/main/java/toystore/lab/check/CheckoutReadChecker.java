@@ -9,7 +9,7 @@ import toystore.client.ToyStore;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Ticket;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.StoreCalls;
 
 /**
  * Checks that reads of a checkout, of its tickets and of its first order show all that the store
@@ -30,8 +30,8 @@ record CheckoutReadChecker(
   }
 
   /** Returns null if the replica does not know the checkout, or does not know its confirm. */
-  private static <T> @Nullable T unlessMissing(
-      ToyStore store, ThrowingStoreClient.SalesCall<T> read) throws InterruptedException {
+  private static <T> @Nullable T unlessMissing(ToyStore store, StoreCalls.SalesCall<T> read)
+      throws InterruptedException {
     try {
       return read.on(store.sales());
     } catch (StoreException e) {

@@ -4,91 +4,70 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import toystore.client.StoreException;
 import toystore.client.ToyStore;
-import toystore.client.internal.StoreResult;
-import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.time.Deadline;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.SaleState;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.StoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** Sets up a {@link Venue}, opens and closes its sale, and tells a ledger. */
-public record Promoter(StoreClient store, PoolLedger ledger) {
+public record Promoter(ToyStore store, PoolLedger ledger) {
   /**
    * The opening until {@link #openIn} sets the real one. So no pause of the store can make a sale
    * begin open, without a draw.
    */
-  private static final String SOME_DAY = "9000-01-01T00:00:00Z";
+  private static final Instant SOME_DAY = Instant.parse("9000-01-01T00:00:00Z");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** Adds the pools and the products. Checkouts can wait from now on. */
   public void announce() throws InterruptedException {
     add();
-    setTimes(SOME_DAY, SaleTimes.NONE);
+    openAt(SOME_DAY);
     addQueue();
   }
 
   void addQueue() throws InterruptedException {
     Venue venue = ledger.venue();
-    send(
-        List.of(
-            Map.of("action", "set", "name", venue.hall(), "queue", true, "pace", venue.pace())));
+    send(List.of(ProductChange.set(venue.hall()).withQueue(true).withPace(venue.pace())));
   }
 
   /** Adds the pools and the products, which are for sale at once. */
   void add() throws InterruptedException {
     Venue venue = ledger.venue();
-    List<Map<String, Object>> changes = new ArrayList<>();
+    List<ProductChange> changes = new ArrayList<>();
     venue
         .pools()
         .forEach((name, pool) ->
-            changes.add(
-                Map.of(
-                    "action",
-                    "add-pool",
-                    "name",
-                    name,
-                    "quantity",
-                    pool.quantity(),
-                    "limit",
-                    pool.limit())));
+            changes.add(ProductChange.addPool(name, pool.quantity()).withLimit(pool.limit())));
     venue
         .tickets()
         .forEach((name, ticket) ->
             changes.add(
-                Map.of(
-                    "action",
-                    "add",
-                    "name",
-                    name,
-                    "price",
-                    ticket.price(),
-                    "quantity",
-                    ticket.quantity(),
-                    "uses",
-                    ticket.poolUses())));
+                ProductChange.add(name, new Price(100L * ticket.price()), ticket.quantity())
+                    .withUses(ticket.poolUses())));
     send(changes);
   }
 
   /** Announces another opening of a closed sale, with more places. */
   void announceAgain(int places) throws InterruptedException {
     ledger.restocked(places);
-    send(List.of(Map.of("action", "restock", "name", ledger.venue().hall(), "quantity", places)));
-    setTimes(SOME_DAY, SaleTimes.NONE);
+    send(List.of(ProductChange.restock(ledger.venue().hall(), places)));
+    openAt(SOME_DAY);
   }
 
   /** Sets the opening, and returns it. */
   public Instant openIn(Duration time) throws InterruptedException {
     Instant opening = Instant.now().plus(time).truncatedTo(ChronoUnit.MILLIS);
     ledger.opensAt(opening.toEpochMilli());
-    setTimes(opening.toString(), SaleTimes.NONE);
+    openAt(opening);
     return opening;
   }
 
@@ -99,19 +78,20 @@ public record Promoter(StoreClient store, PoolLedger ledger) {
 
   /** Sets the close. */
   public void closeIn(Duration time) throws InterruptedException {
-    set(Map.of("closes_at", Instant.now().plus(time).toString()));
+    Instant close = Instant.now().plus(time);
+    set(change -> change.closingAt(close));
   }
 
   /** Waits until the store has logged the close. */
   public void awaitClose() throws InterruptedException {
-    ToyStore shop = store.store(CheckoutChecker.PATIENCE, true);
+
     await(
         "has not closed",
-        () -> shop.sales().pool(ledger.venue().hall()).state() == SaleState.CLOSED);
+        () -> store.sales().pool(ledger.venue().hall()).state() == SaleState.CLOSED);
     for (String product : ledger.venue().outsideHall()) {
       await(
           "has not closed " + product,
-          () -> shop.product(product).orElseThrow().state() == SaleState.CLOSED);
+          () -> store.product(product).orElseThrow().state() == SaleState.CLOSED);
     }
     ledger.closed();
   }
@@ -130,31 +110,24 @@ public record Promoter(StoreClient store, PoolLedger ledger) {
     }
   }
 
-  private void setTimes(String opensAt, String closesAt) throws InterruptedException {
-    set(Map.of("opens_at", opensAt, "closes_at", closesAt));
+  private void openAt(Instant opening) throws InterruptedException {
+    set(change -> change.openingAt(opening).withoutClose());
   }
 
-  private void set(Map<String, Object> times) throws InterruptedException {
-    List<Map<String, Object>> changes = new ArrayList<>();
-    for (String name :
+  /** Gives these times to the hall, and to the products outside it. */
+  private void set(UnaryOperator<ProductChange> times) throws InterruptedException {
+    send(
         Stream.concat(Stream.of(ledger.venue().hall()), ledger.venue().outsideHall().stream())
-            .toList()) {
-      Map<String, Object> change = new HashMap<>(times);
-      change.putAll(Map.of("action", "set", "name", name));
-      changes.add(change);
-    }
-    send(changes);
+            .map(ProductChange::set)
+            .map(times)
+            .toList());
   }
 
-  private void send(List<Map<String, Object>> changes) throws InterruptedException {
-    String key = UUID.randomUUID().toString();
-    StoreResult<?> result =
-        store.sendUntilAnswered(
-            (client, deadline) -> client.changeProducts("promoter", changes, key, deadline),
-            Deadline.in(CheckoutChecker.PATIENCE),
-            true);
-    if (result instanceof StoreResult.Failed<?> failed) {
-      throw failure("cannot be changed: " + failed);
+  private void send(List<ProductChange> changes) throws InterruptedException {
+    try {
+      store.change(changes, UUID.randomUUID().toString(), "promoter");
+    } catch (StoreException e) {
+      throw failure("cannot be changed: " + e.failure());
     }
   }
 

@@ -48,7 +48,7 @@ public final class RandomDoors implements AutoCloseable {
 
   /** Adds the products, and starts buyers, each of whom keeps three doors busy. */
   public void start(int buyers, long seed) throws InterruptedException {
-    new Promoter(check.clients().client(0), new PoolLedger(VENUE, new Violations())).add();
+    new Promoter(check.clients().store(0), new PoolLedger(VENUE, new Violations())).add();
     Random seeds = new Random(seed);
     for (int i = 0; i < buyers; i++) {
       Random random = new Random(seeds.nextLong());

@@ -12,10 +12,10 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import toystore.client.internal.Transport;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.toyctl.cluster.ErrorText;
-import toystore.toyctl.cluster.StoreClient;
 
 /**
  * Sells one small event after the other while nodes fail. Each opens twice, with a draw each time.
@@ -80,7 +80,7 @@ public final class RandomEvents implements AutoCloseable {
   private void sell(String suffix) throws InterruptedException {
     PoolLedger ledger = new PoolLedger(venue(suffix), violations);
     try (CheckoutChecker check = new CheckoutChecker(frontEnds, violations, ledger::saw)) {
-      Promoter promoter = new Promoter(check.client(0), ledger);
+      Promoter promoter = new Promoter(check.store(0), ledger);
       promoter.announce();
       openAndClose(check, promoter);
       if (selling) {
@@ -119,7 +119,7 @@ public final class RandomEvents implements AutoCloseable {
       Thread.sleep(selling ? BETWEEN_VISITORS : Duration.ZERO);
       unanswered.acquire();
       Random own = new Random(random.nextLong());
-      StoreClient store = check.client(i);
+      Transport store = check.transport(i);
       check.start(shopper -> {
         Visitor visitor = new Visitor(shopper, ledger);
         Checkout checkout;
@@ -141,7 +141,7 @@ public final class RandomEvents implements AutoCloseable {
   }
 
   /** Sends a random request. Returns null after a purchase or a refusal. */
-  private static @Nullable Checkout arrive(Visitor visitor, StoreClient store, Random random)
+  private static @Nullable Checkout arrive(Visitor visitor, Transport store, Random random)
       throws InterruptedException {
     Venue venue = visitor.ledger().venue();
     List<String> tickets = new ArrayList<>(venue.tickets().keySet());

@@ -61,7 +61,7 @@ public final class RandomExchanges implements AutoCloseable {
       throws InterruptedException {
     ledger = new ExchangeLedger(VENUE, violations);
     clients = new CheckoutChecker(frontEnds, violations, ledger::saw);
-    Promoter promoter = new Promoter(clients.client(0), new PoolLedger(VENUE, new Violations()));
+    Promoter promoter = new Promoter(clients.store(0), new PoolLedger(VENUE, new Violations()));
     promoter.add();
     promoter.addQueue();
     for (long own : new Random(seed).longs(BUYERS).toArray()) {
@@ -152,8 +152,7 @@ public final class RandomExchanges implements AutoCloseable {
     var wish = new ExchangeLedger.Wish(ticket.orderNumber(), ticket.unit(), List.of(line));
     ExchangeRequest request = ExchangeRequest.of(List.of(ticket.unit()), line).withPaidBy(LABEL);
     request = random.nextInt(6) == 0 ? request.expectingDifference(BigDecimal.TEN) : request;
-    Sales hasty =
-        clients.client(0).store(Duration.ofMillis(1L << random.nextInt(10)), true).sales();
+    Sales hasty = clients.store(0, Duration.ofMillis(1L << random.nextInt(10))).sales();
     String key = key();
     for (Sales sender : random.nextInt(4) == 0 ? List.of(hasty, sales) : List.of(sales)) {
       Deadline firstRequest = Deadline.in(Shopper.FIRST_REQUEST);

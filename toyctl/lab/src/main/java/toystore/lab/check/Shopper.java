@@ -16,7 +16,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Refusal;
 import toystore.toyctl.cluster.ParallelTasks;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.StoreCalls;
 
 /** Takes one basket from its reservation to its end, and tells a ledger every answer. */
 public record Shopper(Sales sales, CheckoutLedger ledger) {
@@ -121,7 +121,7 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
     }
   }
 
-  private @Nullable Checkout end(Checkout checkout, ThrowingStoreClient.SalesCall<Checkout> request)
+  private @Nullable Checkout end(Checkout checkout, StoreCalls.SalesCall<Checkout> request)
       throws InterruptedException {
     try {
       Checkout ended = request.on(sales);

@@ -123,8 +123,7 @@ final class TicketChecker implements AutoCloseable {
   Sent send(int door, long order, Request request, @Nullable Duration patience)
       throws InterruptedException {
     String key = UUID.randomUUID().toString();
-    Sales sales =
-        patience == null ? clients.sales(door) : clients.client(door).store(patience, true).sales();
+    Sales sales = patience == null ? clients.sales(door) : clients.store(door, patience).sales();
     Deadline firstRequest = Deadline.in(Shopper.FIRST_REQUEST);
     long began = System.nanoTime();
     Outcome outcome = null;

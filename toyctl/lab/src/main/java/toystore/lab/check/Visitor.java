@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.StoreException;
+import toystore.client.ToyStore;
 import toystore.client.internal.StoreResult;
-import toystore.internal.time.Deadline;
+import toystore.client.internal.Transport;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Purchase;
-import toystore.toyctl.cluster.StoreClient;
 
 /** A {@link Shopper} at a {@link Venue}. It learns of its turn from the feed, as a shop would. */
 public record Visitor(Shopper shopper, PoolLedger ledger) {
@@ -64,14 +64,13 @@ public record Visitor(Shopper shopper, PoolLedger ledger) {
   }
 
   /** Buys without a checkout, and without a customer if none is given. */
-  void buy(StoreClient store, Basket.Line line, @Nullable String customer, String key)
+  void buy(Transport store, Basket.Line line, @Nullable String customer, String key)
       throws InterruptedException {
     int period = ledger.period();
     if (customer != null) {
       try {
         ledger.bought(
-            store
-                .store(CheckoutChecker.PATIENCE, true)
+            new ToyStore(store, CheckoutChecker.PATIENCE, true)
                 .buyFor(customer, line.name(), line.quantity(), key)
                 .orderNumber(),
             line,
@@ -84,8 +83,8 @@ public record Visitor(Shopper shopper, PoolLedger ledger) {
       return;
     }
     switch (store.sendUntilAnswered(
-        (client, deadline) -> client.buy(line.name(), line.quantity(), key, deadline),
-        Deadline.in(CheckoutChecker.PATIENCE),
+        left -> store.buy(line.name(), line.quantity(), key, left),
+        CheckoutChecker.PATIENCE,
         true)) {
       case StoreResult.Answered<Purchase>(var purchase) ->
           ledger.bought(purchase.orderNumber(), line, period);

@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.Transport;
 import toystore.toyctl.cluster.ErrorText;
-import toystore.toyctl.cluster.StoreClient;
 
 /**
  * Concurrent clients of a store. Each client has its own thread and its own connections.
@@ -86,7 +86,7 @@ public final class Workload implements AutoCloseable {
 
   private WorkloadClient client(ApiHttpClient http, int id, Random random) {
     return new WorkloadClient(
-        new StoreClient(http, frontEnds, id % frontEnds.size()),
+        new Transport(http, frontEnds, id % frontEnds.size()),
         REQUEST_TIMEOUT,
         products,
         profile,

@@ -8,10 +8,10 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.internal.StoreResult;
+import toystore.client.internal.Transport;
 import toystore.internal.http.ShortOrder;
 import toystore.internal.id.Uuids;
-import toystore.internal.time.Deadline;
-import toystore.toyctl.cluster.StoreClient;
+import toystore.toyctl.cluster.ShortViews;
 
 /**
  * One client of a workload. The client repeats each purchase with the same key until the purchase
@@ -24,7 +24,7 @@ final class WorkloadClient {
   private static final int PURCHASES_KEPT = 64;
   private static final Duration RETRY_PAUSE = Duration.ofMillis(25);
 
-  private final StoreClient store;
+  private final Transport store;
   private final Duration requestTimeout;
   private final List<String> products;
   private final WorkloadProfile profile;
@@ -45,7 +45,7 @@ final class WorkloadClient {
    * @param mayRetry whether the client may retry a purchase that has no outcome
    */
   WorkloadClient(
-      StoreClient store,
+      Transport store,
       Duration requestTimeout,
       List<String> products,
       WorkloadProfile profile,
@@ -92,8 +92,8 @@ final class WorkloadClient {
   private void readProduct(String name) throws InterruptedException {
     long floor = monitor.products().newestVersion(name);
     long start = System.nanoTime();
-    switch (store.product(name, Deadline.in(requestTimeout))) {
-      case StoreResult.Answered<StoreClient.ProductWithVersion>(var answer) -> {
+    switch (ShortViews.product(store, name, requestTimeout)) {
+      case StoreResult.Answered<ShortViews.ProductWithVersion>(var answer) -> {
         monitor
             .products()
             .read(name, floor, version(answer.version()), answer.product().quantity());
@@ -106,7 +106,7 @@ final class WorkloadClient {
   private void readOrder(long number) throws InterruptedException {
     boolean mustExist = monitor.orders().isKnown(number);
     long start = System.nanoTime();
-    switch (store.order(number, Deadline.in(requestTimeout))) {
+    switch (ShortViews.order(store, number, requestTimeout)) {
       case StoreResult.Answered<ShortOrder>(ShortOrder order) -> {
         monitor.orders().observed(order);
         monitor.reads().increment();
@@ -146,7 +146,7 @@ final class WorkloadClient {
     long start = System.nanoTime();
     while (mayRetry.getAsBoolean()) {
       long attempt = System.nanoTime();
-      switch (store.buy(name, quantity, key, Deadline.in(requestTimeout))) {
+      switch (store.buy(name, quantity, key, requestTimeout)) {
         case StoreResult.Answered<toystore.protocol.api.Purchase>(var answer) -> {
           monitor.acknowledgements().add(start);
           ShortOrder order = new ShortOrder(answer.orderNumber(), name, quantity);
@@ -179,7 +179,7 @@ final class WorkloadClient {
   private void repeat(Purchase purchase) throws InterruptedException {
     ShortOrder order = purchase.order;
     long start = System.nanoTime();
-    switch (store.buy(order.name(), order.quantity(), purchase.key, Deadline.in(requestTimeout))) {
+    switch (store.buy(order.name(), order.quantity(), purchase.key, requestTimeout)) {
       case StoreResult.Answered<toystore.protocol.api.Purchase>(var answer) -> {
         monitor.ledger().acknowledged(Uuids.fromIdempotencyKey(purchase.key), answer.orderNumber());
         if (!answer.replayed() || version(answer.productVersion()) != purchase.version) {

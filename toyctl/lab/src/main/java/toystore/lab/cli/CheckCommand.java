@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.client.ToyStore;
-import toystore.internal.http.ShortProduct;
 import toystore.lab.chaos.PromiseReport;
 import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.CheckoutLedger;
@@ -25,7 +24,7 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.StoreCalls;
 
 /** {@code toyctl check} */
 @Command(
@@ -81,9 +80,8 @@ public final class CheckCommand extends ToyctlCommand {
     requireRange("--clients", clients, 1, 1000);
     StoreConfig config = context.settings().load(OWN_PORTS);
     List<String> frontEnds = config.nodes(Role.FRONTEND).stream().map(config::url).toList();
-    ThrowingStoreClient store = context.clients().store(config);
-    List<String> products =
-        store.products(context.timeout()).stream().map(ShortProduct::name).toList();
+    StoreCalls store = context.clients().store(config);
+    List<String> products = context.clients().productNames(config);
     consent.require(context, config, products);
     long begun = System.nanoTime();
     WorkloadMonitor monitor = new WorkloadMonitor();

@@ -3,6 +3,7 @@ package toystore.lab.load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -10,11 +11,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.client.internal.PurchaseOutcome;
 import toystore.client.internal.StoreResult;
+import toystore.client.internal.Transport;
 import toystore.internal.http.ShortOrder;
 import toystore.internal.http.ShortProduct;
-import toystore.internal.time.Deadline;
 import toystore.toyctl.cluster.ErrorText;
-import toystore.toyctl.cluster.StoreClient;
+import toystore.toyctl.cluster.ShortViews;
 
 /**
  * A client that repeatedly queries a random product. If the product is in stock, the client buys it
@@ -27,7 +28,7 @@ import toystore.toyctl.cluster.StoreClient;
 public final class LoadClient {
   private static final int MAX_QUANTITY = 5;
 
-  private final StoreClient store;
+  private final Transport store;
   private final LoadStatistics statistics;
   private final List<String> names;
   private final double buyProbability;
@@ -38,7 +39,7 @@ public final class LoadClient {
   private @Nullable String firstError;
 
   public LoadClient(
-      StoreClient store,
+      Transport store,
       LoadStatistics statistics,
       List<String> names,
       double buyProbability,
@@ -89,12 +90,11 @@ public final class LoadClient {
   private @Nullable ShortProduct query(String name) throws InterruptedException {
     statistics.queries.increment();
     long start = System.nanoTime();
-    StoreResult<StoreClient.ProductWithVersion> result =
-        store.readWithFailover(
-            (client, deadline) -> client.product(name, deadline), Deadline.in(timeout));
+    StoreResult<ShortViews.ProductWithVersion> result =
+        store.readWithFailover(left -> ShortViews.product(store, name, left), timeout);
     statistics.recordQuery(since(start));
     return switch (result) {
-      case StoreResult.Answered<StoreClient.ProductWithVersion>(var answer) -> {
+      case StoreResult.Answered<ShortViews.ProductWithVersion>(var answer) -> {
         ShortProduct product = answer.product();
         if (!product.name().equals(name)) {
           error("asked for " + name + ", but the answer is about " + product.name());
@@ -103,7 +103,7 @@ public final class LoadClient {
         trace.accept("queried " + name + ": " + product.quantity() + " left");
         yield product;
       }
-      case StoreResult.Failed<StoreClient.ProductWithVersion> failed -> {
+      case StoreResult.Failed<ShortViews.ProductWithVersion> failed -> {
         error("product " + name + ": " + ErrorText.reason(failed));
         yield null;
       }
@@ -116,7 +116,7 @@ public final class LoadClient {
     // The client also retries while no front end accepts connections, because a front end might
     // start before the deadline.
     PurchaseOutcome outcome =
-        store.buyUntilDecided(name, quantity, key, Deadline.in(timeout), () -> true);
+        store.buyUntilDecided(name, quantity, key, Map.of(), timeout, () -> true);
     statistics.recordPurchase(since(start));
     switch (outcome) {
       case PurchaseOutcome.Placed placed -> {
@@ -146,8 +146,7 @@ public final class LoadClient {
   private void check(ShortOrder order) throws InterruptedException {
     long start = System.nanoTime();
     StoreResult<ShortOrder> result =
-        store.readWithFailover(
-            (client, deadline) -> client.order(order.number(), deadline), Deadline.in(timeout));
+        store.readWithFailover(left -> ShortViews.order(store, order.number(), left), timeout);
     statistics.recordOrderQuery(since(start));
     switch (result) {
       case StoreResult.Answered<ShortOrder>(ShortOrder found) -> {

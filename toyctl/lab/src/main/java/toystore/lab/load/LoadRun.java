@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.Transport;
 import toystore.toyctl.cluster.ParallelTasks;
-import toystore.toyctl.cluster.StoreClient;
 
 /**
  * Runs several {@link LoadClient}s at the same time.
@@ -65,7 +65,7 @@ public record LoadRun(
     try (ApiHttpClient http = new ApiHttpClient()) {
       String error =
           new LoadClient(
-                  new StoreClient(http, frontEnds, id % frontEnds.size()),
+                  new Transport(http, frontEnds, id % frontEnds.size()),
                   statistics,
                   names,
                   buyProbability,

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Consumer;
+import toystore.client.ToyStore;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.Transport;
 import toystore.internal.http.ShortOrder;
-import toystore.internal.http.ShortProduct;
 import toystore.internal.message.NodeStatus;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.time.Deadline;
@@ -18,12 +18,14 @@ import toystore.lab.recorded.RecordedReport.CaseResult;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.protocol.api.Order;
+import toystore.protocol.api.Product;
 import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.Role;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ErrorText;
-import toystore.toyctl.cluster.StoreClient;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.Lookups;
+import toystore.toyctl.cluster.StoreCalls;
+import toystore.toyctl.cluster.StoreErrors.Topic;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.Verifier;
 
@@ -38,7 +40,7 @@ public final class RecordedExperiment {
   private final ThrowawayStore store;
   private final Consumer<String> listener;
   private final ApiHttpClient http;
-  private final ThrowingStoreClient client;
+  private final StoreCalls client;
   private final RecordedRun recorded = RecordedRun.load();
   private final List<String> findings = new ArrayList<>();
   private final List<String> missed = new ArrayList<>();
@@ -48,7 +50,7 @@ public final class RecordedExperiment {
     this.store = store;
     this.listener = listener;
     this.http = http;
-    this.client = new ThrowingStoreClient(new StoreClient(http, store.frontEnds(), 0), () -> null);
+    this.client = new StoreCalls(new Transport(http, store.frontEnds(), 0), () -> null);
   }
 
   /** A store with the products of the recorded experiment. */
@@ -93,12 +95,11 @@ public final class RecordedExperiment {
       case RecordedRun.Buy buy -> {
         long number =
             client
-                .buy(
-                    buy.name(),
-                    buy.quantity(),
-                    UUID.randomUUID().toString(),
-                    Deadline.in(TIMEOUT),
-                    () -> true)
+                .call(
+                    "buy",
+                    "run the experiment again",
+                    TIMEOUT,
+                    shop -> shop.buy(buy.name(), buy.quantity()))
                 .orderNumber();
         bought++;
         listener.accept("order " + number + ": " + buy.quantity() + " " + buy.name());
@@ -143,7 +144,7 @@ public final class RecordedExperiment {
   /** Reads each order and compares it, as the client of the reference system did at the end. */
   private void readAllOrders() throws InterruptedException {
     for (ShortOrder order : recorded.finalOrders()) {
-      Order read = client.order(order.number(), TIMEOUT);
+      Order read = Lookups.orderAtOnce(client, order.number(), TIMEOUT);
       ShortOrder found = new ShortOrder(read.number(), read.name(), read.quantity());
       if (!found.equals(order)) {
         findings.add("a client reads " + found + " instead of " + order);
@@ -153,7 +154,7 @@ public final class RecordedExperiment {
 
   private void compareStock() throws InterruptedException {
     Map<String, Long> stock = new TreeMap<>();
-    for (ShortProduct product : client.products(TIMEOUT)) {
+    for (Product product : client.read(Topic.PRODUCT, "products", TIMEOUT, ToyStore::products)) {
       stock.put(product.name(), product.quantity());
     }
     if (!stock.equals(recorded.finalStock())) {

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.Transport;
 import toystore.lab.check.RequestProblems.Kind;
 import toystore.toyctl.clock.TestClock;
-import toystore.toyctl.cluster.StoreClient;
 
 class WorkloadClientTest {
   @RegisterExtension private final TestClock clock = new TestClock();
@@ -67,8 +67,7 @@ class WorkloadClientTest {
     WorkloadMonitor monitor = new WorkloadMonitor();
     WorkloadClient client =
         new WorkloadClient(
-            new StoreClient(
-                http, List.of("http://127.0.0.1:" + frontEnd.getAddress().getPort()), 0),
+            new Transport(http, List.of("http://127.0.0.1:" + frontEnd.getAddress().getPort()), 0),
             Duration.ofSeconds(60),
             List.of("Tux"),
             WorkloadProfile.BUYERS,

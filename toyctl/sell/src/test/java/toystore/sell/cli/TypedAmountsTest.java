@@ -70,6 +70,6 @@ class TypedAmountsTest {
   void ownCurrency() throws IOException {
     var _ = run("product price Cap AMOUNT", "¥1,200");
 
-    assertThat(writes).singleElement().asString().containsPattern("\"price\":1200[,}]");
+    assertThat(writes).singleElement().asString().containsPattern("\"price\":1200\\.00[,}]");
   }
 }

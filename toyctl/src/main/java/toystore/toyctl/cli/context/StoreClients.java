@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
 import toystore.client.internal.ApiHttpClient;
-import toystore.internal.http.ShortProduct;
+import toystore.client.internal.Transport;
 import toystore.productfile.StoreCurrency;
 import toystore.protocol.api.Seller;
 import toystore.runtime.cluster.ProbeResult;
@@ -18,8 +18,9 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.StoreClient;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.Lookups;
+import toystore.toyctl.cluster.StoreCalls;
+import toystore.toyctl.cluster.StoreErrors.Topic;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.doctor.CertificateChecks;
@@ -37,7 +38,7 @@ public final class StoreClients {
   private final CommandOutput output;
   private final CommandSettings settings;
   private @Nullable ApiHttpClient http;
-  private @Nullable ThrowingStoreClient lastStore;
+  private @Nullable StoreCalls lastStore;
   private @Nullable Seller seller;
 
   StoreClients(
@@ -87,7 +88,7 @@ public final class StoreClients {
   }
 
   /** A client of the store in the data directory. */
-  public ThrowingStoreClient store() throws InterruptedException {
+  public StoreCalls store() throws InterruptedException {
     return store(settings.load(SettingsCheck.OWN_PORTS));
   }
 
@@ -95,16 +96,16 @@ public final class StoreClients {
    * Creates a client that prefers the first front end that answers, and uses the other front ends
    * if the preferred one fails.
    */
-  public ThrowingStoreClient store(StoreConfig config) throws InterruptedException {
+  public StoreCalls store(StoreConfig config) throws InterruptedException {
     Optional<String> problem = CertificateChecks.ownProblem(config);
     if (problem.isPresent()) {
       throw new ToyctlException(
           ExitCode.FAILED, "nothing was sent", problem.get(), "toyctl certs renew");
     }
     List<Node> all = frontEnds(config);
-    ThrowingStoreClient store =
-        new ThrowingStoreClient(
-            new StoreClient(http(), frontEndUrls(config), firstToAnswer(config, all)),
+    StoreCalls store =
+        new StoreCalls(
+            new Transport(http(), frontEndUrls(config), firstToAnswer(config, all)),
             () -> nodes(config).whyNobodyCanBuy(VERDICT_TIMEOUT));
     lastStore = store;
     return store;
@@ -149,7 +150,7 @@ public final class StoreClients {
   private Seller seller(String what) {
     try {
       if (seller == null) {
-        ThrowingStoreClient store = lastStore == null ? store() : lastStore;
+        StoreCalls store = lastStore == null ? store() : lastStore;
         seller = store.sales(what, null, options.timeout, Sales::seller);
       }
       return seller;
@@ -178,19 +179,17 @@ public final class StoreClients {
 
   /** The names of all products that the running store sells. */
   public List<String> productNames(StoreConfig config) throws InterruptedException {
-    return store(config).products(options.timeout).stream().map(ShortProduct::name).toList();
+    return store(config).read(Topic.PRODUCT, "products", options.timeout, Lookups::listedNames);
   }
 
-  /** See {@link ThrowingStoreClient#sales}. */
-  public <T> T sales(
-      String what, @Nullable String howToRepeat, ThrowingStoreClient.SalesCall<T> call)
+  /** See {@link StoreCalls#sales}. */
+  public <T> T sales(String what, @Nullable String howToRepeat, StoreCalls.SalesCall<T> call)
       throws InterruptedException {
     return call(what, howToRepeat, store -> call.on(store.sales()));
   }
 
-  /** See {@link ThrowingStoreClient#call}. */
-  public <T> T call(
-      String what, @Nullable String howToRepeat, ThrowingStoreClient.StoreCall<T> call)
+  /** See {@link StoreCalls#call}. */
+  public <T> T call(String what, @Nullable String howToRepeat, StoreCalls.StoreCall<T> call)
       throws InterruptedException {
     if (howToRepeat != null) {
       invocation.interruption().interruptThisThread();

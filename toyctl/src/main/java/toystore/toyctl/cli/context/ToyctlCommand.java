@@ -5,9 +5,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import toystore.productfile.NumberNotation;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.StoreCalls.SalesCall;
+import toystore.toyctl.cluster.StoreCalls.StoreCall;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient.SalesCall;
-import toystore.toyctl.cluster.ThrowingStoreClient.StoreCall;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**

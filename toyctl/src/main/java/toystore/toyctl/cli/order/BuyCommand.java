@@ -2,15 +2,24 @@ package toystore.toyctl.cli.order;
 
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import toystore.client.internal.PurchaseOutcome;
+import toystore.client.internal.StoreResult;
 import toystore.internal.time.Deadline;
 import toystore.protocol.api.Purchase;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.Lookups;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.StoreCalls;
+import toystore.toyctl.cluster.StoreErrors;
+import toystore.toyctl.cluster.StoreErrors.Topic;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl buy NAME QUANTITY} */
 @Command(
@@ -49,15 +58,7 @@ public final class BuyCommand extends ToyctlCommand {
                 "buy",
                 key.howToRepeat(),
                 store -> store.buyFor(buyer, name, quantity, idempotencyKey))
-            : context
-                .clients()
-                .store(config)
-                .buy(
-                    name,
-                    quantity,
-                    idempotencyKey,
-                    Deadline.in(context.timeout()),
-                    () -> context.clients().isFrontEndRunning(config));
+            : buy(config, idempotencyKey);
     output.data(
         new Bought(
             bought.orderNumber(),
@@ -78,5 +79,65 @@ public final class BuyCommand extends ToyctlCommand {
                     + name
                     + (bought.replayed() ? " (already bought with this key)" : ""));
     return ExitCode.OK;
+  }
+
+  /**
+   * Buys without a customer, and waits for a front end only while one runs. If the outcome is not
+   * known, the exception has the command with which the user can learn it.
+   */
+  private Purchase buy(StoreConfig config, String idempotencyKey) throws InterruptedException {
+    StoreCalls store = context.clients().store(config);
+    Deadline deadline = Deadline.in(context.timeout());
+    String wish = " " + ShellWord.operand(name) + " " + quantity;
+    String option = " --key " + ShellWord.quoted(idempotencyKey);
+    String withKey = "toyctl buy" + (name.startsWith("-") ? option + wish : wish + option);
+    String repeat = withKey + "   # the same key never buys twice";
+    try {
+      PurchaseOutcome outcome =
+          store
+              .transport()
+              .buyUntilDecided(
+                  name,
+                  quantity,
+                  idempotencyKey,
+                  Map.of(),
+                  deadline.left(),
+                  () -> context.clients().isFrontEndRunning(config));
+      return switch (outcome) {
+        case PurchaseOutcome.Placed placed -> placed.purchase();
+        case PurchaseOutcome.Failed(StoreResult.Refused<?> refused) ->
+            throw refusal(store, refused, wish, deadline);
+        case PurchaseOutcome.Failed(var failure) ->
+            throw store.errors().failure(Topic.PURCHASE, "buy", failure);
+        case PurchaseOutcome.Undecided(var last) ->
+            throw StoreErrors.isStop(last)
+                ? StoreErrors.stopped()
+                : store.errors().undecided("buy", "purchase", last, deadline, repeat);
+      };
+    } catch (InterruptedException e) {
+      throw new ToyctlException(
+          ExitCode.STATE_UNKNOWN, "buy", "interrupted; the purchase may still happen", repeat, e);
+    }
+  }
+
+  private ToyctlException refusal(
+      StoreCalls store, StoreResult.Refused<?> refused, String wish, Deadline deadline)
+      throws InterruptedException {
+    return switch (refused.status()) {
+      case 404 ->
+          Lookups.unknownProduct(store, name, "toyctl buy ", " " + quantity, refused, deadline);
+      case 409 -> {
+        String text = refused.message() + store.addition(refused.refusal(), deadline.left());
+        yield new ToyctlException(ExitCode.FAILED, "buy", text, Topic.PURCHASE.remedy(409));
+      }
+      // Another purchase has the same key.
+      case 422 ->
+          new ToyctlException(ExitCode.FAILED, "buy", refused.message(), "toyctl buy" + wish);
+      default -> {
+        // The store might have committed the purchase before a server error occurred.
+        int exitCode = refused.status() >= 500 ? ExitCode.STATE_UNKNOWN : ExitCode.FAILED;
+        yield store.errors().failure(Topic.PURCHASE, "buy", refused, exitCode);
+      }
+    };
   }
 }

@@ -25,8 +25,10 @@ import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.Lookups;
+import toystore.toyctl.cluster.StoreCalls;
+import toystore.toyctl.cluster.StoreErrors.Topic;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.origin.OrderOrigin;
 import toystore.toyctl.cluster.origin.OrderOriginReader;
@@ -51,13 +53,13 @@ public final class OrderCommand {
   }
 
   /** Tells somebody who continues after this order that a restore has given its number again. */
-  public static void warnOfRestores(
-      CommandContext context, ThrowingStoreClient store, @Nullable Long after)
+  public static void warnOfRestores(CommandContext context, StoreCalls store, @Nullable Long after)
       throws InterruptedException {
     if (after == null) {
       return;
     }
-    for (Restore restore : store.restores(context.timeout())) {
+    for (Restore restore :
+        store.read(Topic.ORDER, "orders", context.timeout(), ToyStore::restores)) {
       if (restore.concerns(after)) {
         context
             .output()
@@ -107,8 +109,8 @@ public final class OrderCommand {
         output.rows(Refund.class, all, () -> RefundText.table(all, context.clients().shownZone()));
         return ExitCode.OK;
       }
-      ThrowingStoreClient store = context.clients().store();
-      Order order = store.order(number, context.timeout());
+      StoreCalls store = context.clients().store();
+      Order order = Lookups.orderAtOnce(store, number, context.timeout());
       // Without a leader, a request for the refunds would only wait.
       BigDecimal refunded =
           order.cancelled() == null ? null : store.ifKnown(context.timeout(), this::refunded);
@@ -176,7 +178,7 @@ public final class OrderCommand {
       Optional<OrderOrigin> origin = number < 0 ? Optional.empty() : reader.read(number, deadline);
       if (origin.isEmpty()) {
         // This read fails with the reason, unless the order was placed a moment ago.
-        var _ = context.clients().store(config).order(number, deadline.timeLimit());
+        var _ = Lookups.orderAtOnce(context.clients().store(config), number, deadline.timeLimit());
         origin = reader.read(number, deadline);
       }
       OrderOrigin found =
@@ -186,7 +188,7 @@ public final class OrderCommand {
                   "order " + number,
                   "the order exists, but no order replica answers this command",
                   "toyctl status"));
-      ThrowingStoreClient store = context.clients().store(config);
+      StoreCalls store = context.clients().store(config);
       OrderOrigin whole =
           requireNonNullElse(store.ifKnown(context.timeout(), found::withSale), found);
       output.data(whole, () -> whole.text(context.clients().shownZone()));
@@ -217,9 +219,9 @@ public final class OrderCommand {
         paramLabel = "NODE|all",
         completionCandidates = NodeNameCandidates.OrderReplicas.class,
         description =
-            "List the orders as this order replica has logged them, without their cancellations, or all replicas side by side. If a replica does not"
-                + " answer, the list comes from a copy of its H2 file, which can lack the last"
-                + " orders before a crash.")
+            "List the orders as this order replica has logged them, without their cancellations, or"
+                + " all replicas side by side. If a replica does not answer, the list comes from a"
+                + " copy of its H2 file, which can lack the last orders before a crash.")
     private @Nullable String replica;
 
     @Mixin private final WatchOption watch = new WatchOption();
@@ -239,13 +241,16 @@ public final class OrderCommand {
       }
       List<ListedOrder> orders = new ArrayList<>();
       Deadline deadline = Deadline.in(context.timeout());
-      ThrowingStoreClient store = context.clients().store();
+      StoreCalls store = context.clients().store();
       warnOfRestores(context, store, after);
       Long last = after;
       // The command requests one additional order, to learn whether more orders follow.
       while (orders.size() <= limit) {
         int wanted = (int) Math.min(PAGE, limit + 1L - orders.size());
-        List<Order> page = store.orders(last, wanted, deadline.timeLimit());
+        Long from = last;
+        List<Order> page =
+            store.read(
+                Topic.ORDER, "orders", deadline.timeLimit(), shop -> shop.orders(from, wanted));
         for (Order order : page) {
           orders.add(
               new ListedOrder(order.number(), order.name(), order.quantity(), order.cancelled()));

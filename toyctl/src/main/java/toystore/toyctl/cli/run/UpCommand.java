@@ -32,7 +32,7 @@ import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.StoreErrors;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.EarlierBuild;
@@ -116,7 +116,7 @@ public final class UpCommand extends ToyctlCommand {
         addOn.afterUp(context);
       }
       if (stopsSales(config)) {
-        throw ThrowingStoreClient.stopped();
+        throw StoreErrors.stopped();
       }
       report(config, local, started, ready, took, supervisor, observers);
     } catch (InterruptedException e) {

@@ -19,8 +19,8 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Refund;
 import toystore.runtime.logs.LogTime;
+import toystore.toyctl.cluster.Lookups;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 
 /**
  * How an order came into the order log.
@@ -85,7 +85,7 @@ public record OrderOrigin(
         term,
         hold,
         replicas,
-        ThrowingStoreClient.fullOrder(store, order.number()),
+        Lookups.fullOrder(store, order.number()),
         all.stream().filter(made -> made.quantity() > 0).toList(),
         all);
   }

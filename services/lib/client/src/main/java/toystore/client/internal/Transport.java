@@ -204,14 +204,20 @@ public final class Transport {
     return ApiJson.write(new PurchaseBody(name, quantity));
   }
 
+  /** Sends one read request. */
+  public <T> StoreResult<T> get(String path, Decode<T> content, Duration limit)
+      throws InterruptedException {
+    return attempt(frontEnd -> http.get(frontEnd + path, limit), content);
+  }
+
   /**
    * Sends one purchase request.
    *
    * @param key the value of the Idempotency-Key header, or null to send no such header
    */
-  public StoreResult<Purchase> buy(byte[] body, @Nullable String key, Duration limit)
+  public StoreResult<Purchase> buy(String name, long quantity, @Nullable String key, Duration limit)
       throws InterruptedException {
-    return buy(body, key, Map.of(), limit);
+    return buy(purchaseBody(name, quantity), key, Map.of(), limit);
   }
 
   private StoreResult<Purchase> buy(

@@ -51,7 +51,7 @@ class TransportTest {
         frontEnds.start(
             answer(200, PLACED, "Product-Version", "18", "Idempotent-Replayed", "true"));
 
-    assertThat(client(address).buy(Transport.purchaseBody("Tux", 1), "k", LONG))
+    assertThat(client(address).buy("Tux", 1, "k", LONG))
         .isEqualTo(new StoreResult.Answered<>(new Purchase(7, 18L, true, null)));
     assertThat(keys).containsExactly("k");
   }

@@ -2,7 +2,6 @@ package toystore.protocol.api;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.util.List;
@@ -17,33 +16,34 @@ import org.jspecify.annotations.Nullable;
  * @param action the name of the action in the API, such as {@code add-pool}
  * @param opensAt an RFC 3339 time, or {@link #NO_TIME}. So are the other two times
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ProductChange(
     String action,
     String name,
-    @Nullable Price price,
-    @Nullable Long quantity,
-    @Nullable RestockPolicy restock,
-    @Nullable Long limit,
-    @Nullable Long ifVersion,
-    @Nullable String reason,
-    @Nullable Boolean allowOversell,
-    @Nullable List<PoolUse> uses,
-    @Nullable String opensAt,
-    @Nullable String closesAt,
-    @Nullable Boolean queue,
-    @Nullable Integer pace,
-    @Nullable String title,
-    @Nullable String group,
-    @Nullable Boolean listed,
-    @Nullable String startsAt,
-    @Nullable String partOf,
-    @Nullable Boolean door) {
+    @Added @Nullable Price price,
+    @Added @Nullable Long quantity,
+    @Added @Nullable RestockPolicy restock,
+    @Added @Nullable Long limit,
+    @Added @Nullable Long ifVersion,
+    @Added @Nullable String reason,
+    @Added @Nullable Boolean allowOversell,
+    @Added @Nullable List<PoolUse> uses,
+    @Added @Nullable String opensAt,
+    @Added @Nullable String closesAt,
+    @Added @Nullable Boolean queue,
+    @Added @Nullable Integer pace,
+    @Added @Nullable String title,
+    @Added @Nullable String group,
+    @Added @Nullable Boolean listed,
+    @Added @Nullable String startsAt,
+    @Added @Nullable String partOf,
+    @Added @Nullable Boolean door) {
   /** The quantity of a stock that never runs out. Such a product sells what its pools have. */
   public static final long UNLIMITED = 1_000_000_000_000L;
 
   /** The text that removes a time. */
   public static final String NO_TIME = "none";
+
+  private static final RecordComponent[] FIELDS = ProductChange.class.getRecordComponents();
 
   public ProductChange {
     requireNonNull(action, "action");
@@ -201,14 +201,14 @@ public record ProductChange(
   /** Copies by reflection, so that no method above lists all fields. */
   private ProductChange with(String field, Object value) {
     requireNonNull(value, field);
-    RecordComponent[] fields = ProductChange.class.getRecordComponents();
-    Class<?>[] types = new Class<?>[fields.length];
-    Object[] values = new Object[fields.length];
+
+    Class<?>[] types = new Class<?>[FIELDS.length];
+    Object[] values = new Object[FIELDS.length];
     try {
-      for (int i = 0; i < fields.length; i++) {
-        types[i] = fields[i].getType();
+      for (int i = 0; i < FIELDS.length; i++) {
+        types[i] = FIELDS[i].getType();
         values[i] =
-            fields[i].getName().equals(field) ? value : fields[i].getAccessor().invoke(this);
+            FIELDS[i].getName().equals(field) ? value : FIELDS[i].getAccessor().invoke(this);
       }
       return ProductChange.class.getConstructor(types).newInstance(values);
     } catch (ReflectiveOperationException e) {

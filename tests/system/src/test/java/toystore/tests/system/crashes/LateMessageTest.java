@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import toystore.client.Sales;
 import toystore.client.ToyStore;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.Transport;
 import toystore.internal.time.Deadline;
 import toystore.lab.faults.Fault;
 import toystore.lab.faults.FaultyNetwork;
@@ -27,7 +28,6 @@ import toystore.protocol.api.Checkout;
 import toystore.settings.Role;
 import toystore.tests.support.suites.LongSuite;
 import toystore.toyctl.cluster.ParallelTasks;
-import toystore.toyctl.cluster.StoreClient;
 
 /**
  * Loses the order leader silently while requests for a sold-out product are on their way to it.
@@ -99,7 +99,7 @@ class LateMessageTest {
    */
   private static boolean loseTheLeader(ThrowawayStore store, ApiHttpClient http, String key)
       throws Exception {
-    ToyStore client = new StoreClient(http, store.frontEnds(), 0).store(TIMEOUT, true);
+    ToyStore client = new ToyStore(new Transport(http, store.frontEnds(), 0), TIMEOUT, true);
     Sales sales = client.sales();
     FaultyNetwork network = store.network().orElseThrow();
     Basket everything = Basket.of(new Basket.Line("Seat", UNITS));

@@ -18,11 +18,10 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.StoreResult;
-import toystore.internal.time.Deadline;
+import toystore.client.internal.Transport;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
-import toystore.toyctl.cluster.StoreClient;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** Compares the answer of each view to "can people buy?" with a real purchase. */
@@ -141,8 +140,7 @@ class VerdictTest {
 
   private static boolean buys() throws InterruptedException {
     try (ApiHttpClient http = new ApiHttpClient()) {
-      return new StoreClient(http, List.of(store.frontEnd()), 0)
-              .buy("Tux", 1, null, Deadline.in(PURCHASE_LIMIT))
+      return new Transport(http, List.of(store.frontEnd()), 0).buy("Tux", 1, null, PURCHASE_LIMIT)
           instanceof StoreResult.Answered;
     }
   }

@@ -38,9 +38,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
+import toystore.client.internal.Transport;
 import toystore.frontend.http.CrossOriginReads;
 import toystore.internal.http.ApiException;
-import toystore.internal.time.Deadline;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.pages.stream.ReopenedStreams;
@@ -49,7 +49,6 @@ import toystore.settings.Topology;
 import toystore.tests.support.ports.TestPorts;
 import toystore.tests.support.suites.LongSuite;
 import toystore.tests.system.TestStore;
-import toystore.toyctl.cluster.StoreClient;
 
 /** The store's page and the console, in a real browser and with one running store. */
 @Isolated("the pages have time limits of their own, so the browser needs its share of the cores")
@@ -1277,14 +1276,14 @@ class WebPagesTest {
     AtomicBoolean over = new AtomicBoolean();
     try (ApiHttpClient http = new ApiHttpClient();
         ExecutorService crowd = Executors.newVirtualThreadPerTaskExecutor()) {
-      StoreClient client = new StoreClient(http, List.of(store.frontEnd()), 0);
+      Transport client = new Transport(http, List.of(store.frontEnd()), 0);
       try {
         for (int i = 0; i < 1_000; i++) {
           var _ =
               crowd.submit(() -> {
                 while (!over.get()) {
                   // Nobody gets this many, so the stock remains for the other tests.
-                  var _ = client.buy("Tux", 1_000_000, null, Deadline.in(Duration.ofSeconds(10)));
+                  var _ = client.buy("Tux", 1_000_000, null, Duration.ofSeconds(10));
                 }
                 return null;
               });

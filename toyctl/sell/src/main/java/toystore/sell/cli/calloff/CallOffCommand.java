@@ -25,8 +25,8 @@ import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.StoreCalls;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl pool call-off NAME} */
@@ -63,7 +63,7 @@ public final class CallOffCommand extends ToyctlCommand {
     name = ProductName.canonical(name);
     var _ = request(true); // Refuses wrong choices before the search.
     StoreConfig config = context.settings().load(OWN_PORTS);
-    ThrowingStoreClient store = context.clients().store(config);
+    StoreCalls store = context.clients().store(config);
     String what = PoolReader.what(name);
     Duration timeout = context.timeout();
 

@@ -20,8 +20,8 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.CustomerOption;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.StoreCalls;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl checkout …} */
@@ -41,9 +41,7 @@ public final class CheckoutCommand {
   private static final String REPEAT = "repeat the command";
 
   private static int show(
-      CommandContext context,
-      @Nullable String howToRepeat,
-      ThrowingStoreClient.SalesCall<Checkout> call)
+      CommandContext context, @Nullable String howToRepeat, StoreCalls.SalesCall<Checkout> call)
       throws InterruptedException {
     return show(context, context.clients().sales("checkout", howToRepeat, call));
   }
@@ -143,7 +141,8 @@ public final class CheckoutCommand {
     @Option(
         names = "--wait",
         description =
-            "Join the queue of the pool if the basket cannot be reserved at once. Needs --customer.")
+            "Join the queue of the pool if the basket cannot be reserved at once. Needs"
+                + " --customer.")
     private boolean waits;
 
     @Option(
@@ -185,7 +184,8 @@ public final class CheckoutCommand {
         paramLabel = "SECONDS",
         converter = SecondsConverter.class,
         description =
-            "Wait this long for the turn of a waiting checkout, and fail unless it is then reserved or confirmed.")
+            "Wait this long for the turn of a waiting checkout, and fail unless it is then reserved"
+                + " or confirmed.")
     private @Nullable Duration longest;
 
     @Override
@@ -271,7 +271,8 @@ public final class CheckoutCommand {
   @Command(
       name = "list",
       description =
-          "Lists the checkouts of a customer or reference, or else all reserved ones, oldest first.")
+          "Lists the checkouts of a customer or reference, or else all reserved ones, oldest"
+              + " first.")
   static final class ListCommand extends ToyctlCommand {
     @Option(names = "--customer", paramLabel = "TEXT", description = "Only those of this customer.")
     private @Nullable String customer;
@@ -286,7 +287,8 @@ public final class CheckoutCommand {
         names = "--state",
         paramLabel = "STATE",
         description =
-            "Only those in this state: reserved or waiting. With --customer or --reference, also confirmed, released or expired.")
+            "Only those in this state: reserved or waiting. With --customer or --reference, also"
+                + " confirmed, released or expired.")
     private Checkout.@Nullable State state;
 
     @Option(names = "--after", paramLabel = "ID", description = "Only those after this checkout.")

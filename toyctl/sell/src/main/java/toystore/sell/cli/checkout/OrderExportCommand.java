@@ -16,7 +16,7 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.order.OrderCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.StoreCalls;
 
 /** {@code toyctl order export} */
 @Command(
@@ -38,7 +38,7 @@ public final class OrderExportCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    ThrowingStoreClient store = context.clients().store();
+    StoreCalls store = context.clients().store();
     OrderCommand.warnOfRestores(context, store, after);
     return store.call("order export", null, context.timeout(), this::print);
   }

@@ -15,8 +15,8 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.order.KeyOption;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.Lookups;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.TicketText;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -78,13 +78,14 @@ public final class ProofOption {
         output.canAsk() ? ExitCode.FAILED : ExitCode.USAGE,
         what,
         doubt
-            + "; nothing was changed. Give the --proof that the sale has returned, or confirm the order on a terminal",
+            + "; nothing was changed. Give the --proof that the sale has returned, or confirm the"
+            + " order on a terminal",
         order == 0 ? "toyctl order export" : "toyctl order export --after " + (order - 1));
   }
 
   private static Found read(ToyStore store, long order, ZoneId zone) throws InterruptedException {
     try {
-      Order now = ThrowingStoreClient.fullOrder(store, order);
+      Order now = Lookups.fullOrder(store, order);
       String text =
           now.quantity()
               + " "

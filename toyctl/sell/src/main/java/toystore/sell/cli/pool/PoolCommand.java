@@ -1,11 +1,8 @@
 package toystore.sell.cli.pool;
 
-import static toystore.sell.cli.setup.SetupWords.with;
-
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,6 +14,7 @@ import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.Unlimited;
 import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Pool;
+import toystore.protocol.api.ProductChange;
 import toystore.sell.cli.calloff.CallOffCommand;
 import toystore.sell.cli.product.ProductChangeCommands;
 import toystore.sell.cli.product.ProductChangeCommands.ChangeCommand;
@@ -157,10 +155,10 @@ public final class PoolCommand {
         description =
             "Accept the risk for which the store has refused this set-up, such as the old tickets"
                 + " of a retired pool.")
-    private @Nullable Boolean allowOversell;
+    private boolean allowOversell;
 
-    Map<String, Object> withOptions(Map<String, Object> fields) {
-      return with(with(fields, "limit", limit), "allow_oversell", allowOversell);
+    ProductChange withOptions(ProductChange change) {
+      return SetupWords.withRules(change, null, limit, allowOversell);
     }
 
     @Override
@@ -190,15 +188,15 @@ public final class PoolCommand {
         converter = QuantityConverter.class,
         description =
             "Free units of the pool. An unlimited pool only has a limit, times and a queue.")
-    private Object quantity = 0L;
+    private long quantity;
 
     AddCommand() {
       subject = Subject.NEW_POOL;
     }
 
     @Override
-    protected Map<String, Object> fields() {
-      return withOptions(Map.of("action", "add-pool", "quantity", quantity));
+    protected ProductChange change(String name) {
+      return withOptions(ProductChange.addPool(name, quantity));
     }
 
     @Override
@@ -217,11 +215,12 @@ public final class PoolCommand {
     }
 
     @Override
-    protected Map<String, Object> fields() {
-      if (!withOptions(Map.of()).containsKey("limit") && setup().equals(SetupChange.NONE)) {
+    protected ProductChange change(String name) {
+      ProductChange change = withOptions(ProductChange.set(name));
+      if (change.limit() == null && setup().equals(SetupChange.NONE)) {
         throw usage("pool set", "no option says what to set");
       }
-      return withOptions(Map.of("action", "set"));
+      return change;
     }
   }
 

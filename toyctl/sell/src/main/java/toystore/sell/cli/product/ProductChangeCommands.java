@@ -4,11 +4,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import toystore.client.ToyStore;
+import toystore.client.internal.ApiHttpClient;
+import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.SetupField;
@@ -30,19 +31,25 @@ import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.ChangedProduct;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.RestockPolicy;
 import toystore.sell.cli.productfile.ImportedNames;
 import toystore.sell.cli.productfile.Unbuyable;
+import toystore.sell.cli.setup.ChangeSender;
 import toystore.sell.cli.setup.PoolReader;
 import toystore.sell.cli.setup.QuantityConverter;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.Lookups;
 import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.StoreCalls;
+import toystore.toyctl.cluster.StoreErrors.Topic;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** The commands that change products, and the record of all changes. */
 public final class ProductChangeCommands {
@@ -66,8 +73,8 @@ public final class ProductChangeCommands {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product or pool.")
     private String name = "";
 
-    /** The fields of the change in the API, without the name. */
-    protected abstract Map<String, Object> fields();
+    /** The change of this name, without its {@link #setup}. */
+    protected abstract ProductChange change(String name);
 
     /** The pools, sale times and queue that the change sets. */
     protected SetupChange setup() {
@@ -87,14 +94,15 @@ public final class ProductChangeCommands {
     @Override
     public Integer call() throws InterruptedException {
       SetupChange setup = setup();
-      Map<String, Object> fields = new HashMap<>(fields());
-      fields.putAll(SetupWords.fields(setup));
+      ProductChange change = SetupWords.withSetup(change(name), setup);
       Pool before = subject == Subject.POOL ? PoolReader.read(context, name) : null;
       for (PoolUse use : ItemSetup.uses(setup)) {
         var _ = PoolReader.read(context, use.name());
       }
-      ThrowingStoreClient store = context.clients().store();
-      ChangedProduct product = send(store, fields);
+      StoreCalls store = context.clients().store();
+      ChangeSender sender = new ChangeSender(store, context.timeout());
+      ChangedProduct product =
+          subject == Subject.PRODUCT ? sender.product(change) : sender.pool(change);
       output.outcome(product, () -> text(product));
       if (!setup.equals(SetupChange.NONE)) {
         output.progress(
@@ -102,24 +110,22 @@ public final class ProductChangeCommands {
                 ", ", SetupWords.words(withClose(store, setup), context.clients().shownZone())));
       }
       warnings(product).forEach(output::warn);
-      unbuyable(store, product, fields).forEach(output::warn);
+      unbuyable(store, product, change.action()).forEach(output::warn);
       if (before != null && moves(before, setup.described().startsAtMs())) {
         warnOfAdmitted(store, before.name());
       }
       Product full =
           setsRules() && output.isVerbose()
-              ? store.ifKnown(
-                  context.timeout(), shop -> ThrowingStoreClient.fullProduct(shop, name))
+              ? store.ifKnown(context.timeout(), shop -> Lookups.fullProduct(shop, name))
               : null;
       if (full != null) {
-        output.say(StockCommands.Rules.inWords(full, fields.get("restock") == RestockPolicy.AUTO));
+        output.say(StockCommands.Rules.inWords(full, change.restock() == RestockPolicy.AUTO));
       }
       return ExitCode.OK;
     }
 
     /** Adds the close that the store has chosen for a new or moved evening. */
-    private SetupChange withClose(ThrowingStoreClient store, SetupChange setup)
-        throws InterruptedException {
+    private SetupChange withClose(StoreCalls store, SetupChange setup) throws InterruptedException {
       Pool evening =
           setup.closesAtMs() == null && setup.described().startsAtMs() != null
               ? store.ifKnown(context.timeout(), shop -> shop.sales().pool(name))
@@ -135,8 +141,7 @@ public final class ProductChangeCommands {
     }
 
     /** An admission belongs to a pool, and so stays when its evening moves. */
-    private void warnOfAdmitted(ThrowingStoreClient store, String evening)
-        throws InterruptedException {
+    private void warnOfAdmitted(StoreCalls store, String evening) throws InterruptedException {
       AdmissionCount count =
           store.ifKnown(context.timeout(), shop -> shop.sales().tickets().admitted(evening));
       if (count != null && count.tickets() > 0) {
@@ -148,10 +153,9 @@ public final class ProductChangeCommands {
     }
 
     /** The change is made, so a store that does not answer only costs the warnings. */
-    private List<String> unbuyable(
-        ThrowingStoreClient store, ChangedProduct changed, Map<String, Object> fields)
+    private List<String> unbuyable(StoreCalls store, ChangedProduct changed, String action)
         throws InterruptedException {
-      String action = String.valueOf(fields.get("action"));
+
       boolean isPool = subject != Subject.PRODUCT;
       boolean mayHinder =
           isPool
@@ -172,11 +176,18 @@ public final class ProductChangeCommands {
       return requireNonNullElse(warnings, List.of());
     }
 
-    private ChangedProduct send(ThrowingStoreClient store, Map<String, Object> fields)
-        throws InterruptedException {
-      return subject == Subject.PRODUCT
-          ? store.changeProduct(name, fields, context.timeout())
-          : store.changePool(name, PoolReader.what(name), fields, context.timeout());
+    /** Reads a price, and refuses it as the store would. */
+    protected Price price(String option, String text) {
+      try {
+        return Price.of(amount(option, text));
+      } catch (IllegalArgumentException e) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "product " + Lookups.shown(name),
+            String.valueOf(e.getMessage()),
+            Topic.PRODUCT.remedy(400),
+            e);
+      }
     }
 
     /** What may surprise a user who has added a product or pool. */
@@ -226,14 +237,13 @@ public final class ProductChangeCommands {
         converter = QuantityConverter.class,
         description =
             "Units to offer (default: 0). An unlimited product sells what its pools have.")
-    private Object quantity = 0L;
+    private long quantity;
 
     @Mixin private final StockCommands.Rules rules = new StockCommands.Rules();
 
     @Override
-    protected Map<String, Object> fields() {
-      return rules.addTo(
-          Map.of("action", ADD, PRICE, amount("--price", price), QUANTITY, quantity));
+    protected ProductChange change(String name) {
+      return rules.addTo(ProductChange.add(name, price("--price", price), quantity));
     }
 
     @Override
@@ -259,8 +269,8 @@ public final class ProductChangeCommands {
     private String price = "";
 
     @Override
-    protected Map<String, Object> fields() {
-      return Map.of("action", PRICE, PRICE, amount("PRICE", price));
+    protected ProductChange change(String name) {
+      return ProductChange.price(name, price("PRICE", price));
     }
   }
 
@@ -271,8 +281,8 @@ public final class ProductChangeCommands {
     private long quantity;
 
     @Override
-    protected Map<String, Object> fields() {
-      return Map.of("action", "restock", QUANTITY, quantity);
+    protected ProductChange change(String name) {
+      return ProductChange.restock(name, quantity);
     }
 
     /** Names the pools that keep all new units from being sold. */
@@ -293,7 +303,7 @@ public final class ProductChangeCommands {
     private static List<String> limitingPools(ToyStore shop, ChangedProduct product)
         throws InterruptedException {
       List<String> warnings = new ArrayList<>();
-      for (PoolUse use : SetupWords.uses(ThrowingStoreClient.fullProduct(shop, product.name()))) {
+      for (PoolUse use : SetupWords.uses(Lookups.fullProduct(shop, product.name()))) {
         long free = shop.sales().pool(use.name()).quantity();
         if (free / use.quantity() <= product.quantity()) {
           warnings.add(
@@ -316,8 +326,8 @@ public final class ProductChangeCommands {
   public static class RetireCommand extends ChangeCommand {
 
     @Override
-    protected Map<String, Object> fields() {
-      return Map.of("action", "retire");
+    protected ProductChange change(String name) {
+      return ProductChange.retire(name);
     }
   }
 
@@ -326,6 +336,9 @@ public final class ProductChangeCommands {
   public static final class HistoryCommand extends ToyctlCommand {
     /** Automatic restocks can make the history larger than memory, so it is printed in parts. */
     private static final int PART = 2_000;
+
+    /** The most changes that one request reads. */
+    private static final int PAGE = 1_000;
 
     private final List<JsonNode> unprinted = new ArrayList<>();
     private final Set<String> columns = new LinkedHashSet<>();
@@ -342,19 +355,41 @@ public final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      ThrowingStoreClient store = context.clients().store();
+      StoreCalls store = context.clients().store();
       if (output.isCsv()) {
         // The header names the fields of all rows, so the history is read twice.
         end = -1;
-        store.productChanges(context.timeout(), this::addColumns);
+        read(store, this::addColumns);
       }
-      store.productChanges(context.timeout(), this::add);
+      read(store, this::add);
       if (unprinted.isEmpty()) {
         output.rows(ProductChanges.Listed.class, List.of(), table(List.of())::render);
       } else {
         print(true);
       }
       return ExitCode.OK;
+    }
+
+    /** Passes on each change, oldest first, for as long as the receiver returns true. */
+    private void read(StoreCalls store, Predicate<JsonNode> each) throws InterruptedException {
+      long last = -1;
+      JsonNode page;
+      do {
+        String path = ApiPaths.PRODUCT_CHANGES + "?after=" + last + "&limit=" + PAGE;
+        page =
+            store.get(
+                Topic.OTHER,
+                "the history of products",
+                path,
+                ApiHttpClient.Response::data,
+                context.timeout());
+        for (JsonNode change : page) {
+          if (!each.test(change)) {
+            return;
+          }
+          last = change.path("number").asLong();
+        }
+      } while (page.size() == PAGE);
     }
 
     private boolean isSelected(JsonNode change) {

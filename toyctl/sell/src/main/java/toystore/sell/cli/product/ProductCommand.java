@@ -12,9 +12,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.ToyStore;
+import toystore.client.internal.StoreResult;
+import toystore.client.internal.Transport;
 import toystore.internal.http.ShortProduct;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.Unlimited;
+import toystore.internal.time.Deadline;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
@@ -24,9 +27,11 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.StoreClient;
+import toystore.toyctl.cluster.Lookups;
+import toystore.toyctl.cluster.ShortViews;
+import toystore.toyctl.cluster.StoreCalls;
+import toystore.toyctl.cluster.StoreErrors.Topic;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 
 /** {@code toyctl product …} */
 @Command(
@@ -70,7 +75,7 @@ public final class ProductCommand {
   }
 
   private static @Nullable List<Product> forPeople(
-      CommandContext context, ThrowingStoreClient.StoreCall<List<Product>> read)
+      CommandContext context, StoreCalls.StoreCall<List<Product>> read)
       throws InterruptedException {
     return context.output().isVerbose()
         ? context.clients().store().ifKnown(FULL_VIEW_WAIT, read)
@@ -177,20 +182,32 @@ public final class ProductCommand {
     @Override
     public Integer call() throws InterruptedException {
       if (full || output.isWide()) {
-        Product all =
-            withStore("product", null, store -> ThrowingStoreClient.fullProduct(store, name));
+        Product all = withStore("product", null, store -> Lookups.fullProduct(store, name));
         output.data(all, () -> wide(List.of(all), context.clients().shownZone()));
         return ExitCode.OK;
       }
-      StoreClient.ProductWithVersion found =
-          context.clients().store().product(name, context.timeout());
+      ShortViews.ProductWithVersion found = versioned();
       ShortProduct product = found.product();
       List<Product> details =
-          forPeople(context, store -> List.of(ThrowingStoreClient.fullProduct(store, name)));
+          forPeople(context, store -> List.of(Lookups.fullProduct(store, name)));
       output.data(
           new Versioned(product.name(), product.price(), product.quantity(), found.version()),
           () -> table(List.of(product), details));
       return ExitCode.OK;
+    }
+
+    private ShortViews.ProductWithVersion versioned() throws InterruptedException {
+      StoreCalls store = context.clients().store();
+      Transport transport = store.transport();
+      Deadline deadline = Deadline.in(context.timeout());
+      return switch (transport.readWithFailover(
+          left -> ShortViews.product(transport, name, left), deadline.left())) {
+        case StoreResult.Answered<ShortViews.ProductWithVersion>(var found) -> found;
+        case StoreResult.Refused<?> refused when refused.status() == 404 ->
+            throw Lookups.unknownProduct(store, name, "toyctl product get ", "", refused, deadline);
+        case StoreResult.Failed<?> failed ->
+            throw store.errors().failure(Topic.PRODUCT, "product " + name, failed);
+      };
     }
   }
 }

@@ -1,11 +1,8 @@
 package toystore.sell.cli.product;
 
-import static toystore.sell.cli.setup.SetupWords.with;
-
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.productfile.UsesText;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.sell.cli.setup.DescriptionOptions;
@@ -47,14 +45,16 @@ public final class StockCommands {
         names = "--uses",
         paramLabel = "POOL[=N]|none",
         description =
-            "The pools from which each unit takes units, such as Hall, Hall=4 or Saturday+Sunday. It replaces all earlier ones.")
+            "The pools from which each unit takes units, such as Hall, Hall=4 or Saturday+Sunday."
+                + " It replaces all earlier ones.")
     private List<String> uses = new ArrayList<>();
 
     @Option(
         names = "--allow-oversell",
         description =
-            "Accept the risk for which the store has refused this set-up, such as a pool that does not count earlier sales.")
-    private @Nullable Boolean allowOversell;
+            "Accept the risk for which the store has refused this set-up, such as a pool that does"
+                + " not count earlier sales.")
+    private boolean allowOversell;
 
     @Mixin private final TimeOptions times = new TimeOptions();
 
@@ -76,9 +76,8 @@ public final class StockCommands {
       }
     }
 
-    Map<String, Object> addTo(Map<String, Object> fields) {
-      return with(
-          with(with(fields, "restock", restock), "limit", limit), "allow_oversell", allowOversell);
+    ProductChange addTo(ProductChange change) {
+      return SetupWords.withRules(change, restock, limit, allowOversell);
     }
 
     /** Says what the rules of a product are now, and why it does not refill if that was asked. */
@@ -101,8 +100,8 @@ public final class StockCommands {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the history.")
     private @Nullable String reason;
 
-    Map<String, Object> addTo(Map<String, Object> fields) {
-      return with(fields, "reason", reason);
+    ProductChange addTo(ProductChange change) {
+      return reason == null ? change : change.withReason(reason);
     }
   }
 
@@ -110,13 +109,14 @@ public final class StockCommands {
   @Command(
       name = "set",
       description =
-          "Sets whether a product refills itself, its limit for each customer, its pools, its sale times or its description.")
+          "Sets whether a product refills itself, its limit for each customer, its pools, its sale"
+              + " times or its description.")
   public static final class SetCommand extends ProductChangeCommands.ChangeCommand {
     @Mixin private final Rules rules = new Rules();
 
     @Override
-    protected Map<String, Object> fields() {
-      return rules.addTo(Map.of("action", "set"));
+    protected ProductChange change(String name) {
+      return rules.addTo(ProductChange.set(name));
     }
 
     @Override
@@ -144,8 +144,8 @@ public final class StockCommands {
     @Mixin private final Reason reason = new Reason();
 
     @Override
-    protected Map<String, Object> fields() {
-      return reason.addTo(Map.of("action", "adjust", "quantity", quantity));
+    protected ProductChange change(String name) {
+      return reason.addTo(ProductChange.adjust(name, quantity));
     }
   }
 
@@ -160,22 +160,24 @@ public final class StockCommands {
         paramLabel = "N",
         converter = QuantityConverter.class,
         description =
-            "Units on hand, without the reserved ones, and whatever pools allow. A product can also be unlimited.")
-    private Object quantity = 0L;
+            "Units on hand, without the reserved ones, and whatever pools allow. A product can also"
+                + " be unlimited.")
+    private long quantity;
 
     @Option(
         names = "--if-version",
         required = true,
         paramLabel = "VERSION",
         description =
-            "The version that toyctl product list -o wide or toyctl pool list showed before the count. If it shows an OWN VERSION, that one.")
+            "The version that toyctl product list -o wide or toyctl pool list showed before the"
+                + " count. If it shows an OWN VERSION, that one.")
     private long version;
 
     @Mixin private final Reason reason = new Reason();
 
     @Override
-    protected Map<String, Object> fields() {
-      return reason.addTo(Map.of("action", "count", "quantity", quantity, "if_version", version));
+    protected ProductChange change(String name) {
+      return reason.addTo(ProductChange.count(name, quantity, version));
     }
   }
 }

@@ -1,7 +1,6 @@
 package toystore.sell.cli.productfile;
 
 import static java.util.Objects.requireNonNull;
-import static toystore.sell.cli.setup.SetupWords.with;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.ZoneId;
@@ -15,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.internal.codec.Json;
+import toystore.client.internal.ApiJson;
 import toystore.internal.stored.catalog.CatalogSize;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.Unlimited;
@@ -26,6 +25,7 @@ import toystore.productfile.ProductCsv.Item;
 import toystore.productfile.ProductWarnings;
 import toystore.productfile.TimeText;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.sell.cli.setup.SetupWords;
@@ -40,9 +40,6 @@ final class ImportPlan {
   static final int MOST_NAMED = 20;
 
   private static final int ENVELOPE_BYTES = 500;
-  private static final String QUANTITY = "quantity";
-  private static final String PRICE = "price";
-  private static final String ALLOW_OVERSELL = "allow_oversell";
 
   /**
    * What decides the changes, apart from the file and the products.
@@ -113,8 +110,8 @@ final class ImportPlan {
   private final ProductWarnings warnings = new ProductWarnings(MOST_NAMED);
   private final List<Difference> differences = new ArrayList<>();
 
-  /** The changes of each changed row, with the fields of the API. Pools come first. */
-  private final List<List<Map<String, Object>>> changes = new ArrayList<>();
+  /** The changes of each changed row. Pools come first. */
+  private final List<List<ProductChange>> changes = new ArrayList<>();
 
   /** The pools that can get their queue only after products have left other queues. */
   private final Set<String> lateQueues = new HashSet<>();
@@ -176,7 +173,7 @@ final class ImportPlan {
             .sorted(Comparator.comparingInt(row -> phase(row, stored.get(row.name()))))
             .toList()) {
       StoredProduct known = unlisted.remove(item.name());
-      List<Map<String, Object>> needed =
+      List<ProductChange> needed =
           known == null || known.retired() ? add(item, known) : update(item, known);
       if (!needed.isEmpty()) {
         changes.add(needed);
@@ -193,8 +190,7 @@ final class ImportPlan {
         warnings.add("restock auto has no effect while catalog.restock-to is 0", item.name());
       }
     }
-    lateQueues.forEach(
-        pool -> changes.add(List.of(Map.of("action", "set", "name", pool, "queue", true))));
+    lateQueues.forEach(pool -> changes.add(List.of(ProductChange.set(pool).withQueue(true))));
     // A deleted row retires nothing, and an edited name renames nothing.
     unlisted.values().stream()
         .filter(known -> !known.retired() && !known.product().pool())
@@ -303,7 +299,7 @@ final class ImportPlan {
     bad.requireNone();
   }
 
-  private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
+  private List<ProductChange> add(Item item, @Nullable StoredProduct retired) {
     long wanted = quantities.wantedOnHand(item, retired);
     long first = Unlimited.is(wanted) ? wanted : Math.min(wanted, ProductCsv.MAX_QUANTITY);
     SetupChange setup = newSetup(item, retired == null ? null : retired.product());
@@ -317,25 +313,24 @@ final class ImportPlan {
             retired == null ? item.pool() ? Kind.ADD_POOL : Kind.ADD : Kind.SELL_AGAIN,
             retired == null ? null : offer(retired.product().quantity(), retired.product()),
             offer(wanted, item) + (rules.isEmpty() ? "" : ", " + rules)));
-    List<Map<String, Object>> needed = new ArrayList<>();
-    Map<String, Object> fields =
-        change(item.pool() ? "add-pool" : "add", item, QUANTITY, Unlimited.shown(first));
-    if (retired != null && item.pool()) {
-      // With --reopen, the seller means the same pool, with its old tickets.
-      fields = with(fields, ALLOW_OVERSELL, true);
-    }
+    List<ProductChange> needed = new ArrayList<>();
+    ProductChange added =
+        item.pool()
+            ? ProductChange.addPool(item.name(), first)
+            : ProductChange.add(item.name(), item.price(), first);
+    // With --reopen, the seller means the same pool, with its old tickets.
     needed.add(
-        withRules(item, setup, with(fields, PRICE, item.pool() ? null : item.price().amount())));
+        withRules(item, setup, retired != null && item.pool() ? added.allowingOversell() : added));
     changeStock(item, wanted - first, needed);
     return needed;
   }
 
-  private List<Map<String, Object>> update(Item item, StoredProduct known) {
+  private List<ProductChange> update(Item item, StoredProduct known) {
     Item now = known.product();
-    List<Map<String, Object>> needed = new ArrayList<>();
+    List<ProductChange> needed = new ArrayList<>();
     if (!item.price().equals(now.price())) {
       differ(item, Kind.PRICE, now.price(), item.price());
-      needed.add(change(PRICE, item, PRICE, item.price().amount()));
+      needed.add(ProductChange.price(item.name(), item.price()));
     }
     SetupChange setup = newSetup(item, now);
     if (!setup.equals(SetupChange.NONE)
@@ -343,7 +338,7 @@ final class ImportPlan {
         || (item.limit() != null && !item.limit().equals(now.limit()))) {
       SetupChange old = ItemSetup.changed(ItemSetup.after(now, item), ItemSetup.after(now));
       differ(item, Kind.RULES, rules(item, now, old), rules(item, item, setup));
-      needed.add(withRules(item, setup, Map.of("action", "set", "name", item.name())));
+      needed.add(withRules(item, setup, ProductChange.set(item.name())));
     }
     boolean keeps = !mode.quantities().setStock();
     long wanted = keeps ? now.quantity() : quantities.wantedOnHand(item, known);
@@ -351,11 +346,7 @@ final class ImportPlan {
       differ(item, Kind.QUANTITY, Unlimited.shown(now.quantity()), Unlimited.shown(wanted));
       if (Unlimited.is(wanted) || Unlimited.is(now.quantity())) {
         // The count comes first, because the other changes raise the version.
-        needed.addFirst(
-            with(
-                change("count", item, QUANTITY, Unlimited.shown(wanted)),
-                "if_version",
-                known.version()));
+        needed.addFirst(ProductChange.count(item.name(), wanted, known.version()));
       } else {
         changeStock(item, ImportedQuantities.missing(known, wanted), needed);
       }
@@ -402,31 +393,22 @@ final class ImportPlan {
   }
 
   /** A difference, unlike a count, does not bring back units that are sold during the import. */
-  private static void changeStock(Item item, long units, List<Map<String, Object>> needed) {
+  private static void changeStock(Item item, long units, List<ProductChange> needed) {
     for (long left = units; left != 0; ) {
       long step = Math.clamp(left, -ProductCsv.MAX_QUANTITY, ProductCsv.MAX_QUANTITY);
       needed.add(
           step > 0
-              ? change("restock", item, QUANTITY, step)
-              : with(change("adjust", item, QUANTITY, step), "reason", "import"));
+              ? ProductChange.restock(item.name(), step)
+              : ProductChange.adjust(item.name(), step).withReason("import"));
       left -= step;
     }
   }
 
-  private static Map<String, Object> change(String action, Item item, String field, Object value) {
-    return Map.of("action", action, "name", item.name(), field, value);
-  }
-
-  private Map<String, Object> withRules(Item item, SetupChange setup, Map<String, Object> fields) {
-    Map<String, Object> all = with(with(fields, "restock", item.restock()), "limit", item.limit());
-    all.putAll(SetupWords.fields(setup));
-    if (mode.mayOversell()) {
-      all.put(ALLOW_OVERSELL, true);
-    }
-    if (lateQueues.contains(item.name())) {
-      all.put("queue", false);
-    }
-    return all;
+  private ProductChange withRules(Item item, SetupChange setup, ProductChange change) {
+    ProductChange all =
+        SetupWords.withRules(
+            SetupWords.withSetup(change, setup), item.restock(), item.limit(), mode.mayOversell());
+    return lateQueues.contains(item.name()) ? all.withQueue(false) : all;
   }
 
   private void differ(Item item, Kind kind, Object from, Object to) {
@@ -477,11 +459,11 @@ final class ImportPlan {
   }
 
   /** The changes of each request. The store makes all changes of a product or none. */
-  List<List<Map<String, Object>>> requests(int maxBodyBytes) {
-    List<List<Map<String, Object>>> requests = new ArrayList<>();
+  List<List<ProductChange>> requests(int maxBodyBytes) {
+    List<List<ProductChange>> requests = new ArrayList<>();
     int bytes = 0;
-    for (List<Map<String, Object>> ofProduct : changes) {
-      int size = Json.toJson(ofProduct).length;
+    for (List<ProductChange> ofProduct : changes) {
+      int size = ApiJson.write(ofProduct).length;
       if (requests.isEmpty()
           || requests.getLast().size() + ofProduct.size() > PART
           || bytes + size > maxBodyBytes) {

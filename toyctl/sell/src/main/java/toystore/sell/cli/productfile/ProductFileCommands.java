@@ -28,12 +28,14 @@ import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.RestockPolicy;
 import toystore.sell.cli.productfile.ImportEffects.Objection;
 import toystore.sell.cli.productfile.ImportEffects.Risk;
 import toystore.sell.cli.productfile.ImportPlan.Difference;
 import toystore.sell.cli.productfile.ImportPlan.Kind;
 import toystore.sell.cli.productfile.ImportPlan.Quantities;
+import toystore.sell.cli.setup.ChangeSender;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.ConfigException;
 import toystore.settings.StoreConfig;
@@ -42,8 +44,8 @@ import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.StoreCalls;
 import toystore.toyctl.cluster.TextTable;
-import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** The commands that import and export a product file. */
@@ -57,8 +59,9 @@ public final class ProductFileCommands {
         "Adds the products of a file, and changes the prices and rules of products that exist.",
         "The file has the columns name, price and quantity in any order, like config/catalog.csv,"
             + " and may have restock (auto or never), limit, listed, uses, opens_at and closes_at."
-            + " Pools have is_pool, queue, pace, starts_at and part_of. With is_pool and part_of, it may have title, group and door."
-            + " Exports of Shopify and WooCommerce are read as they are.",
+            + " Pools have is_pool, queue, pace, starts_at and part_of. With is_pool and part_of,"
+            + " it may have title, group and door. Exports of Shopify and WooCommerce are read as"
+            + " they are.",
         "The import says what changes for an event, and needs a further option before it"
             + " reopens or oversells one. It refuses a file that has less of a product than the"
             + " store, until an option says which stock counts."
@@ -95,7 +98,8 @@ public final class ProductFileCommands {
     @Option(
         names = "--reopen",
         description =
-            "Let the file sell retired products again, and open a sale that is closed, paused or not yet open.")
+            "Let the file sell retired products again, and open a sale that is closed, paused or"
+                + " not yet open.")
     private boolean reopen;
 
     @Option(
@@ -222,12 +226,12 @@ public final class ProductFileCommands {
     }
 
     /** If a request fails, the changes of the earlier ones remain. */
-    private void send(ThrowingStoreClient store, List<List<Map<String, Object>>> requests) {
+    private void send(StoreCalls store, List<List<ProductChange>> requests) {
       int all = requests.stream().mapToInt(List::size).sum();
       int made = 0;
-      for (List<Map<String, Object>> changes : requests) {
+      for (List<ProductChange> changes : requests) {
         try {
-          store.changeProducts(changes, context.timeout());
+          new ChangeSender(store, context.timeout()).all(changes);
         } catch (ToyctlException e) {
           int undecided = e.exitCode() == ExitCode.TIMED_OUT ? changes.size() : 0;
           throw new ToyctlException(
@@ -358,7 +362,7 @@ public final class ProductFileCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      ThrowingStoreClient store = context.clients().store();
+      StoreCalls store = context.clients().store();
       List<Product> full =
           store.call("product export", null, context.timeout(), ToyStore::products);
       export(store.sales("product export", null, context.timeout(), Sales::pools), full);

@@ -34,7 +34,7 @@ import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.StoreCalls;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.OrderFence;
@@ -229,7 +229,7 @@ record StoredProduct(
       CommandContext context, StoreConfig config, List<Item> items, Quantities quantities)
       throws InterruptedException {
     boolean setsQuantities = quantities.setStock();
-    ThrowingStoreClient store = context.clients().store(config);
+    StoreCalls store = context.clients().store(config);
     Map<String, StoredProduct> all = new LinkedHashMap<>();
     boolean hasSetup = items.stream().anyMatch(item -> item.pool() || item.setup() != null);
     List<Product> full = store.call("product import", null, context.timeout(), ToyStore::products);

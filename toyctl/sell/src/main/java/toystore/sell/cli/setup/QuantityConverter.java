@@ -4,12 +4,12 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 import toystore.internal.stored.catalog.Unlimited;
 
-/** Reads a quantity that may be unlimited, and returns it as the API takes it. */
-public final class QuantityConverter implements ITypeConverter<Object> {
+/** Reads a quantity that may be unlimited. */
+public final class QuantityConverter implements ITypeConverter<Long> {
   @Override
-  public Object convert(String text) {
+  public Long convert(String text) {
     try {
-      return text.equalsIgnoreCase(Unlimited.WORD) ? Unlimited.WORD : Long.valueOf(text);
+      return text.equalsIgnoreCase(Unlimited.WORD) ? Unlimited.UNITS : Long.parseLong(text);
     } catch (NumberFormatException _) {
       throw new TypeConversionException("'" + text + "' is neither a whole number nor unlimited");
     }

@@ -1,14 +1,15 @@
 package toystore.sell.cli.setup;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import toystore.client.internal.ApiJson;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
@@ -20,20 +21,39 @@ import toystore.productfile.UsesText;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.ProductChange;
+import toystore.protocol.api.RestockPolicy;
 
 /** Pools, sale times and queues in the forms of the API and of people. */
 public final class SetupWords {
   private SetupWords() {}
 
-  /** The fields of a change in the API; only those that the setup sets. */
-  public static Map<String, Object> fields(SetupChange setup) {
-    Map<String, Object> fields = new HashMap<>();
+  /** Adds the fields that a setup sets to a change. Both have the names of the API. */
+  public static ProductChange withSetup(ProductChange change, SetupChange setup) {
+    if (setup.equals(SetupChange.NONE)) {
+      return change;
+    }
+    ObjectNode fields = ApiJson.fields(change);
     SetupField.givenIn(setup)
         .forEach((field, value) ->
-            fields.put(
-                field.toString(),
-                value instanceof Long timeMs ? requireNonNull(SaleTimes.format(timeMs)) : value));
-    return fields;
+            fields.putPOJO(
+                field.toString(), value instanceof Long ms ? SaleTimes.format(ms) : value));
+    try {
+      return ApiJson.read(ApiJson.fields(fields), ProductChange.class);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Adds those rules to a change that are not null. */
+  public static ProductChange withRules(
+      ProductChange change,
+      @Nullable RestockPolicy restock,
+      @Nullable Long limit,
+      boolean mayOversell) {
+    change = restock == null ? change : change.withRestock(restock);
+    change = limit == null ? change : change.withLimit(limit);
+    return mayOversell ? change.allowingOversell() : change;
   }
 
   /** What the setup sets, such as {@code opens_at 2030-01-31T10:00:00+01:00} and {@code pace 5}. */
@@ -101,15 +121,5 @@ public final class SetupWords {
 
   public static List<PoolUse> uses(Product product) {
     return requireNonNullElse(product.uses(), List.of());
-  }
-
-  /** Adds a field to those of a change, unless its value is null. */
-  public static Map<String, Object> with(
-      Map<String, Object> fields, String name, @Nullable Object value) {
-    Map<String, Object> all = new HashMap<>(fields);
-    if (value != null) {
-      all.put(name, value);
-    }
-    return all;
   }
 }

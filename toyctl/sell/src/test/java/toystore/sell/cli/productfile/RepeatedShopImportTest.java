@@ -17,13 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.internal.ApiJson;
 import toystore.productfile.ProductCsv;
+import toystore.protocol.api.ProductChange;
 import toystore.sell.cli.productfile.ImportPlan.Quantities;
 
 /** What the export of another shop does to the products that a store has already. */
 class RepeatedShopImportTest {
   private static final String STOCK =
-      "Handle,Title,Variant Price,Variant Inventory Tracker,Variant Inventory Qty,Variant Inventory Policy\n";
+      "Handle,Title,Variant Price,Variant Inventory Tracker,Variant Inventory Qty,Variant Inventory"
+          + " Policy\n";
   private static final String NAMES = "Handle,Title,Variant Price,Variant Inventory Qty,Status\n";
 
   @TempDir private Path directory = Path.of("");
@@ -46,8 +49,17 @@ class RepeatedShopImportTest {
   static List<String> sent(ImportPlan plan) {
     return plan.requests(100_000).stream()
         .flatMap(List::stream)
-        .map(change -> new TreeMap<>(change).toString())
+        .map(RepeatedShopImportTest::fields)
         .toList();
+  }
+
+  private static String fields(ProductChange change) {
+    Map<String, Object> fields = new TreeMap<>();
+    ApiJson.fields(change)
+        .properties()
+        .forEach(field -> fields.put(field.getKey(), field.getValue().asText()));
+    fields.computeIfPresent("uses", (_, _) -> change.uses());
+    return fields.toString();
   }
 
   @ParameterizedTest
@@ -131,7 +143,9 @@ class RepeatedShopImportTest {
   void ownColumnsCount() throws IOException {
     has("name,price,quantity,restock\nMug,1,3,never\nPin,1,0,never");
     String text =
-        "Type,Name,Regular price,In stock?,quantity,restock\nsimple,Mug,1,1,,auto\nsimple,Pin,1,1,5,";
+        "Type,Name,Regular price,In stock?,quantity,restock\n"
+            + "simple,Mug,1,1,,auto\n"
+            + "simple,Pin,1,1,5,";
 
     assertThat(sent(plan(text, Quantities.UNSOLD)))
         .containsExactly(
