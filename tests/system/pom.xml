@@ -55,6 +55,19 @@
               </artifactItems>
             </configuration>
           </execution>
+          <execution>
+            <id>jackson-2</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.basedir}/target/jackson-2</outputDirectory>
+              <!-- Spring Boot 3.5.16 has this release. -->
+              <artifactItems>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.21.4</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.4</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -54,7 +54,7 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
   public static boolean isStop(StoreResult.Failed<?> failed) {
     return failed instanceof StoreResult.Refused<?> refused
         && refused.status() == WentBack.REFUSAL.code()
-        && WentBack.CODE.equals(refused.error().path("requested").textValue());
+        && WentBack.CODE.equals(refused.error().path("requested").stringValue(null));
   }
 
   /** The error of a command that meets a store which has stopped its sales. */

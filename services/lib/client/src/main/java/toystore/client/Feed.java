@@ -3,7 +3,6 @@ package toystore.client;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -11,15 +10,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.ApiJson;
-import toystore.protocol.api.Checkout;
-import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
-import toystore.protocol.api.Order;
-import toystore.protocol.api.Refund;
-import toystore.protocol.api.TicketEvent;
 
 /**
  * Reads every event once and in order; see {@link Sales#feed}. Store the id of each event together
@@ -147,32 +140,7 @@ public final class Feed {
   }
 
   private static Page<FeedEvent> page(ApiHttpClient.Response response) throws IOException {
-    List<FeedEvent> events = new ArrayList<>();
-    String last = null;
-    for (JsonNode event : ApiJson.list(response.data(), JsonNode.class)) {
-      last = event.path("id").asString();
-      String type = event.path("type").asString();
-      events.add(
-          new FeedEvent(last, type, data(type, event.path("data")), event.path("time").asString()));
-    }
-    return new Page<>(events, last == null ? Calls.next(response) : last);
-  }
-
-  private static FeedEvent.Data data(String type, JsonNode data) throws IOException {
-    return switch (type) {
-      case FeedEvent.ORDER_PLACED -> ApiJson.read(data, Order.class);
-      case FeedEvent.ORDER_CANCELLED, FeedEvent.ORDER_REFUNDED -> ApiJson.read(data, Refund.class);
-      case FeedEvent.TICKET_ADMITTED, FeedEvent.TICKET_UNDONE, FeedEvent.TICKET_REPLACED ->
-          ApiJson.read(data, TicketEvent.class);
-      case FeedEvent.POOL_DRAWN -> ApiJson.read(data, Draw.class);
-      case "checkout.waiting",
-          "checkout.reserved",
-          "checkout.extended",
-          "checkout.confirmed",
-          "checkout.released",
-          "checkout.expired" ->
-          ApiJson.read(data, Checkout.class);
-      default -> new FeedEvent.Unknown(data);
-    };
+    List<FeedEvent> events = ApiJson.list(response.data(), FeedEvent.class);
+    return new Page<>(events, events.isEmpty() ? Calls.next(response) : events.getLast().id());
   }
 }

@@ -2,6 +2,8 @@ package toystore.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ public record Basket(
     @Nullable String reference,
     @Nullable Integer expiresIn,
     @Nullable BigDecimal expectedTotal,
-    boolean confirm,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean confirm,
     @Added @JsonProperty("wait") @Nullable Boolean waits,
     @Added @Nullable String paidBy) {
   public static final int MAX_LINES = 2_000;

@@ -1,5 +1,6 @@
 package toystore.protocol.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public record ExchangeRequest(
     List<Basket.Line> lines,
     @Added @Nullable BigDecimal expectedDifference,
     @Added @Nullable String paidBy,
-    boolean ifUnused) {
+    @JsonProperty(required = true) boolean ifUnused) {
   public ExchangeRequest {
     units = List.copyOf(units);
     lines = List.copyOf(lines);

@@ -1,5 +1,6 @@
 package toystore.protocol.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +24,9 @@ public record RefundRequest(
     boolean restock,
     @Added @Nullable String reason,
     @Added @Nullable List<Integer> units,
-    boolean ifUnused,
+    @JsonProperty(required = true) boolean ifUnused,
     @Added @Nullable BigDecimal amount,
-    boolean payBack,
+    @JsonProperty(required = true) boolean payBack,
     @Added @Nullable String once,
     @Added @Nullable String paidBy) {
 

@@ -1,5 +1,7 @@
 package toystore.protocol.api;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -29,6 +31,24 @@ public record SalesQuery(By by, @Nullable LocalDate from, @Nullable LocalDate to
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** The form in JSON. A plain mapper of Jackson 2 refuses the classes of {@code java.time}. */
+  private record Texts(String by, @Nullable String from, @Nullable String to, String zone) {}
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  private static SalesQuery of(Texts texts) {
+    return new SalesQuery(
+        By.valueOf(texts.by.toUpperCase(Locale.ROOT)),
+        texts.from == null ? null : LocalDate.parse(texts.from),
+        texts.to == null ? null : LocalDate.parse(texts.to),
+        ZoneId.of(texts.zone));
+  }
+
+  @JsonValue
+  private Texts texts() {
+    Map<String, String> given = parameters();
+    return new Texts(by.toString(), given.get("from"), given.get("to"), zone.getId());
   }
 
   /** The parameters of the request. */

@@ -155,7 +155,6 @@ public final class ProductChangeCommands {
     /** The change is made, so a store that does not answer only costs the warnings. */
     private List<String> unbuyable(StoreCalls store, ChangedProduct changed, String action)
         throws InterruptedException {
-
       boolean isPool = subject != Subject.PRODUCT;
       boolean mayHinder =
           isPool

@@ -2,13 +2,13 @@ package toystore.sell.cli.setup;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.client.internal.ApiJson;
 import toystore.internal.stored.catalog.Description;
 import toystore.internal.stored.catalog.SaleTimes;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -63,11 +64,7 @@ class RefundCommandsTest {
           new FeedEvent("1", FeedEvent.ORDER_CANCELLED, REFUND, TIME),
           new FeedEvent(
               "2", FeedEvent.TICKET_ADMITTED, new TicketEvent(41, 2, "Hall", 1, null, null), TIME),
-          new FeedEvent(
-              "3",
-              "later.kind",
-              new FeedEvent.Unknown(Json.mapper().createObjectNode().put("field", 7)),
-              TIME));
+          new FeedEvent("3", "later.kind", new FeedEvent.Unknown(Map.of("field", 7)), TIME));
 
   @TempDir private Path directory = Path.of("");
   private final List<String> sent = new CopyOnWriteArrayList<>();

@@ -57,7 +57,7 @@ class RepeatedShopImportTest {
     Map<String, Object> fields = new TreeMap<>();
     ApiJson.fields(change)
         .properties()
-        .forEach(field -> fields.put(field.getKey(), field.getValue().asText()));
+        .forEach(field -> fields.put(field.getKey(), field.getValue().asString("")));
     fields.computeIfPresent("uses", (_, _) -> change.uses());
     return fields.toString();
   }
