@@ -11,9 +11,9 @@
   <properties>
     <uses.add-ons>true</uses.add-ons>
     <publish.skip>false</publish.skip>
-    <packed>${project.build.directory}/packed</packed>
   </properties>
   <build>
+    <resources><resource><directory>../..</directory><includes><include>LICENSE</include></includes><targetPath>META-INF</targetPath></resource></resources>
     <plugins>
       <!-- Packing takes seconds and needs npm, so a build that ends before the phase install leaves it out. -->
       <plugin>
@@ -28,8 +28,8 @@
               <executable>/bin/sh</executable>
               <arguments>
                 <argument>-ec</argument>
-                <argument>archive=$(../../bin/toyctl build --archive); mkdir -p "$0"; cp "$archive" "$0/toystore-distribution.tar.gz"</argument>
-                <argument>${packed}</argument>
+                <argument>archive=$(../../bin/toyctl build --archive); cp "$archive" "$0/toystore-distribution.tar.gz"</argument>
+                <argument>${project.build.outputDirectory}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -43,7 +43,7 @@
             <id>archive</id>
             <phase>install</phase>
             <goals><goal>jar</goal></goals>
-            <configuration><classesDirectory>${packed}</classesDirectory><archive><compress>false</compress></archive></configuration>
+            <configuration><archive><compress>false</compress></archive></configuration>
           </execution>
         </executions>
       </plugin>
