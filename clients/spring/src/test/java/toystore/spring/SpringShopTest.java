@@ -76,7 +76,7 @@ class SpringShopTest {
     Total expected = new Total("Shirt", 2, new BigDecimal("90.00"));
     await().atMost(PATIENCE).until(() -> List.of(get("/books", Total[].class)).contains(expected));
     assertThat(STORE.client().sales().report(SalesQuery.By.PRODUCT, null, null))
-        .anyMatch(row -> row.name().equals("Shirt") && row.net().equals(expected.amount()));
+        .anyMatch(row -> row.name().equals("Shirt") && row.net().compareTo(expected.amount()) == 0);
   }
 
   @Test
