@@ -65,7 +65,8 @@ public final class ApiJson {
       throw new IOException("the answer has no " + type.getSimpleName());
     }
     try {
-      return MAPPER.treeToValue(node, type);
+      // Jackson 3.0 has another signature of treeToValue, so compiled code cannot call it there.
+      return MAPPER.readerFor(type).readValue(node);
     } catch (JacksonException e) {
       throw new IOException("the answer has no valid " + type.getSimpleName(), e);
     }
