@@ -3,6 +3,9 @@ package toystore.catalog.pool;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,10 +141,20 @@ public final class SetupRules {
 
   /** Judges the rows as the request has left them so far. */
   private SetupRisks risks() {
+    // A request can concern as many pools as it has changes, so none of them scans all changes.
+    Map<String, List<String>> changedByPool = new HashMap<>();
+    for (ProductRow row : changed.values()) {
+      SaleSetup setup = row.saleSetup();
+      Stream.concat(
+              setup.uses().stream().map(PoolUse::name),
+              Stream.ofNullable(setup.described().partOf()))
+          .forEach(
+              pool -> changedByPool.computeIfAbsent(pool, _ -> new ArrayList<>()).add(row.name()));
+    }
     return new SetupRisks(
         name -> Optional.ofNullable(row(name)).map(ProductRow::stock).orElse(null),
-        pool -> users(pool).map(ProductRow::stock),
-        evening -> shares(evening).map(ProductRow::stock));
+        pool -> users(pool, changedByPool.getOrDefault(pool, List.of())).map(ProductRow::stock),
+        pool -> shares(pool, changedByPool.getOrDefault(pool, List.of())).map(ProductRow::stock));
   }
 
   /**
@@ -196,18 +209,22 @@ public final class SetupRules {
 
   /** The products on sale that use a pool, in the same order on all replicas. */
   public Stream<ProductRow> users(String pool) {
-    return withChanged(products.shared().usersAfter(pool, -1))
+    return users(pool, changed.keySet());
+  }
+
+  private Stream<ProductRow> users(String pool, Collection<String> changedNames) {
+    return rows(products.shared().usersAfter(pool, -1), changedNames)
         .filter(row -> !row.retired() && UsesChange.places(row.saleSetup().uses(), pool) > 0);
   }
 
-  private Stream<ProductRow> shares(String evening) {
-    return withChanged(products.shared().shares(evening))
+  private Stream<ProductRow> shares(String evening, Collection<String> changedNames) {
+    return rows(products.shared().shares(evening), changedNames)
         .filter(row -> evening.equals(row.saleSetup().described().partOf()));
   }
 
-  /** The named rows and the changed ones, each once. */
-  private Stream<ProductRow> withChanged(Stream<String> names) {
-    return Stream.concat(names, changed.keySet().stream())
+  /** The rows that an index names, and the changed ones that it may lack, each once. */
+  private Stream<ProductRow> rows(Stream<String> indexed, Collection<String> changedNames) {
+    return Stream.concat(indexed, changedNames.stream())
         .distinct()
         .map(name -> requireNonNull(row(name)));
   }
