@@ -1,5 +1,7 @@
 package toystore.frontend.product;
 
+import static toystore.internal.stored.catalog.ProductChanges.MAX_CHANGES;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +28,6 @@ import toystore.protocol.api.Price;
  * {"user":"ada","changes":[{"action":"price","name":"Tux","price":17.99}]}}.
  */
 final class ProductChangesBody {
-  private static final int MAX_CHANGES = 1_000;
   private static final int MAX_USER = 64;
   private static final String ALLOW_OVERSELL = "allow_oversell";
 

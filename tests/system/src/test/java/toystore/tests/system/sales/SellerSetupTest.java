@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -95,6 +97,44 @@ class SellerSetupTest {
 
     says("pool", "set", "Fri", "--closes-at=none");
     awaitScan(pass, "Fri", "admitted");
+  }
+
+  @Test
+  @DisplayName("An import of many requests makes a stored pool a share, and moves a door to it")
+  void longImportMakesAShare() throws IOException {
+    says("product", "import", write(season(250, ",,", ",,", "Stalls")));
+
+    String share = season(250, "2099-03-06T20:00Z,,", ",Hall,", "Stalls+Hall");
+    assertThat(says("product", "import", write(share))).contains("252 rules changed");
+
+    String entrance = season(250, "2099-03-06T20:00Z,,no", ",Hall,yes", "Stalls+Hall");
+    assertThat(says("product", "import", write(entrance))).contains("2 rules changed");
+  }
+
+  /** A file with two pools, of which each has the cells starts_at, part_of and door. */
+  private static String season(int seats, String hall, String stalls, String uses) {
+    return "name,is_pool,price,quantity,uses,starts_at,part_of,door\n"
+        + "Stalls,yes,,300,,%s\nHall,yes,,400,,%s\n".formatted(stalls, hall)
+        + IntStream.range(0, seats)
+            .mapToObj(seat -> "Seat %d,no,30,1,%s,,,\n".formatted(seat, uses))
+            .collect(Collectors.joining());
+  }
+
+  @Test
+  @DisplayName("An unchanged export with reserved units gets no warning and no advice")
+  void exportWithReservedUnits() throws IOException {
+    says("product", "import", write(season(3, ",,", ",,", "Stalls")));
+    store.buy("Seat 0", 1);
+    String basket = "{\"lines\":[{\"name\":\"Seat 1\",\"quantity\":1}]}";
+    assertThat(store.post("/checkouts", basket, "Idempotency-Key", "basket").status())
+        .isEqualTo(200);
+    await().until(() -> says("product", "export").contains("'Stalls' has 1 reserved"));
+
+    String export = store.toyctl().succeeds("product", "export").out();
+
+    assertThat(says("product", "import", write(export)))
+        .doesNotContain("--set-", "warning")
+        .contains("2 pools unchanged");
   }
 
   private String code(long order) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.internal.ApiJson;
 import toystore.internal.stored.catalog.CatalogSize;
+import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.Unlimited;
 import toystore.productfile.BadRows;
@@ -30,11 +31,13 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.sell.cli.setup.SetupWords;
 import toystore.settings.ConfigException;
+import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** Decides which changes make the products of a store as a file describes them. */
 final class ImportPlan {
-  /** The most changes in one request. Fewer are sent if they would pass the limit of a body. */
+  /** The most changes in one request, unless they are tied. The limit of a body can allow fewer. */
   private static final int PART = 200;
 
   static final int MOST_NAMED = 20;
@@ -111,7 +114,7 @@ final class ImportPlan {
   private final List<Difference> differences = new ArrayList<>();
 
   /** The changes of each changed row. Pools come first. */
-  private final List<List<ProductChange>> changes = new ArrayList<>();
+  private final Map<String, List<ProductChange>> changes = new LinkedHashMap<>();
 
   /** The pools that can get their queue only after products have left other queues. */
   private final Set<String> lateQueues = new HashSet<>();
@@ -138,12 +141,7 @@ final class ImportPlan {
     this.mode = mode;
     this.before = store;
     this.after = new LinkedHashMap<>(store);
-    this.quantities =
-        new ImportedQuantities(
-            mode,
-            Stream.of("is_pool", "uses", "opens_at", "closes_at")
-                .anyMatch(content.columns()::contains),
-            warnings);
+    this.quantities = new ImportedQuantities(mode, content, warnings);
     Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
     ProductCsv.Content resolved =
         quantities.withWithheld(
@@ -176,7 +174,7 @@ final class ImportPlan {
       List<ProductChange> needed =
           known == null || known.retired() ? add(item, known) : update(item, known);
       if (!needed.isEmpty()) {
-        changes.add(needed);
+        changes.put(item.name(), needed);
       } else if (item.pool()) {
         unchangedPools++;
       } else {
@@ -190,7 +188,6 @@ final class ImportPlan {
         warnings.add("restock auto has no effect while catalog.restock-to is 0", item.name());
       }
     }
-    lateQueues.forEach(pool -> changes.add(List.of(ProductChange.set(pool).withQueue(true))));
     // A deleted row retires nothing, and an edited name renames nothing.
     unlisted.values().stream()
         .filter(known -> !known.retired() && !known.product().pool())
@@ -225,16 +222,18 @@ final class ImportPlan {
    * and products come last.
    */
   private static int phase(Item row, @Nullable Item now) {
-    return !row.pool() ? 3 : joinsEvening(row, now) ? 2 : hasQueue(row) ? 1 : 0;
+    return !row.pool()
+        ? 3
+        : newSetup(row, now).described().joinsEvening() ? 2 : hasQueue(row) ? 1 : 0;
   }
 
-  private static boolean joinsEvening(@Nullable Item row, @Nullable Item now) {
-    return row != null && newSetup(row, now).described().joinsEvening();
-  }
-
-  /** Whether a pool can have a queue while the import changes other pools. */
+  /**
+   * Whether a pool can have a queue while the import changes other pools. A pool whose description
+   * changes may be a new share or one of the {@link TiedRows}, and so lose its queue late.
+   */
   private static boolean mayHaveQueue(@Nullable Item now, @Nullable Item row) {
-    return hasQueue(now, row) || (hasQueue(now) && joinsEvening(row, now));
+    return hasQueue(now, row)
+        || (hasQueue(now) && row != null && newSetup(row, now).description() != null);
   }
 
   private static boolean hasQueue(@Nullable Item... rows) {
@@ -458,19 +457,40 @@ final class ImportPlan {
     return unchangedPools;
   }
 
-  /** The changes of each request. The store makes all changes of a product or none. */
+  /**
+   * The changes of each request. The store makes all changes of a product or none.
+   *
+   * @throws ToyctlException if some {@link TiedRows} do not fit into one request
+   */
   List<List<ProductChange>> requests(int maxBodyBytes) {
+    List<List<ProductChange>> parts = new ArrayList<>();
+    for (List<String> rows : new TiedRows(before, after).groups(changes.keySet())) {
+      List<ProductChange> part =
+          rows.stream().flatMap(name -> requireNonNull(changes.get(name)).stream()).toList();
+      if (rows.size() > 1
+          && (part.size() > ProductChanges.MAX_CHANGES
+              || ENVELOPE_BYTES + ApiJson.write(part).length > maxBodyBytes)) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "nothing was changed",
+            "the change of '%s' is tied to %d changes, which are too many for one request; first import only the rows of the products, and then the whole file"
+                .formatted(rows.getFirst(), part.size()),
+            "toyctl product import --help");
+      }
+      parts.add(part);
+    }
+    lateQueues.forEach(pool -> parts.add(List.of(ProductChange.set(pool).withQueue(true))));
     List<List<ProductChange>> requests = new ArrayList<>();
     int bytes = 0;
-    for (List<ProductChange> ofProduct : changes) {
-      int size = ApiJson.write(ofProduct).length;
+    for (List<ProductChange> part : parts) {
+      int size = ApiJson.write(part).length;
       if (requests.isEmpty()
-          || requests.getLast().size() + ofProduct.size() > PART
+          || requests.getLast().size() + part.size() > PART
           || bytes + size > maxBodyBytes) {
         requests.add(new ArrayList<>());
         bytes = ENVELOPE_BYTES;
       }
-      requests.getLast().addAll(ofProduct);
+      requests.getLast().addAll(part);
       bytes += size;
     }
     return requests;

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.Unlimited;
 import toystore.productfile.ItemSetup;
@@ -23,6 +24,7 @@ import toystore.sell.cli.productfile.ImportPlan.Quantities;
 final class ImportedQuantities {
   private final Mode mode;
   private final boolean isEventFile;
+  private final boolean isEventExport;
   private final ProductWarnings warnings;
 
   /** The meanings that the ignored quantities may have. */
@@ -33,9 +35,11 @@ final class ImportedQuantities {
 
   private boolean couldOversell;
 
-  ImportedQuantities(Mode mode, boolean isEventFile, ProductWarnings warnings) {
+  ImportedQuantities(Mode mode, ProductCsv.Content file, ProductWarnings warnings) {
     this.mode = mode;
-    this.isEventFile = isEventFile;
+    this.isEventFile =
+        Stream.of("is_pool", "uses", "opens_at", "closes_at").anyMatch(file.columns()::contains);
+    this.isEventExport = file.hasColumnsOfEventExport();
     this.warnings = warnings;
   }
 
@@ -109,18 +113,22 @@ final class ImportedQuantities {
 
   /**
    * Whether keeping the stock ignores an edit, of which this method warns unless the user has asked
-   * for it. An export has the unsold units, and the file of an event has all. Neither is an edit.
+   * for it. An export has the free units, with or without the reserved ones, and the file of an
+   * event has all. Neither is an edit.
    */
   boolean ignores(Item item, StoredProduct known) {
     long onHand = known.product().quantity();
-    if (uncounted.contains(item.name())
+    boolean isAsExported =
+        item.quantity() == onHand + known.reserved()
+            || (item.quantity() == onHand && (isEventExport || !isEvent(known)));
+    if (isAsExported
+        || uncounted.contains(item.name())
         || (Unlimited.is(onHand) && Unlimited.is(item.quantity()))) {
       return false;
     }
     boolean hasSold = finiteSold(item, known) > 0;
-    couldOversell |= hasSold && known.hasPlaces() && item.quantity() != onHand + known.reserved();
-    if (item.quantity() == onHand + known.reserved()
-        || (hasSold && isEvent(known) && item.quantity() == known.total())) {
+    couldOversell |= hasSold && known.hasPlaces();
+    if (hasSold && isEvent(known) && item.quantity() == known.total()) {
       return false;
     }
     if (mode.quantities() == Quantities.IGNORED) {
@@ -162,12 +170,14 @@ final class ImportedQuantities {
         && known.hasPlaces()
         && known.sold() > sold) {
       warnings.add(
-          "a product that refills itself has no total, so the file's quantity comes on top of its sales; set its restock to never",
+          "a product that refills itself has no total, so the file's quantity comes on top of its"
+              + " sales; set its restock to never",
           item.name());
     }
     if (held > 0) {
       warnings.add(
-          "the file's quantity includes the units of purchases in progress, even if these have just succeeded",
+          "the file's quantity includes the units of purchases in progress, even if these have just"
+              + " succeeded",
           item.name(),
           "has " + held + " held, so " + wanted + " can be bought");
     }

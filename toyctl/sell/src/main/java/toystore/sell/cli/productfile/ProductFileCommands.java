@@ -154,12 +154,13 @@ public final class ProductFileCommands {
       StoreConfig config = context.settings().load(OWN_PORTS);
       ImportPlan plan = plan(content, config);
       requireConsent(plan.effects().objections());
+      List<List<ProductChange>> requests = plan.requests(config.http().maxBodyBytes());
       // An import that stops in the middle needs its warnings too.
       plan.warnings().forEach(output::warn);
       plan.offered().forEach(way -> output.hint(again(way) + " --dry-run"));
       plan.effects().consequences().forEach(output::progress);
       if (!dryRun) {
-        send(context.clients().store(config), plan.requests(config.http().maxBodyBytes()));
+        send(context.clients().store(config), requests);
       }
       report(plan, content.items().stream().anyMatch(Item::pool));
       return ExitCode.OK;

@@ -1,6 +1,7 @@
 package toystore.sell.cli.productfile;
 
 import static java.time.ZoneOffset.UTC;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,9 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.internal.stored.catalog.SetupRisks;
 import toystore.productfile.ProductCsv;
 import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.ProductChange;
 
 /** What an import of pools and sale times sends to a store. */
 class EventImportTest {
@@ -104,6 +107,55 @@ class EventImportTest {
     assertThat(sent(HEADER + "Bar,,7,yes,,,,yes\nHall,,5,yes,,,,no\n"))
         .containsExactly(
             "{action=set, name=Hall, queue=false}", "{action=set, name=Bar, queue=true}");
+  }
+
+  /** Evenings whose shares have these products. Only a described file ties them together. */
+  private static String season(int evenings, int seats, boolean described) {
+    StringBuilder file = new StringBuilder("name,price,quantity,is_pool,uses,starts_at,part_of\n");
+    for (int e = 0; e < evenings; e++) {
+      file.append("E%d,,9,yes,,%s,\n".formatted(e, described ? "2099-03-06T20:00Z" : ""));
+      file.append("S%d,,9,yes,,,%s\n".formatted(e, described ? "E" + e : ""));
+    }
+    for (int seat = 0; seat < evenings * seats; seat++) {
+      String uses = (described ? "S%1$d+E%1$d" : "S%d").formatted(seat % evenings);
+      file.append("T%d,5,9,,%s,,\n".formatted(seat, uses));
+    }
+    return file.toString();
+  }
+
+  @Test
+  @DisplayName("The store accepts each request of a long import that makes stored pools shares")
+  void noRequestBringsARisk() throws IOException {
+    has(season(300, 5, false));
+    Map<String, StoredProduct> now = new LinkedHashMap<>(store);
+    String file = season(300, 5, true) + "New,5,9,,S0+E0,,\n";
+    var requests = plan(file).requests(65_536);
+    has(file);
+
+    assertThat(requests).hasSizeGreaterThan(10);
+    for (List<ProductChange> request : requests) {
+      SetupRisks before = StoredProduct.risks(List.copyOf(now.values()));
+      List<String> names = request.stream().map(ProductChange::name).toList();
+      names.forEach(name -> now.put(name, requireNonNull(store.get(name))));
+      assertThat(StoredProduct.risks(now.values()).since(before, names)).isEmpty();
+    }
+    assertThat(now).isEqualTo(store);
+  }
+
+  @Test
+  @DisplayName("A share whose products exceed one request is refused first, with a way that works")
+  void tooManyTiedChanges() throws IOException {
+    has(season(1, 1_000, false));
+    String file = season(1, 1_000, true);
+
+    assertThatThrownBy(() -> plan(file).requests(1_000_000))
+        .hasMessageContaining("1002 changes")
+        .hasMessageContaining("first import only the rows of the products");
+
+    String products = file.replaceAll("(?m)^[ES]0,.*\n", "");
+    assertThat(sent(products)).hasSize(1_000);
+    has(products);
+    assertThat(sent(file)).hasSize(2);
   }
 
   @ParameterizedTest(name = "{1}")

@@ -241,7 +241,8 @@ class ImportCommandTest {
   void exportHasNoFewerUnits() throws IOException {
     has("Stalls", 6, 4, false);
 
-    imports(cli.run("product", "export").out()).succeeded();
+    assertThat(imports(cli.run("product", "export").out()).succeeded().err())
+        .doesNotContain("--set-", "keep their stock");
     imports(HEADER + "Stalls,20,8\n").exitedWith(ExitCode.USAGE);
   }
 

@@ -29,6 +29,9 @@ public record ProductChanges(
   /** The most units that one change adds. */
   public static final long MAX_QUANTITY = 1_000_000_000L;
 
+  /** The most changes in one request. */
+  public static final int MAX_CHANGES = 1_000;
+
   /** The id under which the catalog records its automatic restocks. No request has it. */
   public static final UUID AUTOMATIC = new UUID(-1, -1);
 
