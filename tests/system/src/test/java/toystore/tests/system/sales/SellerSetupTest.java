@@ -37,7 +37,10 @@ class SellerSetupTest {
             Guest,no,0,1,Gala,,,,,no
             """);
     assertThat(says("product", "import", file)).contains("closes at 2099-03-07T20:00");
-    assertThat(store.quantities()).containsEntry("Adult", 2L).doesNotContainKey("Guest");
+    assertThat(store.quantities()).containsEntry("Adult", 2L);
+    assertThat(store.get(store.frontEnd() + "/products").body())
+        .contains("Adult")
+        .doesNotContain("Guest");
     assertThat(says("product", "list", "-o", "csv")).contains("Guest");
     store.buy("Adult", 2);
     assertThat(says("product", "import", file))
