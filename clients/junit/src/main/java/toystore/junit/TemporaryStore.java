@@ -27,26 +27,29 @@ final class TemporaryStore implements AutoCloseable {
   private boolean hasKilledNodes;
 
   /** Returns when the store accepts purchases. */
-  TemporaryStore() {
-    toyctl = ToyctlGuard.unpack(SETTINGS);
-    try {
-      url = upOnFreePorts().text("url");
-      client = ToyStore.connect(url);
-    } catch (RuntimeException e) {
+  static TemporaryStore start() {
+    for (int attempt = 1; ; attempt++) {
+      // A directory remembers its ports, so each attempt has a new one.
+      ToyctlGuard toyctl = ToyctlGuard.unpack(SETTINGS);
+      try {
+        // Operating systems take higher ports for outgoing connections.
+        int base = ThreadLocalRandom.current().nextInt(24_000, 32_000);
+        Answer up = toyctl.run("--port-base " + base + " up --empty");
+        if (up.exitCode() != IN_USE || attempt == PORT_ATTEMPTS) {
+          return new TemporaryStore(toyctl, up.text("url"));
+        }
+      } catch (RuntimeException e) {
+        toyctl.close();
+        throw e;
+      }
       toyctl.close();
-      throw e;
     }
   }
 
-  private Answer upOnFreePorts() {
-    for (int attempt = 1; ; attempt++) {
-      // Operating systems take higher ports for outgoing connections.
-      int base = ThreadLocalRandom.current().nextInt(24_000, 32_000);
-      Answer up = toyctl.run("--port-base " + base + " up --empty");
-      if (up.exitCode() != IN_USE || attempt == PORT_ATTEMPTS) {
-        return up;
-      }
-    }
+  private TemporaryStore(ToyctlGuard toyctl, String url) {
+    this.toyctl = toyctl;
+    this.url = url;
+    this.client = ToyStore.connect(url);
   }
 
   String url() {

@@ -100,7 +100,7 @@ public final class ToyStoreExtension
 
   private synchronized TemporaryStore running() {
     if (store == null) {
-      store = new TemporaryStore();
+      store = TemporaryStore.start();
     }
     return store;
   }

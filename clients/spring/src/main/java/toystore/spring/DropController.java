@@ -3,6 +3,7 @@ package toystore.spring;
 import java.time.Instant;
 import java.util.List;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -19,6 +20,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.UnsendableTextException;
 
 /**
  * Opens a drop, sells it through a queue, and takes returns. A real shop takes the customer from
@@ -39,13 +41,17 @@ class DropController {
   }
 
   @PostMapping("/drops")
-  void open(@RequestBody Drop drop) throws InterruptedException {
-    String pool = drop.name() + " drop";
-    store.change(
-        ProductChange.addPool(pool, drop.units()).withQueue(true).openingAt(drop.opensAt()),
+  void open(@RequestBody Drop drop, @RequestHeader("Idempotency-Key") String key)
+      throws InterruptedException {
+    ProductChange pool =
+        ProductChange.addPool(drop.name() + " drop", drop.units())
+            .withQueue(true)
+            .openingAt(drop.opensAt());
+    ProductChange product =
         ProductChange.add(drop.name(), drop.price(), ProductChange.UNLIMITED)
-            .withPools(pool)
-            .withLimit(2));
+            .withPools(pool.name())
+            .withLimit(2);
+    store.change(List.of(pool, product), key);
   }
 
   @PostMapping("/checkouts")
@@ -79,6 +85,12 @@ class DropController {
       return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, e.refusal().reason().toString());
     }
     // After 503, the write may still happen, so the caller repeats it with the same key.
-    return ProblemDetail.forStatus(e.temporary() || e.status() == 0 ? 503 : e.status());
+    int status = e.temporary() || e.status() == 0 ? 503 : e.status();
+    return ProblemDetail.forStatusAndDetail(HttpStatusCode.valueOf(status), e.getMessage());
+  }
+
+  @ExceptionHandler
+  ProblemDetail unsendable(UnsendableTextException e) {
+    return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, e.getMessage());
   }
 }

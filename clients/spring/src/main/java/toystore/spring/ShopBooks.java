@@ -30,19 +30,22 @@ class ShopBooks {
   /** Runs until the shop stops. After an exception, Spring logs it and calls this method again. */
   @Scheduled(fixedDelay = 1_000)
   void follow() {
-    try {
-      Feed feed = store.sales().feed(lastEvent());
-      while (true) {
-        book(feed.take());
+    while (true) {
+      try {
+        Feed feed = store.sales().feed(lastEvent());
+        while (true) {
+          book(feed.take());
+        }
+      } catch (PlaceLostException e) {
+        if (e.archived()) {
+          throw e;
+        }
+        // A restore has lost the newest booked event. The shop goes back until one has survived.
+        database.sql("DELETE FROM booking WHERE event = ?").param(lastEvent()).update();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        return;
       }
-    } catch (PlaceLostException e) {
-      if (e.archived()) {
-        throw e;
-      }
-      // A restore has lost events that are booked, so the next call begins with the first one.
-      database.sql("DELETE FROM booking").update();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
     }
   }
 

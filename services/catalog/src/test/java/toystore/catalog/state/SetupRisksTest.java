@@ -21,6 +21,7 @@ import toystore.catalog.product.ProductRow;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.stored.FeatureLevel;
 import toystore.internal.stored.catalog.Door;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 
 /** Friday has 5 places, of which the public may buy 3. One Adult, Tux and Camper are taken. */
@@ -221,6 +222,19 @@ class SetupRisksTest {
 
     assertThat(refusal("set Hall starts=7000")).startsWith("409 'Seat' gets in at its evening");
     assertThat(refusal("set Hall starts=7000", "Hall")).isEqualTo("none");
+  }
+
+  @Test
+  @DisplayName("An evening that admits at its share is still the evening of its tickets")
+  void eveningWithoutDoor() {
+    catalog.level = FeatureLevel.SAFE_DEFAULTS;
+    catalog.edit("add-pool Season 5");
+    catalog.level = FeatureLevel.NEWEST;
+    catalog.edit("set Sat door=false, set Box door=true");
+
+    var uses = List.of(new PoolUse("Sat", 1), new PoolUse("Box", 1), new PoolUse("Tent", 1));
+    assertThat(Door.places("Seat", uses, this::door)).containsExactly(new PoolUse("Box", 1));
+    assertThat(refusal("add Seat 1 uses=Sat:1+Box:1+Season:1")).contains("once more at 'Season'");
   }
 
   @Test

@@ -1,19 +1,21 @@
 package toystore.lab.store;
 
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
-import toystore.internal.codec.JacksonCalls;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
+import toystore.settings.YamlFile;
 
 /**
  * Writes the settings files of a throwaway store: one file for this process, and one file for each
@@ -109,9 +111,11 @@ final class SettingsFiles {
 
   private ObjectNode userSettings(YAMLMapper yaml) throws IOException {
     Path file = plan.configFile();
-    return file != null
-            && JacksonCalls.get(() -> yaml.readTree(file)) instanceof ObjectNode settings
-        ? settings
-        : yaml.createObjectNode();
+    if (file == null) {
+      return yaml.createObjectNode();
+    }
+    try (Reader in = new UnicodeReader(Files.newInputStream(file))) {
+      return yaml.valueToTree(YamlFile.read(in, file.toString()));
+    }
   }
 }

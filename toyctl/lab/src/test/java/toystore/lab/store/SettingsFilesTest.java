@@ -52,4 +52,19 @@ class SettingsFilesTest {
     assertThat(files.writeCommon(planned).nodes()).containsExactlyInAnyOrderElementsOf(planned);
     assertThat(planned).extracting(Node::name).contains("frontend", "frontend-2", "frontend-3");
   }
+
+  @Test
+  @DisplayName("An empty section and an alias mean what they mean to a store")
+  void settingsAreReadLikeTheStores() throws IOException {
+    Path settings =
+        Files.writeString(
+            temp.resolve("mine.yaml"),
+            "cache: ~\nfrontends: &three 3\ncatalog: {replicas: *three}\n");
+    SettingsFiles files =
+        new SettingsFiles(ThrowawayStorePlan.minimal(1).withConfigFile(settings), temp);
+
+    assertThat(files.writeCommon(files.plannedNodes()).nodes())
+        .extracting(Node::name)
+        .contains("frontend-3", "catalog-3");
+  }
 }

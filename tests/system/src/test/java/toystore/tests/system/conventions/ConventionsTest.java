@@ -634,14 +634,7 @@ class ConventionsTest {
     noClasses()
         .that(
             DescribedPredicate.not(
-                named(
-                    "Json",
-                    "MessageCodec",
-                    "BackupCsv",
-                    "ApiJson",
-                    "CsvTable",
-                    "Dialects",
-                    "SettingsFiles")))
+                named("Json", "MessageCodec", "BackupCsv", "ApiJson", "CsvTable", "Dialects")))
         .should()
         .callMethodWhere(startsReading)
         .because("a damaged file or a bad request must cause an IOException; see JacksonCalls")

@@ -12,8 +12,11 @@ public enum Door {
   UNLIMITED,
   /** The pool is an evening, and admits all its tickets. */
   EVENING,
-  /** The pool is an evening that is called off. It admits nobody; see {@link #calledOff}. */
-  CALLED_OFF,
+  /**
+   * The pool is an evening that admits nobody, because it has no door or is called off. Its tickets
+   * still have an evening, so no other door opens for them by default.
+   */
+  SHUT_EVENING,
   /** The pool is no evening, and admits all its tickets. */
   FOR_ALL,
   /** The pool admits only the tickets that have no evening. */
@@ -24,21 +27,22 @@ public enum Door {
     if (Unlimited.is(stocked)) {
       return UNLIMITED;
     }
+    if (described.startsAtMs() != null) {
+      return described.hasDoor() ? EVENING : SHUT_EVENING;
+    }
     if (!described.hasDoor()) {
       return NONE;
-    }
-    if (described.startsAtMs() != null) {
-      return EVENING;
     }
     return described.door() == null && pool.yieldsToEvenings() ? WITHOUT_EVENING : FOR_ALL;
   }
 
-  /**
-   * This door while its pool, or the evening of its share, is called off. The tickets of such an
-   * evening still have an evening, so the call-off opens no other door for them.
-   */
+  /** This door while its pool, or the evening of its share, is called off. */
   public Door calledOff() {
-    return this == EVENING ? CALLED_OFF : NONE;
+    return isEvening() ? SHUT_EVENING : NONE;
+  }
+
+  public boolean isEvening() {
+    return this == EVENING || this == SHUT_EVENING;
   }
 
   public boolean admits() {
@@ -56,7 +60,7 @@ public enum Door {
     if (all.stream().allMatch(door -> door == UNLIMITED)) {
       return List.of(new PoolUse(product, 1));
     }
-    boolean hasEvening = all.contains(EVENING) || all.contains(CALLED_OFF);
+    boolean hasEvening = all.stream().anyMatch(Door::isEvening);
     return uses.stream()
         .filter(use -> {
           Door door = doors.apply(use.name());

@@ -166,7 +166,7 @@ public final class SetupRisks {
               "is unlimited, so it needs a pool that counts; give it such a pool, or a number as"
                   + " its quantity"));
     }
-    boolean hasEvening = pools.stream().anyMatch(pool -> door(pool) == Door.EVENING);
+    boolean hasEvening = pools.stream().anyMatch(pool -> door(pool).isEvening());
     for (Stock pool : pools) {
       int places = places(product, pool.name());
       String evening = partOf(pool);
