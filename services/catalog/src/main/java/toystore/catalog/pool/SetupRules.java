@@ -115,8 +115,7 @@ public final class SetupRules {
               + SaleTimes.format(opens)
               + " and close at "
               + SaleTimes.format(closes)
-              + "; closes_at must be after opens_at, so change the other time too, or remove it"
-              + " with none");
+              + "; closes_at must be after opens_at, so change the other time too, or remove it with none");
     }
     String ofShare = setup.described().shareProblem(given.described(), this::isEvening);
     if (ofShare != null) {

@@ -69,8 +69,7 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "A basket is added up for each pool, takes all or none, and a short pool blocks only its"
-          + " products")
+      "A basket is added up for each pool, takes all or none, and a short pool blocks only its products")
   void allOrNone() {
     assertThat(catalog.hold("Tux:1 Adult:3 Family:2").denied()).isEqualTo(lacks("Hall", 11, 10));
     assertThat(catalog.state.holds().openCount()).isZero();
@@ -184,8 +183,7 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "No hold passes pools, times or a queue: neither a plain one, nor one of an order log that is"
-          + " behind")
+      "No hold passes pools, times or a queue: neither a plain one, nor one of an order log that is behind")
   void everyWayObeys() {
     catalog.edit("add Timed 5 closes=9000, add Few 5 limit=1 uses=Hall:1");
     List<Hold> holds =
@@ -238,8 +236,7 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "The pools in the answers to one command are bounded, and a basket without room holds"
-          + " nothing")
+      "The pools in the answers to one command are bounded, and a basket without room holds nothing")
   void boundsItsAnswers() {
     String pool = "P".repeat(128);
     catalog.edit("add-pool " + pool + " 1000, add Pass 1000 uses=" + pool + ":1");
@@ -282,8 +279,7 @@ class PoolStockTest {
 
   @Test
   @DisplayName(
-      "In random histories each pool adds up, and a product's version grows with its quantity's"
-          + " changes")
+      "In random histories each pool adds up, and a product's version grows with its quantity's changes")
   void randomHistories() {
     long seed = Seeds.printed();
     Random random = new Random(seed);

@@ -94,8 +94,7 @@ public record BodyFields(JsonNode object) {
     }
     if (PaidBy.OWED.equals(label)) {
       throw ApiException.badRequest(
-          "paid_by cannot be owed, which the takings keep for unpaid refunds; say how the money"
-              + " moved, such as cash or card");
+          "paid_by cannot be owed, which the takings keep for unpaid refunds; say how the money moved, such as cash or card");
     }
     return label;
   }

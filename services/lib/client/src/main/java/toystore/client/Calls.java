@@ -226,8 +226,7 @@ record Calls(
   private static String encode(String text) {
     if (!UTF_8.newEncoder().canEncode(text)) {
       throw new UnsendableTextException(
-          "a name, id, customer or reference must not contain half of a surrogate pair; cut texts"
-              + " only between whole characters");
+          "a name, id, customer or reference must not contain half of a surrogate pair; cut texts only between whole characters");
     }
     return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }

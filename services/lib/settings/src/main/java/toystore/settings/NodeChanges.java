@@ -44,10 +44,7 @@ public record NodeChanges(
 
   /** What the operator of a host with {@link #lost} nodes must know. */
   public static final String LEFT_BEHIND =
-      "the store was recovered from another host, without this one. Orders that only this host has"
-          + " are not in the store; 'toyctl backup create --stopped' saves them. Then run 'toyctl"
-          + " down', move the data directory away, and add the host again with 'toyctl member"
-          + " replace'";
+      "the store was recovered from another host, without this one. Orders that only this host has are not in the store; 'toyctl backup create --stopped' saves them. Then run 'toyctl down', move the data directory away, and add the host again with 'toyctl member replace'";
 
   public NodeChanges {
     added = List.copyOf(added);

@@ -123,11 +123,7 @@ class BucketUpdaterTest extends BackupUpdaterTest {
     Path shared =
         Files.writeString(
             directory.resolve("shared"),
-            "[shop]\n"
-                + "aws_access_key_id = store\n"
-                + "aws_secret_access_key = the-secret\n"
-                + "[other]\n"
-                + "aws_access_key_id = none\n");
+            "[shop]\naws_access_key_id = store\naws_secret_access_key = the-secret\n[other]\naws_access_key_id = none\n");
     Path file =
         Files.writeString(
             directory.resolve("variables"),

@@ -622,8 +622,7 @@ class LostSalesTest extends FakeFollowedStore {
 
   @Test
   @DisplayName(
-      "No flipped bit in the files of a backup costs its pieces while the one before it has the"
-          + " rows")
+      "No flipped bit in the files of a backup costs its pieces while the one before it has the rows")
   void flippedBit() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 3);

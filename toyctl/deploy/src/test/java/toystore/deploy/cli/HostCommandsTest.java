@@ -328,9 +328,7 @@ class HostCommandsTest {
     assertThat(units.resolve("toystore.service"))
         .content()
         .contains(
-            "\n"
-                + "Wants=network-online.target toystore-backup.timer toystore-check.timer"
-                + " toystore-renew.timer toystore-follow.service\n")
+            "\nWants=network-online.target toystore-backup.timer toystore-check.timer toystore-renew.timer toystore-follow.service\n")
         .containsPattern("\nRequiresMountsFor=.*/data .*/certificates .*/store.yaml")
         .doesNotContain("100%");
     assertThat(units.resolve("toystore-check.service")).content().contains("backup check --dir \"");

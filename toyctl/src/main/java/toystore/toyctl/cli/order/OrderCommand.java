@@ -219,9 +219,9 @@ public final class OrderCommand {
         paramLabel = "NODE|all",
         completionCandidates = NodeNameCandidates.OrderReplicas.class,
         description =
-            "List the orders as this order replica has logged them, without their cancellations, or"
-                + " all replicas side by side. If a replica does not answer, the list comes from a"
-                + " copy of its H2 file, which can lack the last orders before a crash.")
+            "List the orders as this order replica has logged them, without their cancellations, or all replicas side by side. If a replica does not"
+                + " answer, the list comes from a copy of its H2 file, which can lack the last"
+                + " orders before a crash.")
     private @Nullable String replica;
 
     @Mixin private final WatchOption watch = new WatchOption();

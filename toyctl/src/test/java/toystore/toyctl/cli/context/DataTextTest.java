@@ -20,13 +20,9 @@ import toystore.productfile.SpreadsheetText;
 class DataTextTest {
   static final List<String> TEXTS =
       List.of(
-          ("0x1F|0o17|0b11|007|1e3|1_000|12:30|.inf|.NaN|2027-01-02|2027-01-02T03:04:05Z|~|<<|=|null|No|oFF|y|-|-"
-               + " a|? a|a: b|a #b|*a|!a|%a|'a|\"a\"|a,b|=1+1|'=1|\n"
-               + "=1|\t@a| a |a\n"
-               + "|a\n\n"
-               + "| a\n"
-               + "b|a\r\n"
-               + "b|a\u0085b|a\u2028b|a\u3000|\ufeffa|a\u007f|a\u0000|a\\n|🧸|Bär|")
+          ("0x1F|0o17|0b11|007|1e3|1_000|12:30|.inf|.NaN|2027-01-02|2027-01-02T03:04:05Z|~|<<|=|null|No"
+                  + "|oFF|y|-|- a|? a|a: b|a #b|*a|!a|%a|'a|\"a\"|a,b|=1+1|'=1|\n=1|\t@a| a |a\n|a\n\n"
+                  + "| a\nb|a\r\nb|a\u0085b|a\u2028b|a\u3000|\ufeffa|a\u007f|a\u0000|a\\n|🧸|Bär|")
               .split("\\|", -1));
 
   @ParameterizedTest

@@ -369,7 +369,7 @@ public class NodeServerTest {
   @Test
   @DisplayName("A path that is too long is refused")
   void tooLongPathIsRefused() throws Exception {
-    assertThat(rawGet("/orders/" + "1".repeat(100_000))).matches("(?s)HTTP/1.1 4.*");
+    assertThat(rawGet("/orders/1".repeat(100_000))).matches("(?s)HTTP/1.1 4.*");
     assertThat(send(to("/orders/1")).statusCode()).isEqualTo(200);
   }
 

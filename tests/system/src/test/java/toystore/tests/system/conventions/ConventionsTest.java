@@ -337,8 +337,7 @@ class ConventionsTest {
         .or()
         .resideInAnyPackage(
             packages(
-                "settings runtime protocol internal client productfile node frontend sales.frontend"
-                    + " sales.message pages rehearsal"))
+                "settings runtime protocol internal client productfile node frontend sales.frontend sales.message pages rehearsal"))
         .or(TOYCTL)
         .should()
         .dependOnClassesThat()
@@ -378,9 +377,8 @@ class ConventionsTest {
                     DescribedPredicate.not(
                         resideInAnyPackage(
                             packages(
-                                "runtime settings productfile client protocol internal"
-                                    + " rehearsal.crowd db.log.files db.log.patience"
-                                    + " db.log.tls")))))
+                                "runtime settings productfile client protocol internal rehearsal.crowd"
+                                    + " db.log.files db.log.patience db.log.tls")))))
         .orShould()
         .dependOnClassesThat()
         .resideInAnyPackage("io.helidon..", "io.micrometer..")
@@ -404,8 +402,7 @@ class ConventionsTest {
     "runtime.heap, runtime.heap db.log.threads",
     "runtime.logs, runtime.logs settings db.log.threads",
     "runtime.notes, runtime.notes settings db.log.files protocol internal",
-    "runtime.call, runtime.call internal settings db.log.patience protocol db.log.tls"
-        + " db.log.threads",
+    "runtime.call, runtime.call internal settings db.log.patience protocol db.log.tls db.log.threads",
     "runtime.cluster, runtime internal settings db.log.patience protocol db.log.tls",
     "rehearsal.crowd, rehearsal.crowd runtime.call internal settings protocol db.log.tls"
   })
@@ -483,12 +480,9 @@ class ConventionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "catalog, toystore-order toystore-frontend toystore-sales toystore-pages conscrypt"
-        + " opentelemetry preact uplot",
-    "order, toystore-catalog toystore-frontend toystore-productfile toystore-pages"
-        + " toystore-rehearsal conscrypt opentelemetry preact uplot",
-    "frontend, toystore-catalog toystore-order toystore-productfile toystore-replica toystore-raft"
-        + " toystore-storage h2- HikariCP"
+    "catalog, toystore-order toystore-frontend toystore-sales toystore-pages conscrypt opentelemetry preact uplot",
+    "order, toystore-catalog toystore-frontend toystore-productfile toystore-pages toystore-rehearsal conscrypt opentelemetry preact uplot",
+    "frontend, toystore-catalog toystore-order toystore-productfile toystore-replica toystore-raft toystore-storage h2- HikariCP"
   })
   @DisplayName("A node's class path has neither toyctl, nor the laboratory, nor another service")
   void nodeHasOnlyWhatItNeeds(String service, String foreign) throws IOException {
@@ -500,8 +494,7 @@ class ConventionsTest {
 
     for (String unwanted :
         (foreign
-                + " toyctl toystore-sell toystore-backup toystore-deploy toystore-lab picocli"
-                + " commons-compress")
+                + " toyctl toystore-sell toystore-backup toystore-deploy toystore-lab picocli commons-compress")
             .split(" ", -1)) {
       assertThat(lib).isDirectoryContaining("glob:**/" + unwanted + "*");
       assertThat(libraries).noneMatch(name -> name.startsWith(unwanted));

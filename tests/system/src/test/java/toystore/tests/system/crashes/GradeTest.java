@@ -549,9 +549,7 @@ class GradeTest {
     change(
         "catalog.py",
         "    if quantity < 1:",
-        "    if time.time() < BEGUN + 20:\n"
-            + "        return error(500, 'later')\n"
-            + "    if quantity < 1:");
+        "    if time.time() < BEGUN + 20:\n        return error(500, 'later')\n    if quantity < 1:");
 
     assertThat(grade("--stages", "api").succeeded().out()).doesNotContain("forms");
   }

@@ -175,8 +175,7 @@ class LastHostTest {
   @Test
   @Tag("slow")
   @DisplayName(
-      "With Apache Ratis, the last host keeps all that it has acknowledged, and refuses the old"
-          + " hosts")
+      "With Apache Ratis, the last host keeps all that it has acknowledged, and refuses the old hosts")
   void ratisKeepsEverything() throws IOException, InterruptedException {
     keepEverything("ratis");
   }
@@ -445,8 +444,7 @@ class LastHostTest {
   @Test
   @LongSuite.Hosts
   @DisplayName(
-      "A catalog that lacks a pool gets it from the journal, closed, and the waiting checkouts"
-          + " expire")
+      "A catalog that lacks a pool gets it from the journal, closed, and the waiting checkouts expire")
   void catalogLacksPool() throws Exception {
     startStore("builtin");
     try (ToyStore client = client(SOON, SURVIVOR)) {

@@ -194,8 +194,7 @@ class ProxyRulesTest {
   @ParameterizedTest
   @FieldSource("HOLDING_SETUPS")
   @DisplayName(
-      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their"
-          + " places")
+      "A crowd waits in the proxy, a scan passes it, and buyers who left or failed free their places")
   void crowdWaitsInTheProxy(String program, Way way) throws Exception {
     Semaphore arrivals = new Semaphore(0);
     CountDownLatch failure = new CountDownLatch(1);

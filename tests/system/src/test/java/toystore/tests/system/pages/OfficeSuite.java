@@ -636,8 +636,7 @@ public abstract class OfficeSuite {
   @Test
   @LongSuite.Browsers
   @DisplayName(
-      "A form keeps a colleague's pool, warns if nobody can buy, and replaces a retired name's"
-          + " rules")
+      "A form keeps a colleague's pool, warns if nobody can buy, and replaces a retired name's rules")
   void formsSaveWhatWasSeen() throws IOException {
     change(
         "'action':'add-pool','name':'Barn','quantity':30,'opens_at':'2099-03-01T09:00:00Z'",
@@ -682,8 +681,7 @@ public abstract class OfficeSuite {
   @Test
   @LongSuite.Browsers
   @DisplayName(
-      "Days are those of the store, whatever the browser's zone; and figures that lag are not"
-          + " called live")
+      "Days are those of the store, whatever the browser's zone; and figures that lag are not called live")
   void pageNamesItsZoneAndItsLag() throws IOException {
     buy("customer-26", 1, "Reduced");
     Page page = browser.signIn(store + "/office", clerk, "GMT+05:17");

@@ -184,8 +184,7 @@ class ShowOfficeTest {
         "add-pool Owl2 'quantity':30,'group':'Owls','starts_at':'2099-07-02T18:00:00Z'",
         "add-pool Open 'quantity':25,'title':'Public','group':'Owls','part_of':'Owl2'",
         "add Early 'title':'Adult','price':20,'quantity':99,'uses':[{'name':'Owl1','quantity':1}]",
-        "add Late"
-            + " 'title':'Adult','price':25,'quantity':99,'allow_oversell':true,'uses':[{'name':'Owl2','quantity':1}]");
+        "add Late 'title':'Adult','price':25,'quantity':99,'allow_oversell':true,'uses':[{'name':'Owl2','quantity':1}]");
     long order = data(shop.order("Early", 1, "ada")).path("order_number").asLong();
     String proof = store.proofOption(order);
     String code = store.toyctl().succeeds("ticket", "list", "" + order, proof, "-q").out().strip();
@@ -234,8 +233,7 @@ class ShowOfficeTest {
 
   @Test
   @DisplayName(
-      "Places count once if a colleague adds them first, or if a sale and a lost answer come"
-          + " between")
+      "Places count once if a colleague adds them first, or if a sale and a lost answer come between")
   void placesAreAddedOnce() {
     shop.change(
         "add-pool Lear 'quantity':10,'group':'Lear','starts_at':'2099-06-01T18:00:00Z'",

@@ -87,8 +87,7 @@ class TicketOfficeTest {
 
   private static final Pattern INSTRUCTION =
       Pattern.compile(
-          "(Collect|Return|(?<=card )and) \u20ac([0-9,]+\\.[0-9]{2})(?: (?:in|by)"
-              + " (cash|card))?(?=\\.| and)");
+          "(Collect|Return|(?<=card )and) \u20ac([0-9,]+\\.[0-9]{2})(?: (?:in|by) (cash|card))?(?=\\.| and)");
   private static final Pattern JARGON =
       Pattern.compile("(?i)\\b(units?|pools?)\\b|[0-9a-f]{12}|counter:|show-\\d");
   private static final DateTimeFormatter BEGINNING =
@@ -352,8 +351,7 @@ class TicketOfficeTest {
   @Test
   @Order(1)
   @DisplayName(
-      "With 40 shows and no terminal, a venue corrects, postpones, enlarges, exchanges, calls off,"
-          + " and closes the till")
+      "With 40 shows and no terminal, a venue corrects, postpones, enlarges, exchanges, calls off, and closes the till")
   void dayInASeason() throws IOException {
     for (int show = 29; show >= -10; show--) {
       addShow(4 * show, show == 0 ? "Macbteh" : "Concert no. " + (show + 11));
@@ -784,8 +782,7 @@ class TicketOfficeTest {
 
   @Test
   @DisplayName(
-      "An order's page replaces a code, keeps a used ticket, and refunds chosen tickets or an"
-          + " amount once")
+      "An order's page replaces a code, keeps a used ticket, and refunds chosen tickets or an amount once")
   void ticketsOfAnOrder() throws IOException {
     Page page = open(clerk, "sell");
     long order = sell(page, "Long tour", 3, "Cash");
@@ -832,8 +829,7 @@ class TicketOfficeTest {
 
   @Test
   @DisplayName(
-      "A sale counts once after its tab is closed, and a colleague finishes a free one from the"
-          + " overview")
+      "A sale counts once after its tab is closed, and a colleague finishes a free one from the overview")
   void salesSurviveAClosedTab() throws IOException {
     Page closed = open(clerk, "sell");
     beginSale(closed, "Short tour", 2, "Card");

@@ -57,8 +57,7 @@ final class RoutesReference {
         .containsExactlyInAnyOrderElementsOf(routes.stream().map(Route::name).toList());
 
     page.add(
-        "This page has every route with an example. [The API](./api.md) has the rules that connect"
-            + " them.");
+        "This page has every route with an example. [The API](./api.md) has the rules that connect them.");
     page.add(text(document.get("info")));
     page.table(
         List.of("route", "purpose"),

@@ -65,8 +65,7 @@ class OfficeQueriesTest {
         store,
         "'action':'add-pool','name':'Gro\u00dfe B\u00fchne','quantity':9",
         "'action':'add','name':'Caf\u00e9 & 50% Row','price':1,'quantity':9",
-        "'action':'add','name':'Row of the CAFE','price':1,'quantity':9,'uses':[{'name':'Gro\u00dfe"
-            + " B\u00fchne','quantity':1}]",
+        "'action':'add','name':'Row of the CAFE','price':1,'quantity':9,'uses':[{'name':'Gro\u00dfe B\u00fchne','quantity':1}]",
         "'action':'add','name':'Old cafe row','price':1,'quantity':9",
         "'action':'retire','name':'Old cafe row'");
     try {

@@ -144,8 +144,7 @@ class PoolRulesTest {
 
     assertThat(fields(refused(shop.order("Chair", 2, "bo"), "limit_exceeded"), "lines message"))
         .isEqualTo(
-            "[{'name':'Deck','wanted':2,'available':1}] the customer would pass a limit: it allows"
-                + " 1 more of 'Deck', 2 wanted");
+            "[{'name':'Deck','wanted':2,'available':1}] the customer would pass a limit: it allows 1 more of 'Deck', 2 wanted");
     assertThat(fields(data(shop.order("Chair", 1, "bo")), "order_number"))
         .isEqualTo(Long.toString(order + 1));
 

@@ -36,8 +36,7 @@ public class RandomCheckoutsTest {
 
   @Test
   @DisplayName(
-      "Random requests at two front ends get the answers, the stock, the turns and the feed of a"
-          + " sequential shop, and of no shop with a planted fault")
+      "Random requests at two front ends get the answers, the stock, the turns and the feed of a sequential shop, and of no shop with a planted fault")
   void agreesWithASequentialShop() throws Exception {
     System.out.println("seed " + seed);
     try (TestStore store =

@@ -141,8 +141,7 @@ public final class CheckoutCommand {
     @Option(
         names = "--wait",
         description =
-            "Join the queue of the pool if the basket cannot be reserved at once. Needs"
-                + " --customer.")
+            "Join the queue of the pool if the basket cannot be reserved at once. Needs --customer.")
     private boolean waits;
 
     @Option(
@@ -184,8 +183,7 @@ public final class CheckoutCommand {
         paramLabel = "SECONDS",
         converter = SecondsConverter.class,
         description =
-            "Wait this long for the turn of a waiting checkout, and fail unless it is then reserved"
-                + " or confirmed.")
+            "Wait this long for the turn of a waiting checkout, and fail unless it is then reserved or confirmed.")
     private @Nullable Duration longest;
 
     @Override
@@ -271,8 +269,7 @@ public final class CheckoutCommand {
   @Command(
       name = "list",
       description =
-          "Lists the checkouts of a customer or reference, or else all reserved ones, oldest"
-              + " first.")
+          "Lists the checkouts of a customer or reference, or else all reserved ones, oldest first.")
   static final class ListCommand extends ToyctlCommand {
     @Option(names = "--customer", paramLabel = "TEXT", description = "Only those of this customer.")
     private @Nullable String customer;
@@ -287,8 +284,7 @@ public final class CheckoutCommand {
         names = "--state",
         paramLabel = "STATE",
         description =
-            "Only those in this state: reserved or waiting. With --customer or --reference, also"
-                + " confirmed, released or expired.")
+            "Only those in this state: reserved or waiting. With --customer or --reference, also confirmed, released or expired.")
     private Checkout.@Nullable State state;
 
     @Option(names = "--after", paramLabel = "ID", description = "Only those after this checkout.")

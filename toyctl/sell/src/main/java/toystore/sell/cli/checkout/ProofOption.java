@@ -78,8 +78,7 @@ public final class ProofOption {
         output.canAsk() ? ExitCode.FAILED : ExitCode.USAGE,
         what,
         doubt
-            + "; nothing was changed. Give the --proof that the sale has returned, or confirm the"
-            + " order on a terminal",
+            + "; nothing was changed. Give the --proof that the sale has returned, or confirm the order on a terminal",
         order == 0 ? "toyctl order export" : "toyctl order export --after " + (order - 1));
   }
 

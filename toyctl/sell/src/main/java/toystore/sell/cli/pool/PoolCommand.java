@@ -153,8 +153,7 @@ public final class PoolCommand {
     @Option(
         names = "--allow-oversell",
         description =
-            "Accept the risk for which the store has refused this set-up, such as the old tickets"
-                + " of a retired pool.")
+            "Accept the risk for which the store has refused this set-up, such as the old tickets of a retired pool.")
     private boolean allowOversell;
 
     ProductChange withOptions(ProductChange change) {

@@ -45,15 +45,13 @@ public final class StockCommands {
         names = "--uses",
         paramLabel = "POOL[=N]|none",
         description =
-            "The pools from which each unit takes units, such as Hall, Hall=4 or Saturday+Sunday."
-                + " It replaces all earlier ones.")
+            "The pools from which each unit takes units, such as Hall, Hall=4 or Saturday+Sunday. It replaces all earlier ones.")
     private List<String> uses = new ArrayList<>();
 
     @Option(
         names = "--allow-oversell",
         description =
-            "Accept the risk for which the store has refused this set-up, such as a pool that does"
-                + " not count earlier sales.")
+            "Accept the risk for which the store has refused this set-up, such as a pool that does not count earlier sales.")
     private boolean allowOversell;
 
     @Mixin private final TimeOptions times = new TimeOptions();
@@ -109,8 +107,7 @@ public final class StockCommands {
   @Command(
       name = "set",
       description =
-          "Sets whether a product refills itself, its limit for each customer, its pools, its sale"
-              + " times or its description.")
+          "Sets whether a product refills itself, its limit for each customer, its pools, its sale times or its description.")
   public static final class SetCommand extends ProductChangeCommands.ChangeCommand {
     @Mixin private final Rules rules = new Rules();
 
@@ -160,8 +157,7 @@ public final class StockCommands {
         paramLabel = "N",
         converter = QuantityConverter.class,
         description =
-            "Units on hand, without the reserved ones, and whatever pools allow. A product can also"
-                + " be unlimited.")
+            "Units on hand, without the reserved ones, and whatever pools allow. A product can also be unlimited.")
     private long quantity;
 
     @Option(
@@ -169,8 +165,7 @@ public final class StockCommands {
         required = true,
         paramLabel = "VERSION",
         description =
-            "The version that toyctl product list -o wide or toyctl pool list showed before the"
-                + " count. If it shows an OWN VERSION, that one.")
+            "The version that toyctl product list -o wide or toyctl pool list showed before the count. If it shows an OWN VERSION, that one.")
     private long version;
 
     @Mixin private final Reason reason = new Reason();

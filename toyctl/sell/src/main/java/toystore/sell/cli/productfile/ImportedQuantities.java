@@ -170,14 +170,12 @@ final class ImportedQuantities {
         && known.hasPlaces()
         && known.sold() > sold) {
       warnings.add(
-          "a product that refills itself has no total, so the file's quantity comes on top of its"
-              + " sales; set its restock to never",
+          "a product that refills itself has no total, so the file's quantity comes on top of its sales; set its restock to never",
           item.name());
     }
     if (held > 0) {
       warnings.add(
-          "the file's quantity includes the units of purchases in progress, even if these have just"
-              + " succeeded",
+          "the file's quantity includes the units of purchases in progress, even if these have just succeeded",
           item.name(),
           "has " + held + " held, so " + wanted + " can be bought");
     }

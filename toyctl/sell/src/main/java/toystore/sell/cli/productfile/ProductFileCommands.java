@@ -59,9 +59,8 @@ public final class ProductFileCommands {
         "Adds the products of a file, and changes the prices and rules of products that exist.",
         "The file has the columns name, price and quantity in any order, like config/catalog.csv,"
             + " and may have restock (auto or never), limit, listed, uses, opens_at and closes_at."
-            + " Pools have is_pool, queue, pace, starts_at and part_of. With is_pool and part_of,"
-            + " it may have title, group and door. Exports of Shopify and WooCommerce are read as"
-            + " they are.",
+            + " Pools have is_pool, queue, pace, starts_at and part_of. With is_pool and part_of, it may have title, group and door."
+            + " Exports of Shopify and WooCommerce are read as they are.",
         "The import says what changes for an event, and needs a further option before it"
             + " reopens or oversells one. It refuses a file that has less of a product than the"
             + " store, until an option says which stock counts."
@@ -98,8 +97,7 @@ public final class ProductFileCommands {
     @Option(
         names = "--reopen",
         description =
-            "Let the file sell retired products again, and open a sale that is closed, paused or"
-                + " not yet open.")
+            "Let the file sell retired products again, and open a sale that is closed, paused or not yet open.")
     private boolean reopen;
 
     @Option(

@@ -167,8 +167,7 @@ class PoolCommandsTest {
 
   @Test
   @DisplayName(
-      "A time without an offset is in the store's zone, is sent in UTC, and is printed with its"
-          + " offset")
+      "A time without an offset is in the store's zone, is sent in UTC, and is printed with its offset")
   void localTimeIsPrintedBack() throws IOException {
     String local = "2030-01-31T18:00:00+09:00";
     assertThat(

@@ -25,8 +25,7 @@ import toystore.sell.cli.productfile.ImportPlan.Quantities;
 /** What the export of another shop does to the products that a store has already. */
 class RepeatedShopImportTest {
   private static final String STOCK =
-      "Handle,Title,Variant Price,Variant Inventory Tracker,Variant Inventory Qty,Variant Inventory"
-          + " Policy\n";
+      "Handle,Title,Variant Price,Variant Inventory Tracker,Variant Inventory Qty,Variant Inventory Policy\n";
   private static final String NAMES = "Handle,Title,Variant Price,Variant Inventory Qty,Status\n";
 
   @TempDir private Path directory = Path.of("");
@@ -143,9 +142,7 @@ class RepeatedShopImportTest {
   void ownColumnsCount() throws IOException {
     has("name,price,quantity,restock\nMug,1,3,never\nPin,1,0,never");
     String text =
-        "Type,Name,Regular price,In stock?,quantity,restock\n"
-            + "simple,Mug,1,1,,auto\n"
-            + "simple,Pin,1,1,5,";
+        "Type,Name,Regular price,In stock?,quantity,restock\nsimple,Mug,1,1,,auto\nsimple,Pin,1,1,5,";
 
     assertThat(sent(plan(text, Quantities.UNSOLD)))
         .containsExactly(

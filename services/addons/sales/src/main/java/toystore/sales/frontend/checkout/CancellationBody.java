@@ -39,8 +39,7 @@ final class CancellationBody {
     boolean payBack = body.has("pay_back") ? body.flag("pay_back") : !body.has("paid_by");
     if (payBack && body.has("paid_by")) {
       throw ApiException.badRequest(
-          "paid_by says that staff have given the money back, so pay_back cannot be true; leave one"
-              + " of them out");
+          "paid_by says that staff have given the money back, so pay_back cannot be true; leave one of them out");
     }
     return new CheckoutRequest.Cancel(
         IdempotencyKey.requiredId(request, Long.toString(order)),

@@ -148,8 +148,7 @@ public final class SetupRisks {
         ? List.of(
             Risk.neverAccepted(
                 pool.name(),
-                "is unlimited and counts no places, so it cannot have starts_at, part_of or a"
-                    + " door"))
+                "is unlimited and counts no places, so it cannot have starts_at, part_of or a door"))
         : List.of();
   }
 
@@ -163,8 +162,7 @@ public final class SetupRisks {
       risks.add(
           Risk.neverAccepted(
               name,
-              "is unlimited, so it needs a pool that counts; give it such a pool, or a number as"
-                  + " its quantity"));
+              "is unlimited, so it needs a pool that counts; give it such a pool, or a number as its quantity"));
     }
     boolean hasEvening = pools.stream().anyMatch(pool -> door(pool).isEvening());
     for (Stock pool : pools) {
@@ -230,16 +228,14 @@ public final class SetupRisks {
       risks.add(
           Risk.needsConsent(
               pool.name(),
-              "is a retired pool with sales, whose tickets would get in again, and be refunded by a"
-                  + " call-off; choose another name"));
+              "is a retired pool with sales, whose tickets would get in again, and be refunded by a call-off; choose another name"));
     }
     if (Unlimited.is(old.stocked()) != Unlimited.is(pool.stocked())
         && !(old.retired() && taken(old) == 0)) {
       risks.add(
           Risk.neverAccepted(
               pool.name(),
-              "cannot change between unlimited and a number; add another pool, and let the products"
-                  + " use it"));
+              "cannot change between unlimited and a number; add another pool, and let the products use it"));
     }
     // The products on sale are judged by their uses, but nobody knows those of former products.
     long former = concernsUsers(old, pool) ? takenByFormerProducts(old) : 0;
