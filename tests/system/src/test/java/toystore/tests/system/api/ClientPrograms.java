@@ -20,7 +20,7 @@ import toystore.tests.system.SourceTree;
 /** Compiles and runs programs with only the jars that the client brings. */
 final class ClientPrograms {
   /** The oldest Jackson that the client supports. The build copies these jars. */
-  static final Path OLDEST_JACKSON = Path.of("target/oldest-jackson/*").toAbsolutePath();
+  static final Path OLDEST_JACKSON = Path.of("target/oldest-jackson").toAbsolutePath();
 
   private static final Pattern NEEDED_BY_CLIENT =
       Pattern.compile(
@@ -50,7 +50,7 @@ final class ClientPrograms {
   /**
    * Returns what a program prints. It must succeed, and its JVM must end by itself.
    *
-   * @param first the directory of its classes, and any jars that go before those of the client
+   * @param first the directory of its classes, and any jars that replace those of the client
    */
   static String run(List<Path> first, String mainClass, String... arguments)
       throws IOException, InterruptedException {
@@ -89,8 +89,15 @@ final class ClientPrograms {
             .filter(jar -> NEEDED_BY_CLIENT.matcher(jar.toString()).find())
             .toList();
     assertThat(jars).hasSize(6);
-    return Stream.concat(first.stream(), jars.stream())
+    List<String> replaced = first.stream().map(ClientPrograms::library).toList();
+    return Stream.concat(
+            first.stream(), jars.stream().filter(jar -> !replaced.contains(library(jar))))
         .map(Path::toString)
         .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** The name of a jar without its version. */
+  private static String library(Path jar) {
+    return String.valueOf(jar.getFileName()).replaceFirst("-[0-9].*", "");
   }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import toystore.tests.support.files.FileTrees;
 import toystore.tests.system.SharedStore;
 import toystore.tests.system.SourceTree;
 import toystore.tests.system.TestStore;
@@ -76,7 +77,7 @@ public class JavaShopTest {
           }
         }
         """);
-    Path annotations = ClientPrograms.OLDEST_JACKSON.resolveSibling("jackson-annotations-2.20.jar");
+    Path annotations = ClientPrograms.OLDEST_JACKSON.resolve("jackson-annotations-2.20.jar");
 
     assertThat(ClientPrograms.run(List.of(temp, annotations), "Shop"))
         .contains(
@@ -90,7 +91,9 @@ public class JavaShopTest {
     String shop = JavaShop.class.getName();
     ClientPrograms.compile(Path.of("src/test/java", shop.replace('.', '/') + ".java"), classes);
 
-    assertThat(ClientPrograms.run(List.of(classes, ClientPrograms.OLDEST_JACKSON), shop, arguments))
+    List<Path> first = new ArrayList<>(List.of(classes));
+    first.addAll(FileTrees.children(ClientPrograms.OLDEST_JACKSON));
+    assertThat(ClientPrograms.run(first, shop, arguments))
         .isEqualTo(
             """
             Jackson 3.0.2
