@@ -23,7 +23,7 @@ final class TemporaryStore implements AutoCloseable {
 
   private final ToyctlGuard toyctl;
   private final String url;
-  private final ToyStore client;
+  private ToyStore client;
   private boolean hasKilledNodes;
 
   /** Returns when the store accepts purchases. */
@@ -56,7 +56,11 @@ final class TemporaryStore implements AutoCloseable {
     return url;
   }
 
-  ToyStore client() {
+  /** A test that closes its client does not break the tests that follow. */
+  synchronized ToyStore client() {
+    if (client.isClosed()) {
+      client = ToyStore.connect(url);
+    }
     return client;
   }
 
@@ -81,7 +85,7 @@ final class TemporaryStore implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     client.close();
     toyctl.close();
   }

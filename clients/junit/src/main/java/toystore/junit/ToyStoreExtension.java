@@ -67,7 +67,7 @@ public final class ToyStoreExtension
     return running().url();
   }
 
-  /** A client of the store that may do everything. The extension closes it. */
+  /** A client of the store that may do everything. The test need not close it. */
   public ToyStore client() {
     return running().client();
   }

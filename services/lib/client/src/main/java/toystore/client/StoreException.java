@@ -16,9 +16,19 @@ public class StoreException extends RuntimeException {
 
   StoreException(String what, StoreResult.Failed<?> failure, String addition) {
     super(
-        what + ": " + failure.message() + addition,
+        what + ": " + failure.message() + subject(failure) + addition,
         failure instanceof StoreResult.Unanswered<?> unanswered ? unanswered.cause() : null);
     this.failure = failure;
+  }
+
+  /** The unknown name or field that the store gives beside its message, or nothing. */
+  private static String subject(StoreResult.Failed<?> failure) {
+    if (failure instanceof StoreResult.Refused<?> refused
+        && (refused.status() == 400 || refused.status() == 404)) {
+      String requested = refused.error().path("requested").stringValue("");
+      return refused.message().contains(requested) ? "" : " (requested: " + requested + ")";
+    }
+    return "";
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import toystore.client.internal.ApiHttpClient;
 import toystore.client.internal.ApiJson;
 import toystore.client.internal.JacksonCheck;
@@ -25,6 +26,7 @@ import toystore.protocol.api.Product;
 import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.ProductSummary;
 import toystore.protocol.api.Purchase;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.UnsendableTextException;
 
@@ -119,9 +121,9 @@ public final class ToyStore implements AutoCloseable {
   }
 
   private static String address(String text) {
-    URI uri = URI.create(text);
-    if (uri.getHost() == null
-        || !List.of("http", "https").contains(uri.getScheme())
+    URI uri = text.matches("https?://.*") ? URI.create(text) : null;
+    if (uri == null
+        || uri.getHost() == null
         || !(uri.getRawPath().isEmpty() || uri.getRawPath().endsWith("/"))) {
       throw new IllegalArgumentException(
           "the address of a front end must be like http://127.0.0.1:12503, or like"
@@ -340,11 +342,23 @@ public final class ToyStore implements AutoCloseable {
       case PurchaseOutcome.Placed placed -> placed.purchase();
       case PurchaseOutcome.Failed(var failure) ->
           throw failure.judged()
-              ? new StoreException(what, failure)
+              ? new StoreException(what, withReason(failure))
               : new UndecidedPurchaseException(what, key, failure);
       case PurchaseOutcome.Undecided(var last) ->
           throw new UndecidedPurchaseException(what, key, last);
     };
+  }
+
+  /** The store names no reason if a purchase without a customer lacks the product's own stock. */
+  private static StoreResult.Failed<?> withReason(StoreResult.Failed<?> failure) {
+    if (failure instanceof StoreResult.Refused<?> refused
+        && refused.status() == 409
+        && refused.error() instanceof ObjectNode error
+        && !error.has("reason")) {
+      ObjectNode named = error.deepCopy().put("reason", Refusal.Reason.OUT_OF_STOCK.toString());
+      return new StoreResult.Refused<>(409, refused.message(), null, named);
+    }
+    return failure;
   }
 
   /**
@@ -356,6 +370,11 @@ public final class ToyStore implements AutoCloseable {
       throws InterruptedException {
     var body = Calls.given("name", name, "quantity", quantity, "customer", customer);
     return calls.buy("/orders", body, null, key, Transport::purchase);
+  }
+
+  /** Whether this client, or another one on the same connections, has been closed. */
+  public boolean isClosed() {
+    return calls.transport().http().isClosed();
   }
 
   /** Ends all requests in progress, and closes the connections. */

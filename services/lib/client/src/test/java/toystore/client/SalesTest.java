@@ -25,6 +25,8 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.Pool;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.SaleState;
@@ -311,5 +313,28 @@ class SalesTest {
                     .isEqualTo(
                         new Refusal(
                             Refusal.Reason.NOT_OPEN, null, null, null, time, null, null, null)));
+  }
+
+  @Test
+  @DisplayName("A sold-out purchase has a refusal, although the store names no reason")
+  void soldOutPurchaseHasARefusal() throws Exception {
+    ToyStore store = store(error(409, ""));
+
+    assertThatThrownBy(() -> store.buy("Tux", 1))
+        .isInstanceOfSatisfying(
+            StoreException.class,
+            e -> assertThat(e.refusal()).isEqualTo(Refusal.of(Refusal.Reason.OUT_OF_STOCK)));
+  }
+
+  @Test
+  @DisplayName("The message of a newcomer's mistake names the text that is wrong")
+  void mistakesAreNamed() throws Exception {
+    ToyStore store = store(error(404, ",'requested':'Hal'"));
+
+    assertThatThrownBy(() -> store.change(ProductChange.set("Seat").withPools("Hal")))
+        .hasMessageEndingWith("(requested: Hal)");
+    assertThatThrownBy(() -> ToyStore.connect("127.0.0.1:12503"))
+        .hasMessageContaining("must be like http://127.0.0.1:12503");
+    assertThatThrownBy(() -> Price.of("12,50")).hasMessageContaining("like 12.50, not '12,50'");
   }
 }

@@ -171,7 +171,7 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   private synchronized HttpClient client(boolean encrypt) throws IOException {
-    if (closed.getCount() == 0) {
+    if (isClosed()) {
       throw new IOException("the HTTP client is closed");
     }
     HttpClient created = encrypt ? encrypted : plain;
@@ -321,7 +321,7 @@ public final class ApiHttpClient implements AutoCloseable {
     CompletableFuture<HttpResponse<byte[]>> sent =
         client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
     inProgress.add(sent);
-    if (closed.getCount() == 0) {
+    if (isClosed()) {
       // close() may have looked for requests just before this one was added.
       sent.cancel(true);
     }
@@ -359,6 +359,10 @@ public final class ApiHttpClient implements AutoCloseable {
    */
   private static boolean isLibraryMessage(IOException failure) {
     return failure.getClass().equals(IOException.class);
+  }
+
+  public boolean isClosed() {
+    return closed.getCount() == 0;
   }
 
   /** Waits until the time has passed, or until this client is closed. Then returns true. */

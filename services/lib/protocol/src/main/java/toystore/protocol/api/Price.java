@@ -44,7 +44,11 @@ public record Price(long cents) {
 
   /** Like {@link #of(BigDecimal)}, for a text such as {@code "15.99"}. */
   public static Price of(String amount) {
-    return of(new BigDecimal(amount));
+    try {
+      return of(new BigDecimal(amount));
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException("a price must be like 12.50, not '" + amount + "'", e);
+    }
   }
 
   @JsonValue

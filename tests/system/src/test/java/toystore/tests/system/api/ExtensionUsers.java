@@ -75,7 +75,9 @@ final class ExtensionUsers {
             .matches(StoreException::temporary);
       }
       STORE.makeAvailable();
-      STORE.client().buy("Kite", 1);
+      try (ToyStore client = STORE.client()) {
+        client.buy("Kite", 1);
+      }
       STORE.makeUnavailable();
     }
   }
