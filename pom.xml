@@ -311,7 +311,7 @@
           <skip>${publish.skip}</skip>
           <excludePackageNames>toystore.client.internal</excludePackageNames>
           <doclint>none</doclint>
-            <bottom>Licensed under the Apache License, Version 2.0.</bottom>
+          <bottom>Licensed under the Apache License, Version 2.0.</bottom>
           <quiet>true</quiet>
           <detectOfflineLinks>false</detectOfflineLinks>
         </configuration>
