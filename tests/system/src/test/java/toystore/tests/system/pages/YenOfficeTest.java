@@ -40,7 +40,7 @@ class YenOfficeTest {
   @BeforeAll
   void start() {
     browser = TestBrowser.launch();
-    store = TestStore.startWithSettings(SETTINGS, "Old");
+    store = TestStore.startWithSettings(SETTINGS);
     post(
         "/product-changes",
         """
@@ -50,6 +50,7 @@ class YenOfficeTest {
           {'action':'add-pool','name':'Sun','quantity':9,'starts_at':'2999-03-03T10:00:00Z'},
           {'action':'add','name':'Pass','price':10000,'quantity':9,'uses':[
             {'name':'Fri','quantity':1},{'name':'Sat','quantity':1},{'name':'Sun','quantity':1}]},
+          {'action':'add','name':'Old','price':9.99,'quantity':9},
           {'action':'add','name':'Mug','price':2000,'quantity':9}]}
         """);
   }
