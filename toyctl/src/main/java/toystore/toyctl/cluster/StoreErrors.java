@@ -73,7 +73,7 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
   /** What follows the words "no answer". A mere timeout would only repeat them. */
   String details(StoreResult.Failed<?> failed) {
     boolean onlyTimedOut =
-        failed instanceof StoreResult.Unanswered<?>(StoreResult.Reason reason, IOException cause)
+        failed instanceof StoreResult.Unanswered<?>(_, StoreResult.Reason reason, IOException cause)
             && reason == StoreResult.Reason.TIMED_OUT
             && cause.getSuppressed().length == 0;
     return (onlyTimedOut ? "" : " (" + ErrorText.reason(failed) + ")") + lack(failed);
@@ -100,7 +100,7 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
               what,
               refused.message() + lack(failed),
               topic.remedy(refused.status()));
-      case StoreResult.Unanswered<?>(_, IOException cause)
+      case StoreResult.Unanswered<?>(_, _, IOException cause)
           when FailureText.isRefusedCertificate(cause) ->
           new ToyctlException(
               ExitCode.FAILED,

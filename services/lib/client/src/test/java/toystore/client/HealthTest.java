@@ -60,4 +60,12 @@ class HealthTest {
     assertThat(health(answer(200, "{\"data\":{\"verdict\":{}}}")).reason())
         .contains("does not conform");
   }
+
+  @Test
+  @DisplayName("The reason names the address at which nothing listens")
+  void namesTheAddress() throws InterruptedException {
+    try (ToyStore store = ToyStore.connect("http://127.0.0.1:1")) {
+      assertThat(store.health().reason()).isEqualTo("nothing listens at http://127.0.0.1:1");
+    }
+  }
 }

@@ -77,7 +77,7 @@ public sealed interface StoreResult<T> {
   }
 
   /** The client received no usable answer, or status 502 or 504 from a proxy. */
-  record Unanswered<T>(Reason reason, IOException cause) implements Failed<T> {
+  record Unanswered<T>(String frontEnd, Reason reason, IOException cause) implements Failed<T> {
     /** Carries the answer to an earlier attempt as a suppressed exception of the cause. */
     static final class LastAnswer extends IOException {
       private static final long serialVersionUID = 1L;
@@ -101,7 +101,7 @@ public sealed interface StoreResult<T> {
       if (reason == Reason.MALFORMED) {
         why = "the answer does not conform to the API of the store";
       } else if (cause instanceof ConnectException) {
-        why = "nothing listens at this address";
+        why = "nothing listens at " + frontEnd;
       } else if (cause instanceof HttpTimeoutException) {
         why = "no answer in time";
       }

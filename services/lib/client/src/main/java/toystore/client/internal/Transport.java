@@ -100,12 +100,13 @@ public final class Transport {
       response = send.to(frontEnds.get(used));
     } catch (IOException e) {
       moveFrom(used);
-      return new StoreResult.Unanswered<>(reason(e), e);
+      return new StoreResult.Unanswered<>(frontEnds.get(used), reason(e), e);
     }
     if (response.status() == 502 || response.status() == 504) {
       // Only a proxy sends these statuses. Its front end may have received the request.
       moveFrom(used);
       return new StoreResult.Unanswered<>(
+          frontEnds.get(used),
           response.status() == 502
               ? StoreResult.Reason.CONNECTION_LOST
               : StoreResult.Reason.TIMED_OUT,
@@ -127,7 +128,7 @@ public final class Transport {
     try {
       return new StoreResult.Answered<>(decode.value(response));
     } catch (IOException e) {
-      return new StoreResult.Unanswered<>(StoreResult.Reason.MALFORMED, e);
+      return new StoreResult.Unanswered<>(frontEnds.get(used), StoreResult.Reason.MALFORMED, e);
     }
   }
 
