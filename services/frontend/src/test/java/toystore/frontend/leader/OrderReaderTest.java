@@ -120,7 +120,9 @@ class OrderReaderTest {
   @Test
   @DisplayName("A replica that falls silent delays one of the costly reads that wait, not each")
   void replicaThatTimedOutIsAskedLast() throws Exception {
-    String silent = config.url(config.node("order-2"));
+    // The order of the threads decides which replica gets the first costly read. That one is
+    // silent.
+    CompletableFuture<String> silent = new CompletableFuture<>();
     int turns = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     int crowd = 3 * (turns + 2);
     AtomicInteger declined = new AtomicInteger();
@@ -134,7 +136,8 @@ class OrderReaderTest {
             }
             return FrontendFixtures.error(413, "wait", "600000");
           }
-          if (allWait.join() && url.startsWith(silent)) {
+          silent.complete(url);
+          if (allWait.join() && url.equals(silent.join())) {
             unanswered.incrementAndGet();
             return new CompletableFuture<>();
           }
