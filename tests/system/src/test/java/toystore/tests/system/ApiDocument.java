@@ -65,7 +65,7 @@ public final class ApiDocument {
    */
   private static void tighten(JsonNode node) {
     if (node instanceof ObjectNode schema
-        && schema.path("type").asString().equals("object")
+        && schema.path("type").asString("").equals("object")
         && schema.has("properties")) {
       schema.put("additionalProperties", false);
     }
@@ -172,7 +172,7 @@ public final class ApiDocument {
     if (value.isEmpty()) {
       assertThat(header.path("required").asBoolean()).as("%s; needs %s", what, name).isFalse();
     } else {
-      boolean number = header.path("schema").path("type").asString().equals("integer");
+      boolean number = header.path("schema").path("type").asString("").equals("integer");
       checkSchema(
           header.get("schema"),
           number ? LongNode.valueOf(Long.parseLong(value)) : StringNode.valueOf(value),

@@ -48,7 +48,7 @@ public final class BoxOffice implements AutoCloseable {
     return Stream.of(names.split(" ", -1))
         .map(name -> object.at("/" + name))
         .map(value ->
-            value.isContainer()
+            value.isContainer() || value.isNull()
                 ? value.toString().replace('"', '\'')
                 : value.isMissingNode() ? "-" : value.asString())
         .collect(Collectors.joining(" "));
