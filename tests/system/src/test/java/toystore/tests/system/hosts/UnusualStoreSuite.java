@@ -95,8 +95,16 @@ class UnusualStoreSuite {
     toyctl.run("certs", "init", "--config", settings).succeeded();
     // The Java client checks the address in the certificate.
     toyctl.run("certs", "issue", FRONT_END, "--host=127.0.0.1", "--config", settings).succeeded();
+    // A new store on several hosts would first train the start-up caches, which other tests use.
     toyctl
-        .run("up", "--config", settings, "--port-base", portBase, "--wait-timeout=180")
+        .run(
+            "up",
+            "--config",
+            settings,
+            "--port-base",
+            portBase,
+            "--wait-timeout=180",
+            "--skip-cache")
         .succeeded();
   }
 
