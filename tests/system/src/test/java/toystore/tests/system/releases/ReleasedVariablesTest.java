@@ -62,7 +62,7 @@ class ReleasedVariablesTest {
             .json();
 
     Map<String, String> today = new TreeMap<>();
-    shown.forEach(row -> today.put(row.get("key").asString(), row.get("value").asString()));
+    shown.forEach(row -> today.put(row.get("key").asString(), row.get("value").asString("")));
     assertThat(released.keySet())
         .filteredOn(key -> !warnings.contains("'" + key + "' has no effect"))
         .isNotEmpty()
