@@ -80,6 +80,7 @@ class ToyStoreExtensionTest {
   }
 
   @Test
+  @LongSuite.Manual
   @DisplayName(
       "Nothing is left if the tests' group and descendants are killed while the store starts")
   void killedTreeLeavesNothing() throws Exception {
