@@ -5,8 +5,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Wakes one appender. The signal of Ratis 3.3.1 is lost if it comes just before the wait, and the
- * entries then wait for the next heartbeat. This one ends the next wait instead.
+ * Wakes one appender, which is the leader's thread that sends entries to one follower.
+ *
+ * <p>Ratis 3.3.1 loses a signal that arrives just before the appender begins to wait. New entries
+ * then stay unsent until the next heartbeat. This class remembers such a signal, so that the next
+ * wait ends immediately.
  */
 final class AppenderSignal extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);

@@ -16,9 +16,16 @@ import toystore.db.log.LogListener;
 import toystore.db.log.files.DurableFiles;
 
 /**
- * Makes the writes of Ratis 3.3.1 durable. Ratis syncs no directory after it creates a segment, and
- * no segment that it truncates, so a power loss could lose acknowledged entries. If the disk is
- * full, Ratis replaces the files of the vote and of the members by empty ones.
+ * Makes the writes of Ratis 3.3.1 durable, by correcting two faults:
+ *
+ * <ul>
+ *   <li>Ratis does not fsync the directory after it creates a log segment, and does not fsync a
+ *       segment after it truncates it. A power loss could therefore lose acknowledged entries. This
+ *       class adds the missing syncs.
+ *   <li>If the disk is full, Ratis replaces the file with the vote and the file with the list of
+ *       members by empty files. This class writes both files itself, and halts the member if a
+ *       write fails.
+ * </ul>
  */
 final class DirectorySync implements RaftStorageMetadataFile {
   static final String MEMBERS_FILE = "raft-meta.conf";
@@ -33,7 +40,10 @@ final class DirectorySync implements RaftStorageMetadataFile {
     this.listener = listener;
   }
 
-  /** Call this method before Ratis opens the log. */
+  /**
+   * Hooks a new instance into the storage of a member. Must be called before Ratis opens the Raft
+   * log.
+   */
   @SuppressWarnings("unchecked") // Ratis reads the reference only through the interface
   static DirectorySync install(
       RaftServer.Division division, RaftStorage storage, LogListener listener) throws IOException {
@@ -44,7 +54,9 @@ final class DirectorySync implements RaftStorageMetadataFile {
         "startlogsegment",
         () -> {
           sync.segmentChanged(false);
-          // The first entry of a log, and the first one after a truncation, begin a new segment.
+          // Ratis starts a new segment for the first entry of a log, and for the first entry after
+          // a truncation. In these two cases, it would wrongly regard the index of the entry as
+          // already synced.
           RatisWrites.forgetEarlierSyncs(division.getRaftLog());
         });
     RatisTimers.afterTask(division.getMemberId(), "truncatelog", () -> sync.segmentChanged(true));
@@ -57,8 +69,11 @@ final class DirectorySync implements RaftStorageMetadataFile {
   }
 
   /**
-   * A candidate stores its own vote without the lock of Ratis (RATIS-2761). That write can come
-   * after the member has voted in a later term, and must not replace that vote.
+   * Stores the term and the vote durably, unless a later term is already stored.
+   *
+   * <p>A candidate stores its vote for itself without holding the lock of Ratis (RATIS-2761). That
+   * write can arrive after the member has voted in a later term, and must not overwrite the later
+   * vote.
    */
   @Override
   public synchronized void persist(RaftStorageMetadata changed) {
@@ -70,8 +85,9 @@ final class DirectorySync implements RaftStorageMetadataFile {
   }
 
   /**
-   * Stores a committed list of members. Ratis has just written it without a sync of the directory,
-   * and will later delete the entry with the only other copy.
+   * Stores a committed list of members durably. Ratis has just written the same file, but has not
+   * synced the directory. The only other copy of the list is its log entry, which Ratis will delete
+   * later.
    */
   synchronized void storeMembers(LogEntryProto entry) {
     writeOrHalt(() -> DurableFiles.replace(directory.resolve(MEMBERS_FILE), entry.toByteArray()));

@@ -5,7 +5,10 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
-/** The position of the last entry whose changes are durable, as Ratis expects a snapshot. */
+/**
+ * The position of the last log entry whose changes are durable, presented to Ratis as a snapshot
+ * without files.
+ */
 record DurablePosition(TermIndex getTermIndex) implements SnapshotInfo {
   @Override
   public List<FileInfo> getFiles() {

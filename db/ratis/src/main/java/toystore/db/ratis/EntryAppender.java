@@ -16,11 +16,15 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends entries from the leader to one follower. Corrects decisions of Ratis 3.3.1, and takes part
- * in each {@link HeartbeatRound}.
+ * Sends log entries from the leader to one follower, and corrects faults in the appender of Ratis
+ * 3.3.1. It also obtains this follower's confirmation for each {@link HeartbeatRound}, with which
+ * the leader checks that it still leads.
  */
 final class EntryAppender extends GrpcLogAppender {
-  /** A round that the answer to any request from this one on confirms. */
+  /**
+   * The round in which this appender takes part. The follower confirms the round by answering any
+   * request whose call id is {@code firstCallId} or higher.
+   */
   private record Joined(HeartbeatRound round, long firstCallId) {}
 
   private final AppenderSignal signal = new AppenderSignal();
@@ -28,7 +32,8 @@ final class EntryAppender extends GrpcLogAppender {
   private volatile @Nullable Joined joined;
 
   /**
-   * The ids of the last request, of the last one that a round has caused, and of the last answer.
+   * The call id of the last request that was sent. The next two fields are the call id of the last
+   * request that was sent for a round, and the highest call id that the follower has answered.
    */
   private volatile long sentCallId = -1;
 
@@ -39,7 +44,10 @@ final class EntryAppender extends GrpcLogAppender {
     super(division, reportingReplies(leader), follower);
   }
 
-  /** Ratis shows the replies of a follower only to the state of the leader. */
+  /**
+   * Wraps the leader's state in a proxy that passes each reply of the follower to {@link
+   * #answered}. Ratis itself reports replies only to the {@code LeaderState}.
+   */
   private static LeaderState reportingReplies(LeaderState leader) {
     return (LeaderState)
         Proxy.newProxyInstance(
@@ -53,7 +61,10 @@ final class EntryAppender extends GrpcLogAppender {
             });
   }
 
-  /** Asks the follower to confirm this round, which replaces the previous one. */
+  /**
+   * Asks the follower to confirm the given round. This appender then stops tracking the previous
+   * round.
+   */
   void join(HeartbeatRound round) {
     joined = new Joined(round, getCallId());
     notifyLogAppender();
@@ -70,13 +81,18 @@ final class EntryAppender extends GrpcLogAppender {
         && callId >= last.firstCallId()
         && reply.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER
         && last.round().confirmedBy(getFollowerId())) {
-      // A leader without such events would transfer leadership by itself, before RatisMonitor has
-      // prepared that.
+      // This reply has completed the round, so put an event into the leader's event queue. Whenever
+      // that queue is idle, Ratis may transfer leadership by itself, before RatisMonitor has
+      // prepared the transfer.
       getLeaderState().onFollowerSuccessAppendEntries(getFollower());
     }
   }
 
-  /** A follower that has not answered for an earlier round gets only the usual heartbeats. */
+  /**
+   * Returns whether the current round needs an extra heartbeat, because no request has been sent
+   * since the round began. A follower that has not yet answered the request of an earlier round
+   * gets only the regular heartbeats.
+   */
   private boolean roundNeedsRequest() {
     Joined last = joined;
     return last != null && sentCallId < last.firstCallId() && answeredCallId.get() >= roundCallId;
@@ -87,7 +103,10 @@ final class EntryAppender extends GrpcLogAppender {
     return roundNeedsRequest() ? 0 : super.getHeartbeatWaitTimeMs();
   }
 
-  /** Ratis would wake the appender for each reply and each commit, mostly with nothing to send. */
+  /**
+   * Wakes the appender only if it has something to send. Ratis would wake it after each reply and
+   * each commit, mostly in vain.
+   */
   @Override
   public void notifyLogAppender() {
     if (getHeartbeatWaitTimeMs() <= 0 || (hasAppendEntries() && !hasPendingDataRequests())) {
@@ -103,15 +122,19 @@ final class EntryAppender extends GrpcLogAppender {
   @Override
   public boolean shouldInstallSnapshot(boolean hasSnapshot) {
     if (getLeaderState().isFollowerBootstrapping(getFollower())) {
-      // Ratis would make each new member install a state, even if the log has all that it needs.
+      // Ratis would make each new member fetch a snapshot, even if the Raft log still has all the
+      // entries that the member needs. Marking the snapshot as attempted prevents that.
       getFollower().setAttemptedToInstallSnapshot();
     }
     return super.shouldInstallSnapshot(hasSnapshot);
   }
 
   /**
-   * A follower that lacks entries which it has acknowledged has lost its log, and has rejoined with
-   * a new one. Ratis would not send it these entries.
+   * Returns the index from which to send entries after the follower has rejected a request.
+   *
+   * <p>If the follower asks for entries that it has already acknowledged, it has lost its Raft log
+   * and has rejoined with a new log. Ratis would not send those entries again, so this method
+   * returns the index for which the follower asks.
    */
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
@@ -121,9 +144,11 @@ final class EntryAppender extends GrpcLogAppender {
   }
 
   /**
-   * While entries are in flight, a heartbeat cannot tell the follower which entries are committed.
-   * Ratis would nevertheless send one heartbeat after the other until the follower knows it. This
-   * method allows only the heartbeats that are due.
+   * Creates the next request for the follower, or returns null if there is nothing useful to send.
+   *
+   * <p>While entries are in flight, a heartbeat cannot tell the follower which entries are
+   * committed. Ratis would nevertheless send heartbeats without pause until the follower has the
+   * new commit index. During that time, this method allows only the heartbeats that are due.
    */
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
@@ -143,9 +168,12 @@ final class EntryAppender extends GrpcLogAppender {
   }
 
   /**
-   * Only the answer to an entry tells Ratis that a follower has it. If that answer is lost, Ratis
-   * waits for the next entry. A new leader accepts none until its first one is committed, so it
-   * would send heartbeats for ever, and never lead.
+   * Makes Ratis send the last entry again if the follower's acknowledgement of that entry was lost.
+   *
+   * <p>Ratis learns that a follower has an entry only from the reply to a request with entries,
+   * never from a heartbeat. After a lost reply, Ratis therefore waits for the next entry. But a new
+   * leader accepts no commands until its first entry is committed, so there would be no next entry.
+   * That leader would send heartbeats forever and never become ready.
    */
   private void repeatUnansweredEntry() {
     FollowerInfo follower = getFollower();
@@ -158,7 +186,8 @@ final class EntryAppender extends GrpcLogAppender {
   }
 
   /**
-   * The superclass needs the object behind the proxy that {@link RatisTransport} gives to Ratis.
+   * Returns the real gRPC services, which the superclass needs. {@link RatisTransport} gives Ratis
+   * only a proxy for them.
    */
   @Override
   public GrpcServicesImpl getServerRpc() {

@@ -15,16 +15,19 @@ import org.apache.ratis.util.AwaitToRun;
 import toystore.db.log.LogRetention;
 
 /**
- * Bounds the log entries that Ratis has in the heap. In Ratis 3.3.1, their number can grow with the
- * log for three reasons:
+ * Limits the number of log entries that Ratis keeps in the heap. In Ratis 3.3.1, this number can
+ * grow with the Raft log for three reasons:
  *
  * <ul>
- *   <li>After a start, the cache evicts no replayed segment until Ratis has completed a new one.
- *   <li>While a member lags, the cache evicts only one segment at a time, however many were added.
- *   <li>A follower has a transaction with the whole entry for each entry that it has not applied.
+ *   <li>After a start, the cache keeps all segments that were replayed until Ratis has completed a
+ *       new segment.
+ *   <li>While a member lags, the cache evicts only one segment at a time, however many segments
+ *       were added.
+ *   <li>For each entry that a follower has not applied yet, it keeps a transaction object that
+ *       contains the whole entry.
  * </ul>
  *
- * <p>Ratis has no public methods for this, so this class uses reflection. Thread-safe.
+ * <p>Ratis has no public methods that free this memory, so this class uses reflection. Thread-safe.
  */
 final class EntryCacheLimit {
   private static final int CHECK_BYTES = 1 << 20;
@@ -53,7 +56,11 @@ final class EntryCacheLimit {
     }
   }
 
-  /** Notes that these entries pass through the cache, and evicts segments if it is too large. */
+  /**
+   * Counts the bytes of entries that this member has received, sent or applied. After every {@link
+   * #CHECK_BYTES} bytes, drops the transaction objects, and evicts segments if the cache is too
+   * large.
+   */
   void used(List<LogEntryProto> entries) {
     long bytes = 0;
     for (LogEntryProto entry : entries) {
@@ -61,16 +68,18 @@ final class EntryCacheLimit {
     }
     if (uncheckedBytes.addAndGet(bytes) >= CHECK_BYTES) {
       uncheckedBytes.set(0);
-      // Ratis creates a missing transaction when it applies the entry. The transactions of a
-      // leader's own submissions are not in this map.
+      // Clearing the map is safe: if the transaction of an entry is missing, Ratis creates it when
+      // it applies the entry. The transactions of commands that were submitted on this leader are
+      // not in this map.
       transactions.clear();
       evict();
     }
   }
 
   /**
-   * Ends Ratis' own thread that evicts segments. Call this before the log closes: Ratis then waits
-   * for this thread, and holds the lock for which the thread may be waiting (RATIS-2719).
+   * Stops the thread with which Ratis evicts segments. Must be called before the Raft log is
+   * closed, to avoid a deadlock (RATIS-2719): while Ratis closes the log, it waits for that thread
+   * and holds a lock that the thread may need.
    */
   static void stopEviction(RaftLog log) {
     ((AwaitToRun) field(log, "cacheEviction")).close();
@@ -79,8 +88,9 @@ final class EntryCacheLimit {
   private void evict() {
     SegmentedRaftLog log = (SegmentedRaftLog) files.division().getRaftLog();
     DivisionInfo info = files.division().getInfo();
-    // Ratis can load a segment again only if the file has its final name. A segment that ends
-    // before a committed entry is never truncated, so it keeps this name.
+    // Ratis can reload an evicted segment only if its file has its final name, so only such
+    // segments may be evicted. A closed segment that ends before a committed entry is never
+    // truncated, and its file is therefore never renamed.
     long committed = log.getLastCommittedIndex();
     List<RatisSegment.Name> complete =
         files.names().stream().filter(name -> !name.open() && name.last() < committed).toList();

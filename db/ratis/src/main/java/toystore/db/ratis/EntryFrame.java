@@ -4,8 +4,9 @@ import java.nio.ByteBuffer;
 import toystore.db.log.Checksum;
 
 /**
- * The place of one entry in a file of a Ratis log. An entry consists of the length of its message
- * as a varint, the message, and a CRC-32C of both in four bytes. Zeros follow the last entry.
+ * The position of one entry in a segment file of a Ratis log. An entry consists of the length of
+ * its protobuf message as a varint, the message, and a four-byte CRC-32C of the length and the
+ * message. After the last entry, the file contains only zeros.
  *
  * @param start the offset of the entry in the file
  * @param message the offset of the message, or -1 if the length is unreadable
@@ -15,7 +16,10 @@ record EntryFrame(int start, int message, int end) {
   static final int CHECKSUM_BYTES = 4;
   static final int MAX_LENGTH_BYTES = 5;
 
-  /** Reads the length of the entry at this offset. */
+  /**
+   * Reads the length of the entry that begins at {@code start}, and returns the offsets of that
+   * entry.
+   */
   static EntryFrame at(ByteBuffer bytes, int start) {
     long length = 0;
     for (int i = 0; i < MAX_LENGTH_BYTES && start + i < bytes.limit(); i++) {
@@ -32,12 +36,16 @@ record EntryFrame(int start, int message, int end) {
     return new EntryFrame(start, -1, Integer.MAX_VALUE);
   }
 
-  /** Whether the whole entry is in the file and matches its checksum. */
+  /** Returns whether the whole entry is in the file and matches its checksum. */
   boolean isIntact(ByteBuffer bytes) {
     return message >= 0 && end <= bytes.limit() && !contradictsItsChecksum(bytes, end);
   }
 
-  /** Whether a byte of the checksum lies before this offset, and is wrong. */
+  /**
+   * Returns whether the stored checksum is wrong, as far as it has been written. Only the bytes of
+   * the checksum before the offset {@code written} are compared, so the result is false if there
+   * are no such bytes.
+   */
   boolean contradictsItsChecksum(ByteBuffer bytes, int written) {
     int checksum = end - CHECKSUM_BYTES;
     if (written <= checksum) {
@@ -52,7 +60,7 @@ record EntryFrame(int start, int message, int end) {
     return bytes.slice(message, end - CHECKSUM_BYTES - message);
   }
 
-  /** The offset after the last byte that is not zero. */
+  /** Returns the offset after the last byte that is not zero. */
   static int endOfWritten(ByteBuffer bytes) {
     int end = bytes.limit();
     while (end > 0 && bytes.get(end - 1) == 0) {

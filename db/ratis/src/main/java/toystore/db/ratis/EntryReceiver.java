@@ -26,40 +26,52 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the requests of other members from the transport to this member, and corrects mistakes of
- * Ratis 3.3.1.
+ * Passes the requests of other members from the transport to this member's Ratis server, and
+ * corrects these faults of Ratis 3.3.1.
  *
- * <p>Ratis checks the term of a request under its lock, but appends the entries after it has
- * released the lock. In between, the follower could vote for a candidate that lacks the entries,
- * and would still acknowledge them (RATIS-2644). It could also commit entries for a new leader that
- * the late append then replaces. This class therefore delivers entries under an exclusive lock:
- * each request that can change the term waits until they are in the log, but not until they are on
- * the disk.
+ * <p><b>Entries are appended too late.</b> Ratis checks the term of a request under its lock, but
+ * appends the entries after it has released the lock. In between, the follower could vote for a
+ * candidate that lacks the entries, and would still acknowledge them (RATIS-2644). The follower
+ * could also commit entries of a new leader, which the delayed append would then overwrite. This
+ * class therefore delivers entries under an exclusive lock. Each request that can change the term
+ * waits until the entries are in the Raft log, but not until they are on the disk.
  *
- * <p>A follower of Ratis first adopts the configurations in a request, and then removes the entries
- * that conflict with the request. In the second step, it forgets all configurations from the
- * conflict onwards, also the new ones. Until its next start, it would use outdated members and
- * priorities. This class therefore delivers a request with a configuration twice. The second
- * delivery finds no conflict, so the follower keeps the configuration.
+ * <p><b>A conflict discards new configurations.</b> A configuration is a log entry that lists the
+ * members and their priorities. A follower first adopts the configurations in a request, and then
+ * removes those entries of its log that conflict with the request. In the second step, it forgets
+ * all configurations from the conflict onwards, including the new ones. Until its next start, it
+ * would use outdated members and priorities. This class therefore delivers a request twice if it
+ * contains a configuration. The second delivery finds no conflict, so the follower keeps the
+ * configuration.
  *
- * <p>A follower that receives entries again forgets all configurations after them, although they
- * stay in its log. This class delivers such a request as a heartbeat.
+ * <p><b>Duplicate entries discard later configurations.</b> If a follower receives entries that it
+ * already has, it forgets all configurations after these entries, although the configurations stay
+ * in its log. This class therefore delivers such a request as a heartbeat.
  *
- * <p>The notice that a new member must fetch the state has the present members. Ratis would adopt
- * them, and shut down at the next election timeout because they lack this member. This class
- * removes them from the notice.
+ * <p><b>A new member shuts down.</b> The leader sends an InstallSnapshot request, here called a
+ * notice, to tell a member that it must fetch the leader's state. The notice lists the current
+ * members, and a member that is being added is not among them yet. That member would adopt the
+ * list, and shut down at its next election timeout. This class therefore removes the list from a
+ * notice to such a member.
  */
 final class EntryReceiver implements InvocationHandler {
   private final RaftServer server;
 
-  /** Entries and notices take the write lock. Other requests need not wait for each other. */
+  /**
+   * Orders the delivery of requests. Requests with entries and InstallSnapshot notices take the
+   * write lock. Other requests that can change the term take the read lock, because they need not
+   * wait for each other.
+   */
   private final ReadWriteLock delivery = new ReentrantReadWriteLock();
 
   private EntryReceiver(RaftServer server) {
     this.server = server;
   }
 
-  /** Returns a server for the transport that passes all calls on to the given server. */
+  /**
+   * Returns a proxy that the transport calls instead of the given server. The proxy applies the
+   * corrections, and passes all calls on to that server.
+   */
   static RaftServer inFrontOf(RaftServer server) {
     return (RaftServer)
         Proxy.newProxyInstance(
@@ -98,7 +110,8 @@ final class EntryReceiver implements InvocationHandler {
     }
     boolean takeover = method.getName().equals("startLeaderElection");
     if (takeover && !((RatisTransport) server.getFactory()).serves()) {
-      // After a quick restart, the leader still knows the priority of the process before.
+      // Refuse a transfer of leadership. If this member has restarted quickly, the leader still has
+      // the priority of the previous process, and may choose this member before it serves clients.
       throw new IOException(server.getId() + " does not serve clients");
     }
     if (takeover
@@ -112,8 +125,11 @@ final class EntryReceiver implements InvocationHandler {
   }
 
   /**
-   * Ratis takes a request without a previous entry for one after entry 0. It would commit that
-   * entry unchecked, and then refuse for ever to replace it.
+   * Limits the commit index of a request that has no previous entry to the entries in that request.
+   *
+   * <p>Ratis treats such a request as if its previous entry had the index 0. The follower would
+   * therefore commit one entry of its own log that it has not compared with the leader's log. It
+   * would then refuse forever to replace that entry.
    */
   private static AppendEntriesRequestProto committingOnlyChecked(
       AppendEntriesRequestProto request) {
@@ -125,12 +141,16 @@ final class EntryReceiver implements InvocationHandler {
   }
 
   /**
-   * When Ratis adopts an installed state, it drops the writes that wait for the disk, although
-   * their entries stay in its log (RATIS-2902). So a notice is refused while writes wait, and the
-   * leader repeats it. Ratis accepts no further entries during an install.
+   * Delivers the leader's notice that this member must fetch and install the leader's state.
    *
-   * <p>If Ratis cannot write the members of a notice, it keeps them only in memory, and skips the
-   * write when the notice is repeated. The state machine stores them, or halts the member.
+   * <p>When Ratis adopts an installed state, it drops the queued disk writes, although their
+   * entries stay in its log (RATIS-2902). This method therefore refuses a notice while writes are
+   * queued, and the leader repeats the notice. No new writes can be queued afterwards, because
+   * Ratis accepts no entries during an install.
+   *
+   * <p>If Ratis fails to write the list of members from a notice, it keeps the list only in memory,
+   * and does not try the write again when the notice is repeated. This method then passes the list
+   * to the state machine, which stores it or halts the member.
    */
   private InstallSnapshotReplyProto receiveNotice(InstallSnapshotRequestProto notice)
       throws IOException {
@@ -167,13 +187,17 @@ final class EntryReceiver implements InvocationHandler {
   private CompletableFuture<AppendEntriesReplyProto> receiveEntries(
       RaftLog log, AppendEntriesRequestProto request) throws IOException {
     TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
-    // Ratis rejects committed entries before they do harm.
+    // Deliver the request normally if it has new entries. Do the same if it begins with a committed
+    // entry, because Ratis rejects such a request before it forgets any configuration.
     if (request.getEntries(0).getIndex() <= log.getLastCommittedIndex() || !log.contains(last)) {
       return append(request);
     }
-    // While a truncation is queued, the flush index still counts the entries that it will remove.
+    // The log already contains all entries of the request, but they may not be on the disk yet. The
+    // flush index alone does not show this: while a truncation is queued, the index still includes
+    // the entries that the truncation will remove.
     if (RatisWrites.areQueued(log) || log.getFlushIndex() < last.getIndex()) {
-      // Ratis would acknowledge them at once. After this failure, the leader tries again.
+      // Ratis would acknowledge the entries at once, before they are durable. After this failure,
+      // the leader sends them again.
       throw new IOException("the entries up to " + last + " are still being written");
     }
     return server
@@ -193,8 +217,9 @@ final class EntryReceiver implements InvocationHandler {
     if (request.getEntriesList().stream().noneMatch(LogEntryProto::hasConfigurationEntry)) {
       return server.appendEntriesAsync(request);
     }
-    // The follower would reject the second delivery if the first one had committed its entries.
-    // Therefore both lack the commit index, which the follower learns from the next request.
+    // The follower would reject the second delivery if the first delivery had committed the
+    // entries. Therefore neither delivery carries the commit index. The follower learns that index
+    // from the next request.
     AppendEntriesRequestProto uncommitted =
         request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
     CompletableFuture<AppendEntriesReplyProto> first = server.appendEntriesAsync(uncommitted);

@@ -9,7 +9,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of a follower.
+ * The replication progress of one follower, as the leader sees it.
  *
  * @param matchIndex index up to which the follower's log is known to equal the leader's log, or -1
  *     if the follower has not confirmed any entry to this leader
@@ -32,8 +32,8 @@ record FollowerStatus(long matchIndex, long silentMs) {
   }
 
   /**
-   * Milliseconds since the last message from the leader, or null if this member is not a follower
-   * of a leader.
+   * Returns the milliseconds since the last message from the leader, or null if this member is not
+   * following a leader.
    */
   static @Nullable Long leaderSilentMs(DivisionInfo info) {
     RoleInfoProto role = role(info);
@@ -43,9 +43,10 @@ record FollowerStatus(long matchIndex, long silentMs) {
   }
 
   /**
-   * Ratis 3.3.1 reads the role without a lock, and throws if a leader steps down at this moment.
-   * The second attempt then sees the new role. Without it, {@link RatisMonitor} would halt a member
-   * that is only transferring leadership.
+   * Reads the role of this member, with one retry. Ratis 3.3.1 reads the role without a lock, and
+   * throws if the leader steps down during the read. The retry then sees the new role. Without the
+   * retry, {@link RatisMonitor} would treat the exception as fatal, and halt a member that is only
+   * transferring leadership.
    */
   private static RoleInfoProto role(DivisionInfo info) {
     try {
@@ -55,7 +56,10 @@ record FollowerStatus(long matchIndex, long silentMs) {
     }
   }
 
-  /** The number of committed entries that the follower lacks, or null if it is not known yet. */
+  /**
+   * Returns the number of committed entries that the follower lacks, or null if the leader does not
+   * know that number yet.
+   */
   @Nullable Long lag(long commitIndex) {
     return matchIndex < 0 ? null : Long.valueOf(Math.max(0, commitIndex - matchIndex));
   }

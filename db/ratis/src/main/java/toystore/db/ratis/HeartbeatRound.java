@@ -14,9 +14,12 @@ import org.apache.ratis.server.RaftServer;
 import toystore.db.log.NotLeaderException;
 
 /**
- * Confirms with heartbeats that this member still leads (ReadIndex, thesis §6.4). Only answers to
- * requests that begin after the round count. Ratis 3.3.1 would also count an earlier round with the
- * same commit index, although another member may lead by now. Thread-safe.
+ * One round of heartbeats with which this member confirms that it still leads (ReadIndex, Ongaro's
+ * thesis §6.4). Thread-safe.
+ *
+ * <p>A follower confirms the round only by answering a request that was sent after the round began.
+ * The ReadIndex of Ratis 3.3.1 would also accept the answers from an earlier round with the same
+ * commit index, although another member may have become the leader since then.
  */
 final class HeartbeatRound {
 
@@ -30,12 +33,14 @@ final class HeartbeatRound {
   }
 
   /**
-   * Returns an index up to which the log has all entries that were committed before this call.
-   * Fails if this member does not lead, or if no majority answers in time.
+   * Runs a round, and returns a log index that is at least the index of every entry committed
+   * before this call. The future fails if this member does not lead, or if no majority answers in
+   * time.
    */
   static CompletableFuture<Long> readIndex(RaftServer.Division division) {
     long term = division.getInfo().getCurrentTerm();
-    // Only a ready leader has committed an entry of its term, and with it all earlier entries.
+    // A leader is ready once it has committed an entry of its own term. Only then does its commit
+    // index cover all entries of earlier terms.
     if (!division.getInfo().isLeaderReady()) {
       return CompletableFuture.failedFuture(new NotLeaderException(null));
     }
@@ -55,10 +60,14 @@ final class HeartbeatRound {
         .thenApply(_ -> index);
   }
 
-  /** Returns whether this answer has completed the round. */
+  /**
+   * Records the confirmation of a member. Returns true if this confirmation has completed the
+   * round.
+   */
   boolean confirmedBy(RaftPeerId member) {
     confirmed.add(member);
-    // During a change of the members, both lists need a majority.
+    // During a membership change, the round needs a majority of the old members and a majority of
+    // the new members.
     Collection<RaftPeer> previous = members.getPreviousPeers();
     return hasMajority(members.getCurrentPeers())
         && (previous.isEmpty() || hasMajority(previous))
@@ -73,7 +82,10 @@ final class HeartbeatRound {
     return 2 * count > peers.size();
   }
 
-  /** Fails the round, because an appender has stopped. Usually, leadership has then ended. */
+  /**
+   * Fails the round because an {@link EntryAppender} has stopped. That usually means that this
+   * member has lost leadership.
+   */
   void abandon() {
     majority.completeExceptionally(new NotLeaderException(null));
   }

@@ -53,8 +53,8 @@ final class LeaderCalls implements Closeable {
    * Makes the leader commit an entry that changes nothing, and returns the index of the entry.
    *
    * <p>After a change of the leader, the first request can fail: the connection leads to a process
-   * that has ended, or this member does not know the new leader yet. Therefore this method tries
-   * again for {@link #RETRY_TIME}. Another entry is harmless.
+   * that has ended, or this member does not know the new leader yet. This method therefore retries
+   * for {@link #RETRY_TIME}. It is harmless if a retry commits a second entry.
    */
   CompletableFuture<Long> commitNoOp() {
     return commitNoOp(System.nanoTime() + RETRY_TIME.toNanos());
@@ -121,7 +121,10 @@ final class LeaderCalls implements Closeable {
     }
   }
 
-  /** A change of the configuration that fails unless the members are still {@code current}. */
+  /**
+   * Returns the arguments for a change of the configuration that fails unless the members are still
+   * {@code current}.
+   */
   static SetConfigurationRequest.Arguments compareAndSet(
       List<RaftPeer> current, List<RaftPeer> changed) {
     return SetConfigurationRequest.Arguments.newBuilder()
@@ -141,7 +144,8 @@ final class LeaderCalls implements Closeable {
     if (peer == null) {
       throw new IOException("this member does not know the address of " + leader + " yet");
     }
-    // The leader may have joined the group after this member started.
+    // The leader may have joined the group after this member started, so the client may not have
+    // its address yet.
     connections.add(peer);
     return leader;
   }

@@ -9,10 +9,12 @@ import org.apache.ratis.util.TimeDuration;
 import toystore.db.log.patience.Patience;
 
 /**
- * Adds a member's {@link Patience} to the longest election timeout, which Ratis 3.3.1 reads only at
- * the start. It decides when a leader steps down, and how long a candidate waits for votes. The
- * shortest timeout stays, because it sets the pace of heartbeats. {@link SilentLeaderTimer} decides
- * for followers.
+ * Lengthens the maximum election timeout while machines are slow, by the extra time that the
+ * member's {@link Patience} computes. Ratis 3.3.1 itself reads its timeouts only at the start.
+ *
+ * <p>The maximum timeout determines when a leader steps down, and how long a candidate waits for
+ * votes. The minimum timeout stays unchanged, because it determines how often heartbeats are sent.
+ * The timeout of a follower is handled by {@link SilentLeaderTimer}.
  */
 record PatientTimeouts(DivisionProperties usual, Patience patience) implements DivisionProperties {
 
@@ -20,15 +22,20 @@ record PatientTimeouts(DivisionProperties usual, Patience patience) implements D
     Patience patience = RatisTransport.of(division).patience();
     RatisInternals.set(
         division, "divisionProperties", new PatientTimeouts(division.properties(), patience));
-    // It would make a leader step down after a pause of a fixed length. A leader that was paused
-    // for too long steps down anyway, because it has not heard from a majority.
+    // Stop the pause monitor of Ratis, which makes a leader step down after a JVM pause of a fixed
+    // length. A leader that was paused for too long steps down anyway, because it has not heard
+    // from a majority.
     ((JvmPauseMonitor) RatisInternals.field(division.getRaftServer(), "pauseMonitor")).stop();
   }
 
   /**
-   * Makes a candidate patient when a vote arrives late, for example because the voter's disk is
-   * slow. Ratis then also stops using the first election timeout, which has no extra time. A vote
-   * whose request has timed out never gets here, because its voter may be unreachable.
+   * Lengthens a candidate's timeouts if a reply to its vote request took longer than the minimum
+   * election timeout, for example because the voter's disk is slow. This method then also switches
+   * off the special timeout that Ratis uses for the first election after a start, because that
+   * timeout cannot be lengthened.
+   *
+   * <p>This method is not called for a request that has timed out, because that voter may be
+   * unreachable rather than slow.
    */
   static void afterVote(RaftServer.Division candidate, long tookMs) {
     if (tookMs > candidate.properties().minRpcTimeoutMs()) {

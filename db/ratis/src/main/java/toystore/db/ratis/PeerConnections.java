@@ -21,14 +21,16 @@ import org.apache.ratis.util.TimeDuration;
 import toystore.db.log.patience.Patience;
 
 /**
- * The connections that Ratis has opened to other members. Ratis never gives up a silent connection,
- * waits 3 s for each one that it closes, and keeps the first address of a member. This class
- * replaces and ends connections without waiting. Thread-safe.
+ * Manages the connections that Ratis has opened to other members. Ratis never gives up a silent
+ * connection, waits 3 s for each connection that it closes, and keeps using the first address that
+ * it has learned for a member. This class replaces and closes connections without waiting.
+ * Thread-safe.
  */
 final class PeerConnections implements AutoCloseable {
   /**
-   * How long a connection may be silent or incomplete. After a partition, TCP and gRPC would pause
-   * for about as long as the partition has lasted.
+   * How long a connection may stay silent, or may take to be established, before it is replaced.
+   * Without a replacement, the backoff of TCP and gRPC would delay traffic after a network
+   * partition for about as long as the partition has lasted.
    */
   private static final Duration MAX_SILENCE = Duration.ofSeconds(2);
 
@@ -38,7 +40,10 @@ final class PeerConnections implements AutoCloseable {
   private final Patience patience;
   private final List<String> channelFields;
 
-  /** When the connections to each member were new or last worked, by {@link System#nanoTime}. */
+  /**
+   * For each member, the time at which its connections were created or last worked, as a value of
+   * {@link System#nanoTime}.
+   */
   private final Map<RaftPeerId, Long> trustedSince = new HashMap<>();
 
   private PeerConnections(PeerProxyMap<?> proxies, Patience patience, String... channelFields) {
@@ -49,21 +54,22 @@ final class PeerConnections implements AutoCloseable {
     this.channelFields = List.of(channelFields);
   }
 
-  /** The connections for votes, entries and heartbeats. */
+  /** Returns the connections that carry votes, entries and heartbeats. */
   static PeerConnections of(GrpcServicesImpl server, Patience patience) {
     return new PeerConnections(server.getProxies(), patience, "channel", "hbChannel");
   }
 
-  /** The connections for {@link LeaderCalls}. */
+  /** Returns the connections that {@link LeaderCalls} uses. */
   static PeerConnections of(GrpcClientRpc client, Patience patience) {
     return new PeerConnections(client.getProxies(), patience, "clientChannel", "adminChannel");
   }
 
   /**
-   * Connects to a member, so that an election needs no handshake first, and replaces connections
-   * that have not worked for {@link #MAX_SILENCE}. Call this method regularly.
+   * Keeps the connections to a member open, so that an election does not have to wait for a
+   * handshake. Replaces connections that have not worked for {@link #MAX_SILENCE}. Call this method
+   * regularly.
    *
-   * @param silentMs how long the member has not responded, or 0 if no response is due
+   * @param silentMs how long the member has not responded, or 0 if no response is expected
    */
   synchronized void keepAlive(RaftPeerId member, long silentMs) {
     long now = System.nanoTime();
@@ -80,8 +86,9 @@ final class PeerConnections implements AutoCloseable {
   }
 
   /**
-   * Adds the extra time of {@link Patience} to the time limit of the next request for a vote. Ratis
-   * fixes that limit when it connects, so no vote of a slow member would ever count.
+   * Lengthens the timeout of the next vote request to a member, by the extra time that {@link
+   * Patience} allows for slow machines. Ratis sets that timeout only once, when it connects, so
+   * every vote request to a slow member would time out.
    */
   void stretchTimeout(RaftPeerId member) throws IOException {
     long limitMs = patience.stretch(RatisProperties.REQUEST_TIMEOUT).toMillis();
@@ -91,7 +98,10 @@ final class PeerConnections implements AutoCloseable {
         TimeDuration.valueOf(limitMs, TimeUnit.MILLISECONDS));
   }
 
-  /** Whether the last attempt to connect has failed, as it does when the process has ended. */
+  /**
+   * Returns whether the last attempt to connect to a member has failed, as it does when the
+   * member's process has ended.
+   */
   synchronized boolean isRefused(RaftPeerId member) {
     return channels(member).stream()
         .anyMatch(c -> c.getState(true) == ConnectivityState.TRANSIENT_FAILURE);
@@ -105,8 +115,9 @@ final class PeerConnections implements AutoCloseable {
   }
 
   /**
-   * Replaces the connections, unless one is being established for less than {@link #MAX_SILENCE}.
-   * Otherwise a handshake that takes longer than a request may would never end.
+   * Replaces the connections to a member, unless a connection attempt is in progress and began less
+   * than {@link #MAX_SILENCE} ago. Without this exception, a handshake that takes longer than the
+   * request timeout would be restarted again and again, and would never finish.
    */
   synchronized void reconnectUnlessConnecting(RaftPeerId member) {
     Long since = trustedSince.get(member);
@@ -119,7 +130,10 @@ final class PeerConnections implements AutoCloseable {
     }
   }
 
-  /** Fails all pending requests to this member. The next request opens a new connection. */
+  /**
+   * Closes the connections to a member, which fails all pending requests to it. The next request
+   * opens a new connection.
+   */
   synchronized void reconnect(RaftPeerId member) {
     Object entry = entries.get(member);
     if (entry != null) {
@@ -127,7 +141,10 @@ final class PeerConnections implements AutoCloseable {
     }
   }
 
-  /** Uses the address of this member from now on. */
+  /**
+   * Switches to the address in {@code member}, and replaces the connections if that address has
+   * changed.
+   */
   synchronized void moveTo(RaftPeer member) {
     Object entry = entries.get(member.getId());
     if (entry == null
@@ -137,12 +154,14 @@ final class PeerConnections implements AutoCloseable {
   }
 
   /**
-   * Unlike {@link PeerProxyMap#resetProxy}, this method leaves the old entry open. An appender that
-   * finds a closed entry keeps its failed stream forever.
+   * Replaces the member's entry in the proxy map of Ratis, and shuts down the old gRPC channels.
+   * Unlike {@link PeerProxyMap#resetProxy}, this method does not close the old map entry itself. If
+   * one of Ratis's log appenders found a closed map entry, it would keep its failed stream forever.
    */
   private void replace(RaftPeer member) {
     List<ManagedChannel> old = channels(member.getId());
-    // A thread that misses the entry looks again with this lock.
+    // A thread of Ratis that does not find the map entry repeats its lookup under this lock. It
+    // therefore never fails between the removal and the addition.
     synchronized (field(proxies, "resetLock")) {
       entries.remove(member.getId());
       proxies.addRaftPeers(member);
@@ -151,7 +170,7 @@ final class PeerConnections implements AutoCloseable {
     old.forEach(ManagedChannel::shutdownNow);
   }
 
-  /** Adds a member, unless it has an address already. */
+  /** Registers the address of a member, unless an address is already registered for it. */
   synchronized void add(RaftPeer member) {
     proxies.addRaftPeers(member);
   }
@@ -168,7 +187,10 @@ final class PeerConnections implements AutoCloseable {
     }
   }
 
-  /** Ends all connections at once. Ratis then opens no new ones, and has none to wait for. */
+  /**
+   * Closes all connections immediately. Ratis then opens no new connections, and does not have to
+   * wait for any when it shuts down.
+   */
   @Override
   public synchronized void close() {
     entries.keySet().forEach(id -> channels((RaftPeerId) id).forEach(ManagedChannel::shutdownNow));

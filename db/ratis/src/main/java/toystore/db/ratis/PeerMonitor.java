@@ -17,7 +17,7 @@ final class PeerMonitor {
   private final LogGroup settings;
   private final PeerConnections toLeader;
 
-  /** The last address of each member in the log. */
+  /** The address that the Raft log gave for each member at the last check. */
   private final Map<RaftPeerId, String> logged = new HashMap<>();
 
   private @Nullable RaftPeerId lastLeader;
@@ -44,15 +44,21 @@ final class PeerMonitor {
 
     RaftPeerId leader = division.getInfo().getLeaderId();
     if (lastLeader != null && !lastLeader.equals(leader)) {
-      // A barrier that waits for a silent former leader then tries again.
+      // Fail the requests that are still pending at the former leader, which may never answer. A
+      // read barrier that waits for such a request then retries with the new leader.
       toLeader.reconnect(lastLeader);
     }
     lastLeader = leader;
   }
 
   /**
-   * An address in the settings holds until the log changes it, because a stopped store may have
-   * moved to other addresses than those in its log.
+   * Returns whether the connections to a member must switch to the address that the Raft log gives
+   * for it. That is the case if the address in the log has changed since the last check, or if a
+   * member appears that is not in the settings.
+   *
+   * <p>Until the log changes an address, the address in the settings takes precedence. The store
+   * may have been moved to other addresses while it was stopped, so the addresses in its log may be
+   * outdated.
    */
   private boolean hasMoved(RaftPeer peer) {
     String before = logged.put(peer.getId(), peer.getAddress());

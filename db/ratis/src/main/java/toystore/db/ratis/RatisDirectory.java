@@ -19,9 +19,9 @@ import toystore.db.log.StoredFiles;
 import toystore.db.log.files.DurableFiles;
 
 /**
- * The vote and the log of a member, as Ratis stores them. They must be checked before the member
- * starts: Ratis takes part in elections at once, and takes a log that has lost its last entries for
- * a log that is merely behind.
+ * The directory in which Ratis stores the vote and the Raft log of a member. The files must be
+ * checked before the member starts, because Ratis takes part in elections immediately. Ratis cannot
+ * distinguish a log that has lost its last entries from a log that is merely behind.
  */
 final class RatisDirectory {
   static final String ENGINE = "ratis";
@@ -31,14 +31,14 @@ final class RatisDirectory {
   private final Path current;
 
   /**
-   * What the files contain.
+   * A summary of the verified files.
    *
-   * @param votedFor the member for which this member has voted in this term, or an empty text
+   * @param votedFor the member for which this member has voted in this term, or an empty string
    * @param firstIndex the index of the first entry, or -1 if the log never had an entry
    * @param lastIndex the index of the last entry, or -1 if the log never had an entry
-   * @param files the files with the entries from {@code firstIndex} on, in order
-   * @param unused files with damaged entries, or with entries before them; they must be renamed
-   *     before the member starts
+   * @param files the segment files with the entries from {@code firstIndex} on, in order
+   * @param unused the older segment files, which are damaged or lie before damaged or missing
+   *     entries; they must be renamed before the member starts
    */
   record Contents(
       long term,
@@ -68,10 +68,11 @@ final class RatisDirectory {
   }
 
   /**
-   * Reads and verifies all files. Writes the vote and the open segment again, because the last sync
-   * of a crashed process may have failed. Leaves out writes that the crash interrupted.
+   * Reads and verifies all files. Then rewrites the vote and the open segment, because the last
+   * fsync of a crashed process may have failed. The rewritten segment omits any write that the
+   * crash interrupted.
    *
-   * @return null if there is neither a vote nor a log
+   * @return the contents, or null if there is neither a vote nor a log
    */
   @Nullable Contents open() throws DamagedException {
     StartChecks.requireEngine(directory, ENGINE);
@@ -90,7 +91,8 @@ final class RatisDirectory {
     } catch (IOException e) {
       throw new DamagedException(String.valueOf(e.getMessage()));
     }
-    // After a change of the members, the vote can be for a member that was removed since.
+    // Skip this check if the members of the group have ever changed, because the vote can then be
+    // for a member that has since been removed.
     if (!group.changed()
         && !vote.votedFor().isEmpty()
         && group.members().stream().noneMatch(m -> m.name().equals(vote.votedFor()))) {
@@ -111,9 +113,15 @@ final class RatisDirectory {
   }
 
   /**
-   * Ratis does not start if a full disk has spoiled its file of the members. The member has halted
-   * at that write, so its log or the leader still has them. Ratis also keeps the members of its
-   * first start in a file, and would refuse others, although each start names the right ones.
+   * Deletes two files with lists of members that could keep Ratis from starting.
+   *
+   * <p>The bootstrap file contains the members of the very first start. Ratis would refuse to start
+   * with any other members, although each start passes the right members to it. This file is always
+   * deleted.
+   *
+   * <p>The file with the current members is deleted only if it is corrupt, which a full disk can
+   * cause. No information is lost: this member halted when that write failed, so its Raft log or
+   * the leader still has the list.
    */
   private void deleteUnusableMembers() throws IOException {
     Files.deleteIfExists(current.resolve("raft-meta.bootstrap"));
@@ -129,7 +137,10 @@ final class RatisDirectory {
     }
   }
 
-  /** If older entries are damaged or missing, the log begins after them. */
+  /**
+   * Summarizes the vote and the segments. If older entries are damaged or missing, the summary
+   * describes a log that begins after those entries.
+   */
   private static Contents contents(Vote vote, List<RatisSegment> segments) throws DamagedException {
     if (segments.isEmpty()) {
       return new Contents(vote.term(), vote.votedFor(), -1, -1, List.of(), List.of());
@@ -168,10 +179,12 @@ final class RatisDirectory {
   }
 
   /**
-   * Deletes the oldest files of a log that exceeds its limit. Ratis would first build an index of
-   * all their entries in the heap. The oldest file is deleted first, so that a crash leaves no gap.
+   * Deletes the oldest segment files if the log exceeds its size limit. This must happen before
+   * Ratis starts, because Ratis would first build an index of all their entries in the heap. The
+   * oldest file is deleted first, so that a crash leaves no gap.
    *
-   * @param durableIndex the index of the last entry whose changes are durable
+   * @param durableIndex the index of the last entry whose changes are durable; later entries are
+   *     never deleted
    */
   void deleteExcess(long lastIndex, long maxBytes, long durableIndex) throws IOException {
     List<RatisSegment.Name> names = RatisSegment.list(current);
@@ -212,10 +225,11 @@ final class RatisDirectory {
   }
 
   /**
-   * Replaces the directory by one with the entries before the first damage. The damaged directory
-   * is renamed.
+   * Replaces a damaged directory with a new directory that contains only the entries before the
+   * first damage. The damaged directory is kept under another name.
    *
-   * @param minTerm a term that the member has reached
+   * @param minTerm the lowest term that the new vote file may have; the member is known to have
+   *     reached this term
    */
   void replaceDamaged(long minTerm) {
     try {
@@ -231,7 +245,10 @@ final class RatisDirectory {
     }
   }
 
-  /** Returns the term of the last entry that was copied, or 0 if there is none. */
+  /**
+   * Copies the entries before the first damage to the directory {@code target}. Returns the term of
+   * the last copied entry, or 0 if no entry was copied.
+   */
   private long copyBeforeDamage(Path target) throws IOException {
     RatisSegment previous = null;
     long term = 0;

@@ -5,7 +5,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** Reflection for the corrections for which Ratis 3.3.1 has no public methods. */
+/**
+ * Accesses private fields and methods of Ratis 3.3.1 by reflection. This package needs them to
+ * correct faults of Ratis for which there is no public API.
+ */
 final class RatisInternals {
   private RatisInternals() {}
 

@@ -131,7 +131,10 @@ final class RatisLog implements ReplicatedLog {
     }
   }
 
-  /** Ratis would end the process if its port is in use. Only the caller may decide this. */
+  /**
+   * Keeps Ratis from calling {@code System.exit}, as it would do if its port is in use. Only the
+   * code that starts this log may decide to end the process.
+   */
   private static void keepRatisFromExiting() {
     Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
     ExitUtils.disableSystemExit();
@@ -139,7 +142,10 @@ final class RatisLog implements ReplicatedLog {
     Thread.setDefaultUncaughtExceptionHandler(handler);
   }
 
-  /** Otherwise the threads of Ratis would continue, and the directory would stay locked. */
+  /**
+   * Closes a server whose start has failed. Otherwise the threads of Ratis would keep running, and
+   * the directory would stay locked.
+   */
   private static void closeAfter(RaftServer server, Exception cause) {
     try {
       server.close();
@@ -185,12 +191,14 @@ final class RatisLog implements ReplicatedLog {
             .build();
     try {
       RaftServer.Division division = division();
-      // The state machine also refuses such a command, but Ratis then never frees its place in the
-      // queue (RATIS-2722). With all places gone, this leader would refuse every command.
+      // Refuse a command for another term before Ratis sees it. The state machine would also refuse
+      // it, but Ratis would then never free the command's slot in its queue of pending requests
+      // (RATIS-2722). Once all slots had leaked, this leader would refuse every command.
       if (!submission.allows(division.getInfo().getCurrentTerm())) {
         throw new IOException("the command is for another term");
       }
-      // The server itself would first hand the request to another thread.
+      // Call the division directly, because the server would first hand the request to another
+      // thread.
       return ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request);
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(e);
@@ -213,7 +221,11 @@ final class RatisLog implements ReplicatedLog {
     return submit(new byte[0]);
   }
 
-  /** If heartbeats decide nothing, an entry does. Ratis may hold its locks when a round fails. */
+  /**
+   * Confirms that this member still leads, and returns the index up to which a barrier must wait.
+   * Tries a round of heartbeats first, and commits a no-op entry if that round fails. The no-op is
+   * submitted on another thread, because the thread that fails a round may hold locks of Ratis.
+   */
   private CompletableFuture<Long> confirmAsLeader() {
     try {
       return HeartbeatRound.readIndex(division())
@@ -226,7 +238,8 @@ final class RatisLog implements ReplicatedLog {
   /**
    * {@inheritDoc}
    *
-   * <p>The barriers of a leader share a {@link HeartbeatRound}, and those of a follower an entry.
+   * <p>On the leader, concurrent barriers share one {@link HeartbeatRound}. On a follower, they
+   * share one no-op entry, which the follower asks the leader to commit.
    */
   @Override
   public CompletableFuture<Void> barrier() {

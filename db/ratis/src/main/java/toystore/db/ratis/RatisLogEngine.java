@@ -112,8 +112,9 @@ public final class RatisLogEngine implements LogEngine {
     }
 
     /**
-     * Deletes a log that ends before the state, which contains all of its changes. Ratis cannot
-     * continue such a log. The newest file is deleted first, so that a crash leaves no gap.
+     * Deletes all entries of a Raft log that ends before the recovered position of the state
+     * machine. Ratis cannot continue such a log, and the state machine already contains the changes
+     * of all its entries. The newest file is deleted first, so that a crash leaves no gap.
      */
     private void deleteLog() throws IOException {
       for (Path file : contents.files().reversed()) {

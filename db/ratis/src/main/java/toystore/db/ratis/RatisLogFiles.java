@@ -11,7 +11,10 @@ import toystore.db.log.LogRetention;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.StoredFiles;
 
-/** The segment files of a running member. Ratis does not tell their sizes. */
+/**
+ * The segment files of a running member's Raft log. This class reads the directory itself, because
+ * Ratis does not report the sizes of the files.
+ */
 record RatisLogFiles(RaftServer.Division division, Path directory)
     implements LogRetention.Segments {
   private static final System.Logger LOG = System.getLogger(RatisLogFiles.class.getName());
@@ -27,7 +30,10 @@ record RatisLogFiles(RaftServer.Division division, Path directory)
     return names().stream().map(name -> name.extent(lastIndex)).toList();
   }
 
-  /** The names of all files, oldest first, or none if the directory cannot be read now. */
+  /**
+   * Returns the names of all segment files, oldest first. The list is empty if the directory cannot
+   * be read now.
+   */
   List<RatisSegment.Name> names() {
     try {
       return RatisSegment.list(directory);
@@ -37,9 +43,13 @@ record RatisLogFiles(RaftServer.Division division, Path directory)
     }
   }
 
-  /** See {@link toystore.db.log.ReplicatedLog#hasFiles}. */
+  /**
+   * Returns whether the vote and the newest entries are still in the directory. See {@link
+   * toystore.db.log.ReplicatedLog#hasFiles}.
+   */
   boolean exist() {
-    // A listing can miss a file that Ratis renames meanwhile, so it gets a second try.
+    // List the directory up to twice, because a listing can miss a file that Ratis renames at the
+    // same time.
     return StoredFiles.exists(directory.resolve(Vote.FILE))
         && IntStream.range(0, 2).anyMatch(_ -> haveLastEntry());
   }
@@ -51,7 +61,8 @@ record RatisLogFiles(RaftServer.Division division, Path directory)
         .anyMatch(name -> name.open() || name.last() >= synced)) {
       return true;
     }
-    // A log that was emptied for the state of another member has no file until its next entry.
+    // It is normal to find no file if Ratis has emptied the log because this member fetched the
+    // state of another member. The log gets a new file with its next entry.
     TermIndex last = log.getLastEntryTermIndex();
     return last == null || last.getIndex() < synced || log.getStartIndex() > synced;
   }

@@ -14,13 +14,17 @@ import toystore.db.log.Checksum;
 import toystore.db.log.LogPosition;
 import toystore.db.log.files.DurableFiles;
 
-/** Writes the files of a Ratis log for entries that another engine has written. */
+/**
+ * Writes the segment files of a Ratis log from entries that were read from the log of another
+ * engine.
+ */
 final class RatisLogWriter {
   private static final int SEGMENT_BYTES = (4 << 20) / RatisProperties.SEGMENT_DIVISOR;
 
   /**
-   * Ratis keeps the results of commands for retries of the same client. The index of an entry
-   * serves as the number of the call, so no two entries look like retries.
+   * The client id that all written entries carry. Ratis regards a command with the same client id
+   * and call id as a retry, and caches results for such retries. Each entry therefore uses its log
+   * index as its call id, so that no entry looks like a retry of another entry.
    */
   private final ByteString client = ClientId.randomId().toByteString();
 
@@ -40,7 +44,7 @@ final class RatisLogWriter {
     this.next = first;
   }
 
-  /** Appends an entry, and returns true. */
+  /** Appends an entry. Always returns true, which tells the source of the entries to continue. */
   boolean append(LogPosition position, byte[] command) throws IOException {
     if (position.index() != next) {
       throw new IOException("entry " + next + " is missing before " + position);
@@ -88,7 +92,8 @@ final class RatisLogWriter {
     if (next > first) {
       writeSegment();
     } else if (next > 0) {
-      // The name of a file without entries shows where the log continues.
+      // There are no entries to write. Write an empty segment, whose file name tells Ratis the
+      // index of the next entry.
       writeHeader();
       DurableFiles.replace(directory.resolve("log_inprogress_" + next), segment.toByteArray());
     }

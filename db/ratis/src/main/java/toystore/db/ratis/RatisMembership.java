@@ -72,7 +72,8 @@ final class RatisMembership implements GroupMembership {
           if (names(present).contains(added.name())) {
             return present;
           }
-          // An earlier member or attempt with this name may have had another address.
+          // Update the address in the connections. They may still have another address for this
+          // name, from a former member or from an earlier attempt to add this member.
           RatisTransport.of(division).connections().moveTo(peer(added));
           return Stream.concat(present.stream(), Stream.of(peer(added))).toList();
         });
@@ -98,7 +99,7 @@ final class RatisMembership implements GroupMembership {
         });
   }
 
-  /** The number of followers with these names that respond and have the entry at this index. */
+  /** Returns how many of the named followers respond and have the entry at this index. */
   private long countUpToDate(List<String> names, long index) {
     Map<String, FollowerStatus> followers = FollowerStatus.of(division.getInfo());
     return names.stream()
@@ -113,7 +114,11 @@ final class RatisMembership implements GroupMembership {
         throws IOException, InterruptedException;
   }
 
-  /** Repeats a change that Ratis refuses, for example while a member changes its priority. */
+  /**
+   * Carries out a membership change, and retries until the timeout if Ratis refuses it. Ratis
+   * refuses, for example, while a member is changing its priority, because that is a configuration
+   * change too.
+   */
   private void change(Duration timeout, Change change) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     try {
@@ -142,8 +147,9 @@ final class RatisMembership implements GroupMembership {
 
   private void attempt(Change change, long deadline)
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
-    // Ratis confirms a change that has no effect without asking any other member. This entry proves
-    // that no other leader has changed the members.
+    // Commit a no-op entry first, to confirm that this member still leads and that no other leader
+    // has changed the members. If a change has no effect on this member's list, Ratis reports
+    // success without asking any other member.
     long committed = log.commitNoOp().get(deadline - System.nanoTime(), NANOSECONDS).index();
     List<RaftPeer> present = peers();
     SetConfigurationRequest request =

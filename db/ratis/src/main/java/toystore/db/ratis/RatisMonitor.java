@@ -33,12 +33,13 @@ import toystore.db.log.threads.PeriodicTask;
 import toystore.db.log.watch.CommitStallDetector;
 
 /**
- * Checks this member regularly. Transfers leadership to the member with the highest priority, and
- * halts the process if Ratis has stopped, or if this member leads and commits nothing.
+ * Checks this member regularly. Transfers leadership to the member with the highest priority. Halts
+ * the process if Ratis has stopped, or if this member leads but fails to commit its commands.
  *
- * <p>Ratis stores a priority for each member. It is the id of the member, or 0 while the member
- * does not or cannot serve clients, or declines leadership. Ratis itself transfers leadership only
- * while no commands are submitted.
+ * <p>Ratis stores a priority for each member in the configuration of the group. The priority is
+ * normally the id of the member. It is 0 while the member is not serving clients, could not serve
+ * them as the leader, or declines leadership. Ratis also transfers leadership by priority on its
+ * own, but only while no commands are submitted.
  */
 final class RatisMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RatisMonitor.class.getName());
@@ -54,8 +55,8 @@ final class RatisMonitor implements AutoCloseable {
   private final Member self;
 
   /**
-   * The id of each member. Ratis stores no ids, so the id of a member that the settings do not name
-   * is the highest priority that it has had.
+   * The numeric id of each member, by name. Ratis stores only priorities, not ids. For a member
+   * that is not in the settings, the highest priority seen so far therefore serves as its id.
    */
   private final Map<String, Integer> ids = new HashMap<>();
 
@@ -73,7 +74,10 @@ final class RatisMonitor implements AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().daemon().name("ratis-monitor").factory());
 
-  /** The priority of this member that a leader has confirmed last, or -1. */
+  /**
+   * The last priority that this member has requested for itself and that a leader has accepted, or
+   * -1 if there is none yet.
+   */
   private int confirmedPriority = -1;
 
   private volatile boolean declines;
@@ -100,7 +104,10 @@ final class RatisMonitor implements AutoCloseable {
     this.priority = new ServingPriority(self.id(), settings.caughtUpFor());
   }
 
-  /** The member with the highest id. If this member declines leadership, any other comes first. */
+  /**
+   * Returns the name of the member that should lead, which is the member with the highest id. If
+   * this member declines leadership, it is chosen only if there is no other member.
+   */
   private String preferred(List<RaftPeer> peers) {
     peers.forEach(peer -> ids.merge(peer.getId().toString(), peer.getPriority(), Math::max));
     return peers.stream()
@@ -128,7 +135,10 @@ final class RatisMonitor implements AutoCloseable {
     this.declines = declines;
   }
 
-  /** The detector, to which the caller reports each submission of this member. */
+  /**
+   * Returns the detector of stalled commits. The caller must report to it each command that is
+   * submitted on this member.
+   */
   CommitStallDetector stallDetector() {
     return stallDetector;
   }
@@ -170,7 +180,8 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * If a transfer fails at its very start, Ratis 3.3.1 answers its request, but keeps it as pending
+   * Clears a transfer of leadership that has ended, but that Ratis still regards as pending. If a
+   * transfer fails at its very start, Ratis 3.3.1 answers the request, but does not clear it
    * (RATIS-2834). The leader would then refuse all commands for as long as it leads.
    */
   private static void forgetEndedTransfer(RaftServer.Division division) {
@@ -183,7 +194,10 @@ final class RatisMonitor implements AutoCloseable {
     }
   }
 
-  /** Whether this leader and the followers that are alive and keep up are a majority. */
+  /**
+   * Returns whether this leader forms a majority together with the followers that are alive and
+   * have all committed entries.
+   */
   private static boolean majorityKeepsUp(RaftServer.Division division) {
     long commitIndex = division.getRaftLog().getLastCommittedIndex();
     Collection<FollowerStatus> followers = FollowerStatus.of(division.getInfo()).values();
@@ -232,9 +246,10 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * Gives members that do not respond the priority 0, because Ratis transfers leadership only to
-   * the member with the highest priority, and would do so as soon as its log is back. A member that
-   * returns restores its own priority once it serves.
+   * Sets the priority of members that do not respond to 0, for two reasons. Ratis transfers
+   * leadership only to the member with the highest priority, even if that member is down. And when
+   * such a member restarts, Ratis would make it the leader as soon as its Raft log is running,
+   * before it serves clients. A restarted member restores its own priority once it serves clients.
    */
   private void withdrawPriority(List<RaftPeer> peers, List<RaftPeer> silent) {
     var _ =
@@ -246,8 +261,8 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * Says why leadership does not go to the member with the highest id, or to another member if this
-   * member declines leadership.
+   * Returns a message that explains why leadership is not being transferred to the {@link
+   * #preferred} member.
    */
   private String obstacle(List<RaftPeer> peers, DivisionInfo info, long commitIndex) {
     String wanted = preferred(peers);
@@ -294,8 +309,9 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * Whether another member can lead. Otherwise the service would prepare a transfer that never
-   * comes.
+   * Returns whether one of the given members is alive and has a priority above 0, so that it could
+   * take over. Without this check, the service would prepare for a transfer of leadership that
+   * never happens.
    */
   private static boolean hasSuccessor(List<RaftPeer> peers, DivisionInfo info) {
     Map<String, FollowerStatus> followers = FollowerStatus.of(info);
@@ -304,8 +320,14 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * A leader that does not serve waits for a successor that has kept up. By then, a follower that
-   * does not serve either has given up its priority.
+   * Changes the priority of this member if it differs from the priority that the member should
+   * have.
+   *
+   * <p>A leader that does not serve clients lowers its priority to 0 only when a possible successor
+   * has kept up with the Raft log for some time. That delay lets a follower that does not serve
+   * clients either lower its own priority first, so it is not chosen as the successor.
+   *
+   * @param ready the followers that have kept up with the Raft log for long enough to take over
    */
   private void changePriority(List<RaftPeer> peers, DivisionInfo info, List<RaftPeer> ready) {
     boolean leads = info.isLeader();
@@ -320,8 +342,10 @@ final class RatisMonitor implements AutoCloseable {
     int wanted = yields ? 0 : priority.wanted(leads, System.nanoTime());
     boolean differs =
         peers.stream().anyMatch(p -> p.getId().equals(server.getId()) && p.getPriority() != wanted);
-    // After a heal, a follower lacks the entry that has withdrawn its priority. A change that has
-    // no effect costs no entry.
+    // A follower cannot rely on its own copy of the configuration: after "toyctl heal", it lacks
+    // the entry that set its priority to 0. It therefore sends the request until a leader has
+    // accepted it once. This is cheap, because Ratis appends no entry for a change that has no
+    // effect.
     if (!differs && (leads || wanted == confirmedPriority)) {
       return;
     }
@@ -339,7 +363,8 @@ final class RatisMonitor implements AutoCloseable {
 
   private boolean changeConfiguration(List<RaftPeer> peers, List<RaftPeer> changed) {
     try {
-      // A member without files would halt when it stores the change, perhaps with the last copy.
+      // Change nothing if this member's files were deleted. It would fail to store the new
+      // configuration and halt, although its process may hold the last copy of the data.
       if (RatisLogFiles.of(server.getDivision(group)).exist()) {
         leaderCalls.changeConfiguration(peers, changed);
         LOG.log(Level.INFO, "{0} has set the priorities: {1}", self.name(), changed);

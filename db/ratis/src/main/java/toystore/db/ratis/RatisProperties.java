@@ -17,8 +17,10 @@ import toystore.db.log.Member;
 /**
  * The properties of Ratis, with the reason for each value that differs from the default.
  *
- * <p>Setting {@code raft.server.log.appender.wait-time.min} to 0 and signalling the appenders less
- * often gain no throughput. Both stay, because a barrier then never sleeps.
+ * <p>Two changes to the threads that send entries do not raise the throughput: {@code
+ * raft.server.log.appender.wait-time.min} is 0, and {@link EntryAppender} wakes these threads less
+ * often. Their purpose is that a read barrier never has to wait for such a thread to finish a
+ * sleep.
  */
 final class RatisProperties {
   /** How long a member waits for the response of another member. */
@@ -28,18 +30,20 @@ final class RatisProperties {
   private static final SizeInBytes MAX_APPEND = SizeInBytes.valueOf("2MB");
 
   /**
-   * The longest command. The rest is room for the other fields of its entry, and for the frame:
-   * Ratis writes an entry that exceeds the limit only with its frame, but cannot read it at the
-   * next start (RATIS-2717).
+   * The maximum length of a command. The remaining 128 bytes of {@link #MAX_APPEND} are for the
+   * other fields of the log entry, and for its frame (the length and the checksum). The frame must
+   * fit too: Ratis writes an entry that fits the limit only without its frame, but cannot read that
+   * entry at the next start (RATIS-2717).
    */
   static final int MAX_COMMAND_BYTES = MAX_APPEND.getSizeInt() - 128;
 
-  /** The length and the checksum of an entry. */
+  /** The size of the length and the checksum that frame each entry in a segment file. */
   private static final int ENTRY_FRAME_BYTES = 2 * Integer.BYTES;
 
   /**
-   * The segments of Ratis are smaller than the setting by this factor. Ratis caches whole segments,
-   * and small entries need up to ten times their size in the heap.
+   * The configured segment size is divided by this number to give the segment size for Ratis. Its
+   * segments must be small, because Ratis caches whole segments, and small entries need up to ten
+   * times their size in the heap.
    */
   static final int SEGMENT_DIVISOR = 8;
 
@@ -57,8 +61,8 @@ final class RatisProperties {
     RaftClientConfigKeys.Rpc.setRequestTimeout(p, time(REQUEST_TIMEOUT));
     elections(p, settings);
     log(p, settings);
-    // A retry of a command has the same order id, so the state machine recognizes it. Ratis need
-    // not keep results.
+    // Ratis does not need to keep results for retries. A retried command has the same order id, so
+    // the state machine recognizes the retry itself.
     RaftServerConfigKeys.RetryCache.setExpiryTime(p, time(Duration.ofSeconds(1)));
     return p;
   }
@@ -74,15 +78,17 @@ final class RatisProperties {
     RaftServerConfigKeys.Rpc.setRequestTimeout(p, time(REQUEST_TIMEOUT));
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         p, time(settings.stepDownAfter()));
-    // Ratis would close itself after a long pause of the process.
+    // With the default threshold, Ratis would shut down its server after a long pause of the
+    // process.
     RaftServerConfigKeys.setCloseThreshold(p, time(Duration.ofDays(1)));
   }
 
   private static void log(RaftProperties p, LogSettings settings) {
-    // With this option, a follower counts entries as present that are only queued. A heartbeat can
-    // then commit old entries that the queued ones are about to replace.
+    // If this option were on, a follower would treat entries that are only queued as if they were
+    // in its log. A heartbeat could then commit old entries that the queued entries are about to
+    // replace.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
-    // Each commit would append and sync another entry.
+    // If this option were on, each commit would append and sync an additional metadata entry.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
     long segmentBytes = settings.segmentBytes() / SEGMENT_DIVISOR;
     RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(segmentBytes));
@@ -93,20 +99,24 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.setQueueByteLimit(p, QUEUE_BYTES);
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 1);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(2 * segmentBytes));
-    // Ratis counts only entries, so LogRetention decides what the log deletes, and when.
+    // The automatic snapshots of Ratis depend only on the number of entries, not on their size. So
+    // they are off, and LogRetention decides which entries are deleted, and when.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, false);
     RaftServerConfigKeys.Log.setPurgeGap(p, 1);
     RaftServerConfigKeys.Write.setElementLimit(p, QUEUE_ELEMENTS);
     RaftServerConfigKeys.Write.setByteLimit(p, QUEUE_BYTES);
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, MAX_APPEND);
     RaftServerConfigKeys.Log.Appender.setBufferElementLimit(p, QUEUE_ELEMENTS);
-    // Each rejection makes the leader go back and send entries again. With several requests in
-    // flight, these duplicates are rejected in turn, and under load the follower never catches up.
+    // Allow only one request in flight. Each rejected request makes the leader send entries again
+    // from an earlier index. With several requests in flight, these duplicates are rejected too,
+    // and under load the follower never catches up.
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, 1);
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "10ms,20,250ms,2000000000");
-    // One request in flight already collects the entries that arrive meanwhile.
+    // The leader need not pause between requests to form batches. The entries that arrive while one
+    // request is in flight already form the next batch.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
-    // The leader only notifies a member that is behind the log. That member fetches the state.
+    // The leader sends no snapshot. If a member needs entries that the leader has deleted, the
+    // leader only notifies it, and that member fetches the state itself.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, false);
   }
 

@@ -20,15 +20,15 @@ import toystore.db.log.LogRetention;
 import toystore.db.log.StoredFiles;
 
 /**
- * Describes the entries in one file of a Ratis log, up to the first damage. The entries themselves
- * stay on the disk, because a log can be larger than the heap.
+ * Describes the entries in one segment file of a Ratis log, up to the first damage. The entries
+ * themselves stay on the disk, because a log can be larger than the heap.
  *
  * @param first the index of the first entry
  * @param last the index of the last intact entry, or {@code first - 1} if there is none
  * @param lastTerm the term of the last intact entry, or 0 if there is none
- * @param open whether Ratis still appended entries to this file
+ * @param open whether Ratis was still appending entries to this file
  * @param end the offset after the last intact entry, or 0 if the file has no valid header
- * @param damage what is wrong after this offset, or null if nothing is
+ * @param damage a description of the damage after {@code end}, or null if the file is undamaged
  */
 record RatisSegment(
     Path file,
@@ -40,9 +40,15 @@ record RatisSegment(
     @Nullable String damage) {
   private static final Pattern NAME = Pattern.compile("log_(inprogress_)?(\\d+)(?:-(\\d+))?");
 
-  /** The name of a file, which contains the index of its first entry. */
+  /**
+   * The parsed name of a segment file. The name contains the index of the first entry, and for a
+   * closed segment also the index of the last entry. For an open segment, {@code last} is -1.
+   */
   record Name(Path file, long first, long last, boolean open) {
-    /** The extent of this file in a log with this last index. A deleted file has no bytes. */
+    /**
+     * Returns the range of indexes and the size of this file. An open segment ends at {@code
+     * lastIndex}, the last index of the log. The size is 0 if the file has been deleted.
+     */
     LogRetention.Extent extent(long lastIndex) {
       return new LogRetention.Extent(first, open ? lastIndex : last, file.toFile().length());
     }
@@ -53,7 +59,7 @@ record RatisSegment(
     return list(directory).stream().map(RatisSegment::read).toList();
   }
 
-  /** The names of all files of a log in order. */
+  /** Returns the names of all segment files in a directory, oldest first. */
   static List<Name> list(Path directory) {
     List<Name> names = new ArrayList<>();
     for (Path file : StoredFiles.list(directory)) {
@@ -139,7 +145,10 @@ record RatisSegment(
     return new RatisSegment(name.file(), name.first(), next - 1, term, name.open(), end, damage);
   }
 
-  /** A crash may leave a new file without its header. Such a file never had an entry. */
+  /**
+   * Describes a file that has no valid header. This is not damage if the segment is open and
+   * contains no entry, because a crash can occur between creating a file and writing its header.
+   */
   private static RatisSegment withoutHeader(Name name, ByteBuffer bytes) {
     boolean hasEntry = EntryFrame.endOfWritten(bytes) > SegmentedRaftLogFormat.getHeaderLength();
     return new RatisSegment(
@@ -160,14 +169,18 @@ record RatisSegment(
     }
   }
 
-  /** Reads the bytes up to the end of the last intact entry again. */
+  /**
+   * Reads the file again, and returns its bytes up to the end of the last intact entry. Returns
+   * only a new header if the file has no valid header.
+   */
   byte[] intactBytes() throws IOException {
     if (end == 0) {
       byte[] header = new byte[SegmentedRaftLogFormat.getHeaderLength()];
       SegmentedRaftLogFormat.getHeaderBytebuffer().get(0, header);
       return header;
     }
-    // After a failed sync, the kernel may return other content than at the first reading.
+    // Verify the file again, because after a failed fsync the kernel may return different content
+    // than it did for the first read.
     byte[] content = StoredFiles.read(file);
     if (verify(new Name(file, first, last, open), ByteBuffer.wrap(content)).end() != end) {
       throw new IOException(file + " has changed since it was verified");

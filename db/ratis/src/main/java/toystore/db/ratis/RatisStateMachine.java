@@ -35,6 +35,9 @@ import toystore.db.log.ReplicatedState;
 /**
  * Connects Ratis to a {@link ReplicatedState}. A "snapshot" of Ratis has no files here. It is only
  * the position of the last entry whose changes are durable.
+ *
+ * <p>If a member needs entries that the leader has deleted, it <i>installs</i> a state: it fetches
+ * the missing data from the leader instead of applying those entries ({@link StateInstaller}).
  */
 final class RatisStateMachine extends BaseStateMachine {
   private static final long PERSIST_SECONDS = 60;
@@ -45,10 +48,16 @@ final class RatisStateMachine extends BaseStateMachine {
   private final StateInstaller installer;
   private final AppliedEntryWaits waits = new AppliedEntryWaits();
 
-  /** Ratis uses this position to check the entries that a leader sends. */
+  /**
+   * The position of the last entry whose changes are durable, or null if there is none. Ratis
+   * regards it as the latest snapshot, and uses it to check the entries that a leader sends.
+   */
   private volatile @Nullable SnapshotInfo durable;
 
-  /** Null until Ratis has initialized this object, like the next two fields. */
+  /**
+   * Decides when old entries are deleted. This field and the next two are null until Ratis has
+   * called {@link #initialize}.
+   */
   private volatile @Nullable LogRetention retention;
 
   private volatile @Nullable EntryCacheLimit cacheLimit;
@@ -95,7 +104,10 @@ final class RatisStateMachine extends BaseStateMachine {
     return durable;
   }
 
-  /** Ratis calls this method before it continues after an installed state. */
+  /**
+   * Marks this state machine as paused. Ratis calls this method after a state has been installed,
+   * before it calls {@link #reinitialize} and resumes applying entries.
+   */
   @Override
   public void pause() {
     if (getLifeCycleState() == LifeCycle.State.RUNNING) {
@@ -136,7 +148,8 @@ final class RatisStateMachine extends BaseStateMachine {
   public TransactionContext preAppendTransaction(TransactionContext transaction)
       throws IOException {
     if (transaction.getStateMachineContext() instanceof Submission submission) {
-      // Ratis holds the lock under which the term changes.
+      // The term cannot change between this check and the append, because Ratis holds the lock that
+      // guards the term.
       if (!submission.allows(division().getInfo().getCurrentTerm())) {
         throw new StateMachineException(
             "the command is for another term", /* leaderShouldStepDown= */ false);
@@ -159,7 +172,9 @@ final class RatisStateMachine extends BaseStateMachine {
       advanceTo(position);
       if (transaction.getServerRole() == RaftPeerRole.LEADER
           && !(transaction.getStateMachineContext() instanceof Submission)) {
-        // A barrier of a follower, which waits until it may apply this entry.
+        // This entry was not submitted in this process, so it is the no-op that a follower has
+        // requested for a read barrier. The follower is waiting to apply the entry, so tell it at
+        // once that the entry is committed.
         RatisTransport.of(division()).sendCommitIndex();
       }
       entriesUsed(division(), List.of(entry));
@@ -193,7 +208,10 @@ final class RatisStateMachine extends BaseStateMachine {
     limit.deleteIfDue(appliedIndex);
   }
 
-  /** Ratis calls this method for its own entries, which contain no command. */
+  /**
+   * Advances the applied position past an entry without a command. Ratis calls this method for the
+   * entries that it appends itself.
+   */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     if (index > getLastAppliedTermIndex().getIndex()) {
@@ -204,7 +222,11 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
-  /** An install may end while an entry is being applied, so the position must not go back. */
+  /**
+   * Advances the applied position, and wakes the callers that wait for it. An older position is
+   * ignored, because an install can finish with a later position while an entry is still being
+   * applied.
+   */
   void advanceTo(LogPosition position) {
     synchronized (this) {
       if (position.index() > getLastAppliedTermIndex().getIndex()) {
@@ -224,8 +246,11 @@ final class RatisStateMachine extends BaseStateMachine {
   // Durable positions and installed states
 
   /**
-   * Returns a complete future. The thread that applies entries must wait, because it also adopts
-   * installed states, whose position a late result would replace.
+   * Makes the state durable on the calling thread, and returns a future that is already complete.
+   *
+   * <p>The caller is the thread that applies entries, and it must block here. The same thread also
+   * takes over the position of an installed state. A result that arrived asynchronously could
+   * overwrite that newer position.
    */
   private CompletableFuture<LogPosition> persistNow() {
     try {
@@ -269,7 +294,10 @@ final class RatisStateMachine extends BaseStateMachine {
 
   // Events
 
-  /** The first entry of the newest term that this member has applied since its start. */
+  /**
+   * Returns the position of the first entry of the latest term, among the entries that this member
+   * has applied since it started.
+   */
   LogPosition termStart() {
     return termStart;
   }

@@ -18,17 +18,20 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Uses the timers of Ratis as hooks: they tell the times of its syncs, and when a task of its log
- * has ended. All other metrics are off, because Ratis measures each step of each entry with
- * histograms that keep their samples in skip lists, which took 5 % of a leader's CPU time. Ratis
- * finds this class through {@code META-INF/services}.
+ * Replaces the metrics of Ratis, in order to use its timers as hooks. The timers report how long
+ * each fsync takes, and when the thread that writes the Raft log has finished a task. Ratis finds
+ * this class through {@code META-INF/services}.
+ *
+ * <p>All other metrics are switched off, because they took 5 % of a leader's CPU time. Ratis would
+ * measure each step of each entry with histograms that keep their samples in skip lists.
  */
 public final class RatisTimers extends MetricRegistries {
   private static final Timekeeper TIMEKEEPER = () -> () -> 0L;
 
   /**
-   * The actions by member and name of the timer. Static, because Ratis creates the only object of
-   * this class itself. A later action replaces the earlier one.
+   * The actions that run when a timer stops. The map key is the id of the member followed by the
+   * name of the timer, and a later action with the same map key replaces the earlier action. The
+   * map is static, because Ratis itself creates the only instance of this class.
    */
   private static final Map<String, LongConsumer> ACTIONS = new ConcurrentHashMap<>();
 
@@ -38,8 +41,9 @@ public final class RatisTimers extends MetricRegistries {
   }
 
   /**
-   * Runs an action on the thread that writes a member's log, after each task of this kind and
-   * before the next task. A timer is the only hook that Ratis has there.
+   * Registers an action that runs on the thread that writes a member's Raft log. The action runs
+   * after each task of the given kind, before the next task begins. A timer is the only hook that
+   * Ratis offers at that point.
    *
    * @param task the name of a task class of {@code SegmentedRaftLogWorker}, in lower case
    */

@@ -36,11 +36,12 @@ import toystore.db.log.patience.Patience;
 import toystore.db.log.tls.ProcessCertificate;
 
 /**
- * The gRPC transport of Ratis, corrected by {@link EntryAppender}, {@link EntryReceiver}, {@link
- * VoteRequests} and {@link PeerConnections}.
+ * The gRPC transport of Ratis. {@link EntryAppender}, {@link EntryReceiver}, {@link VoteRequests}
+ * and {@link PeerConnections} correct its faults.
  *
- * <p>Handling entries and replies on the threads that receive them gains only 3 %, and a lock of
- * Ratis could then stop the threads that all connections share.
+ * <p>Entries and replies are deliberately not handled on the network threads that receive them.
+ * Doing so gains only 3 % in performance, and a lock of Ratis could then block the threads that all
+ * connections share.
  */
 final class RatisTransport extends GrpcFactory {
   private static final String SETTINGS = LogSettings.class.getName();
@@ -54,10 +55,16 @@ final class RatisTransport extends GrpcFactory {
   private final MessageGaps gaps;
   private final LogListener listener;
 
-  /** Null until Ratis has created its server. */
+  /**
+   * The real gRPC services, for which Ratis gets only a proxy. Null until Ratis has created its
+   * server.
+   */
   private volatile @Nullable GrpcServicesImpl services;
 
-  /** Created at the first use, because the server has no id yet when it creates its transport. */
+  /**
+   * The connections to the other members. They are created at their first use, because the Ratis
+   * server has no id yet when it creates its transport.
+   */
   private final Supplier<PeerConnections> connections =
       MemoizedSupplier.valueOf(() -> PeerConnections.of(services(), patience()));
 
@@ -69,7 +76,10 @@ final class RatisTransport extends GrpcFactory {
     this.gaps = new MessageGaps(patience, settings.electionTimeoutMin());
   }
 
-  /** Ratis creates an instance of this class, whose name is in the properties. */
+  /**
+   * The RPC type that selects this transport. {@link RatisProperties} passes the name of this class
+   * to Ratis, which creates the instance.
+   */
   public static final class Type implements RpcType {
     @Override
     public String name() {
@@ -83,9 +93,9 @@ final class RatisTransport extends GrpcFactory {
   }
 
   /**
-   * Parameters that encrypt all connections if this member has a certificate. Only members of the
-   * same group may then connect. Ratis checks that the certificate of another member is valid for
-   * its host.
+   * Returns the parameters with which Ratis creates this transport. If this member has a
+   * certificate, they make all connections use mutual TLS, and only members of the same group may
+   * connect. Ratis checks that the certificate of another member is valid for that member's host.
    */
   static Parameters parameters(LogSettings settings, LogListener listener) {
     Parameters parameters = new Parameters();
@@ -99,8 +109,8 @@ final class RatisTransport extends GrpcFactory {
               .setKeyManager(certificate.keyManager())
               .setTrustManager(certificate.trustManager(certificate::hasSameRole))
               .setMutualTls(true)
-              // The default is a native library, which needs libgcc_s and must be executable in
-              // /tmp.
+              // The default provider is a native library, which needs libgcc_s and a /tmp that
+              // allows execution.
               .setSslProvider(SslProvider.JDK)
               .build());
     }
@@ -137,7 +147,8 @@ final class RatisTransport extends GrpcFactory {
             Timestamp begun = Timestamp.currentTime();
             RequestVoteReplyProto reply = services().requestVote(request);
             PatientTimeouts.afterVote(candidate, begun.elapsedTimeMs());
-            // A leader also tells a member to shut down that it is about to add.
+            // Ignore the request to shut down. A leader sends it to each candidate that is not in
+            // the group, even to a new member that the leader is about to add.
             return reply.toBuilder().setShouldShutdown(false).build();
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
@@ -165,7 +176,10 @@ final class RatisTransport extends GrpcFactory {
     return patience;
   }
 
-  /** Wants to know of each message between a leader and a follower. */
+  /**
+   * Returns the observer that detects delayed messages. Callers must report to it each message
+   * between a leader and a follower.
+   */
   MessageGaps gaps() {
     return gaps;
   }
@@ -183,7 +197,10 @@ final class RatisTransport extends GrpcFactory {
     return appender;
   }
 
-  /** The appenders of this member, which has none unless it leads. */
+  /**
+   * Returns the running appenders, each of which sends entries to one follower. The list is empty
+   * unless this member leads.
+   */
   List<EntryAppender> appenders() {
     List<EntryAppender> running = new ArrayList<>(appenders);
     running.removeIf(EntryAppender::isStopped);

@@ -15,30 +15,41 @@ import org.apache.ratis.util.DataQueue;
 import toystore.db.log.watch.HungDiskDetector;
 
 /**
- * The writes of Ratis. Ratis writes and syncs entries on a thread of its own, and reports how far
- * it has come. It writes the vote while it holds the monitor of the {@link RaftServer.Division}.
+ * Observes the disk writes of Ratis, so that {@link HungDiskDetector} can notice a disk that hangs.
+ * Ratis writes and syncs entries on a thread of its own, and reports its progress as the flush
+ * index. It writes the vote while it holds the monitor of the {@link RaftServer.Division}.
  */
 final class RatisWrites implements HungDiskDetector.LogWrites {
   private static final long POLL_MS = 10;
 
   private final RaftServer.Division division;
 
-  /** Completes when the writes that an earlier call has found have ended. */
+  /**
+   * Completes when the writes that were in progress at an earlier call of {@link #endWithin} have
+   * finished.
+   */
   private CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
 
   RatisWrites(RaftServer.Division division) {
     this.division = division;
   }
 
-  /** Whether a write, a truncation or a deletion waits for the thread that writes this log. */
+  /**
+   * Returns whether a write, a truncation or a deletion is queued for the thread that writes this
+   * Raft log.
+   */
   static boolean areQueued(RaftLog log) {
     return !((DataQueue<?>) field(field(log, "fileLogWorker"), "queue")).isEmpty();
   }
 
   /**
-   * Makes each further entry wait for its own sync. Ratis reports an entry as written at once if it
-   * has ever synced that index, even if it has removed that entry since, and it takes index 0 for
-   * synced from the start (RATIS-2906). Only the thread that writes the log may call this method.
+   * Resets Ratis's record of synced indexes to the current flush index, so that each later entry is
+   * acknowledged only after it has been synced. Only the thread that writes the Raft log may call
+   * this method.
+   *
+   * <p>Ratis reports an entry as written immediately if it has ever synced an entry with the same
+   * index, even if that entry has since been truncated. It also regards index 0 as synced from the
+   * start (RATIS-2906).
    */
   static void forgetEarlierSyncs(RaftLog log) {
     var _ =
@@ -49,8 +60,9 @@ final class RatisWrites implements HungDiskDetector.LogWrites {
   public boolean endWithin(Duration time) throws InterruptedException {
     if (ended.isDone()) {
       CompletableFuture<Void> next = new CompletableFuture<>();
-      // Each of these steps can block forever, so they need a thread that nobody waits for.
-      // A virtual one could wait behind others for so long that the disk would seem to hang.
+      // Each step of awaitEnd can block forever, so it runs on a separate thread that is never
+      // joined. This must be a platform thread. A virtual thread could wait for a carrier thread
+      // for so long that the disk would seem to hang.
       Thread.ofPlatform().daemon().name("ratis-disk-probe").start(() -> awaitEnd(next));
       ended = next;
     }
@@ -68,10 +80,11 @@ final class RatisWrites implements HungDiskDetector.LogWrites {
   private void awaitEnd(CompletableFuture<Void> result) {
     try {
       synchronized (division) {
-        // No vote is being written.
+        // Acquiring the monitor is enough: it shows that no write of the vote is in progress.
       }
       RaftLog log = division.getRaftLog();
-      // The last entry can change, because a new leader may replace it.
+      // Read the last index again in each iteration, because a new leader may replace the last
+      // entries.
       while (log.getFlushIndex() < lastIndex(log)) {
         Thread.sleep(POLL_MS);
       }

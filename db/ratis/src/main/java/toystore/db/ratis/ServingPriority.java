@@ -3,11 +3,12 @@ package toystore.db.ratis;
 import java.time.Duration;
 
 /**
- * Decides which priority a member should have in elections. A member that cannot serve clients has
- * the priority 0.
+ * Decides which priority a member should have in elections. The priority is normally the id of the
+ * member, and 0 if the member cannot serve clients.
  *
- * <p>A leader reacts last. So if a failure affects all members, the followers have the priority 0
- * when the leader gets it too, and leadership stays where it is.
+ * <p>A follower lowers its priority as soon as it cannot serve clients, whereas a leader first
+ * waits for some time. If a failure affects all members, the followers therefore already have the
+ * priority 0 when the leader lowers its own, and leadership does not move.
  */
 final class ServingPriority {
   private static final int LEADER_FACTOR = 3;
@@ -16,14 +17,16 @@ final class ServingPriority {
   private final long requiredNanos;
   private boolean able = true;
 
-  /** Whether the service has ever reported a change. */
+  /** Whether {@link #able} has ever changed. */
   private boolean changed;
 
   private long since;
 
   /**
-   * @param required how long a service must be able to serve clients before its member is preferred
-   *     again
+   * Creates the priority of a member that is able to serve clients.
+   *
+   * @param required how long a follower must have been able to serve clients again before it gets
+   *     its priority back
    */
   ServingPriority(int id, Duration required) {
     this.id = id;
@@ -38,14 +41,15 @@ final class ServingPriority {
     }
   }
 
-  /** The priority that this member should have now. */
+  /** Returns the priority that this member should have at the time {@code now}, in nanoseconds. */
   synchronized int wanted(boolean leads, long now) {
     if (!changed) {
       return id;
     }
     long unchanged = now - since;
     if (able) {
-      // Otherwise, a leader would give leadership away because of one check that failed.
+      // Only a follower has to wait after it has recovered. If a leader had to wait too, a single
+      // failed check would make it give leadership away.
       return leads || unchanged >= requiredNanos ? id : 0;
     }
     return leads && unchanged < LEADER_FACTOR * requiredNanos ? id : 0;

@@ -5,8 +5,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets concurrent barriers share one round among the members. A barrier that begins during a round
- * waits for the next one, because the first one may have missed later commits.
+ * Lets concurrent read barriers share one round trip to the other members. Each round finds a log
+ * index that covers all entries committed before the round began. A barrier that begins during a
+ * round waits for the next round, because the running round may miss entries that were committed
+ * after it began.
  */
 final class SharedRounds {
   private final Supplier<CompletableFuture<Long>> runRound;
@@ -14,13 +16,16 @@ final class SharedRounds {
   private boolean running;
 
   /**
-   * @param runRound runs a round, and returns an index that covers all commits before the round
+   * Creates an instance in which no round is running.
+   *
+   * @param runRound runs a round, and returns a log index that covers all entries committed before
+   *     the round
    */
   SharedRounds(Supplier<CompletableFuture<Long>> runRound) {
     this.runRound = runRound;
   }
 
-  /** Returns the index of a round that began after this call. */
+  /** Returns the log index from the first round that begins after this call. */
   synchronized CompletableFuture<Long> join() {
     CompletableFuture<Long> mine = next == null ? new CompletableFuture<>() : next;
     next = mine;

@@ -18,18 +18,24 @@ import toystore.db.log.patience.Patience;
 import toystore.db.log.threads.PeriodicTask;
 
 /**
- * Begins an election when the leader has been silent for the election timeout. Ratis 3.3.1 looks
- * only once in each timeout, so it notices a silent leader after up to twice that time.
+ * Begins an election when the leader has been silent for the election timeout. Ratis 3.3.1 checks
+ * only once per timeout, so it can take twice the timeout to notice a silent leader.
  *
- * <p>Among equal logs, only the follower with the highest priority can win. It waits for the middle
- * of the range of timeouts, and the others for its end.
+ * <p>If the followers have equal logs, only the follower with the highest priority can win an
+ * election. That follower therefore goes first: its timeout is halfway between the minimum and the
+ * maximum election timeout. The other followers wait for the maximum.
  *
- * <p>This timer also waits for the extra time of the member's {@link Patience}, unless the leader
- * refuses connections. Ratis begins no election while a follower has an outstanding operation, so
- * the timer counts as one for as long as it wants to decide.
+ * <p>While machines are slow, this timer also waits for the extra time that the member's {@link
+ * Patience} computes, unless the leader refuses connections. Ratis must not begin an election by
+ * itself in the meantime. It begins none while the follower has an outstanding operation, so this
+ * timer registers itself as an outstanding operation while it waits.
  */
 final class SilentLeaderTimer implements AutoCloseable {
-  /** After a longer pause of this process, the leader's messages may only be unread. */
+  /**
+   * If this thread oversleeps by more than this time, the process was probably paused. The timer
+   * then postpones its check by this time, because messages from the leader may have arrived and
+   * still be unread.
+   */
   private static final long MAX_OVERSLEEP_MS = 50;
 
   private final RaftServer.Division division;
@@ -39,7 +45,7 @@ final class SilentLeaderTimer implements AutoCloseable {
   private final PeriodicTask checks = PeriodicTask.interruptible("election-timer");
   private final Thread thread;
 
-  /** Ratis's count of outstanding operations that includes this timer, or null. */
+  /** Ratis's counter of outstanding operations if this timer has incremented it, otherwise null. */
   private @Nullable AtomicInteger held;
 
   private boolean sawLeader;
@@ -65,7 +71,8 @@ final class SilentLeaderTimer implements AutoCloseable {
         Thread.sleep(sleepMs);
         long lateNanos = System.nanoTime() - begunNanos - TimeUnit.MILLISECONDS.toNanos(sleepMs);
         patience.observeDelay(lateNanos);
-        // Pauses that follow each other must not put the decision off for ever.
+        // Never postpone the check twice in a row, so that repeated pauses cannot delay an election
+        // forever.
         paused = TimeUnit.NANOSECONDS.toMillis(lateNanos) > MAX_OVERSLEEP_MS && !paused;
         sleepMs = paused ? MAX_OVERSLEEP_MS : checks.call(this::check, minMs);
       }
@@ -76,7 +83,10 @@ final class SilentLeaderTimer implements AutoCloseable {
     }
   }
 
-  /** Returns the milliseconds until the next check. */
+  /**
+   * Begins an election if the leader has been silent for too long. Returns the milliseconds until
+   * the next check.
+   */
   private long check() {
     synchronized (division) {
       release();
@@ -90,8 +100,9 @@ final class SilentLeaderTimer implements AutoCloseable {
       long timeoutMs = leader != null && isNext(leader) ? (minMs + maxMs) / 2 : maxMs;
       long silentMs = ((Timestamp) field(follower, "lastRpcTime")).elapsedTimeMs();
       if (leader == null) {
-        // The winner of an election gets the extra time for its first message. After that, the
-        // random timeouts of Ratis keep two candidates apart.
+        // No leader is known, so an election may be in progress. Give its winner the extra time to
+        // send its first message. After that, leave the next election to Ratis, whose random
+        // timeouts keep two members from becoming candidates at the same time.
         return silentMs < extraMs() ? hold(follower, minMs / 2) : minMs;
       }
       if (silentMs < timeoutMs) {
@@ -113,7 +124,10 @@ final class SilentLeaderTimer implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(patience.extraNanos());
   }
 
-  /** Keeps Ratis from beginning an election until the next check, and returns the time until it. */
+  /**
+   * Keeps Ratis from beginning an election until the next check. Returns {@code nextCheckMs}
+   * unchanged.
+   */
   private long hold(Object follower, long nextCheckMs) {
     held = (AtomicInteger) field(follower, "outstandingOp");
     held.incrementAndGet();

@@ -11,7 +11,10 @@ import toystore.db.log.LogListener;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 
-/** Installs the state of the leader if the leader's log lacks entries that this member needs. */
+/**
+ * Installs the state of the leader: fetches the missing data from the leader, instead of applying
+ * log entries. This is necessary if the leader has already deleted entries that this member needs.
+ */
 final class StateInstaller {
   private static final long RETRY_MS = 200;
 
@@ -19,7 +22,10 @@ final class StateInstaller {
   private final ReplicatedState state;
   private final LogListener listener;
 
-  /** Held during an install. An abandoned install may still run when the next one starts. */
+  /**
+   * Lets only one install run at a time. An abandoned install may still be running when the next
+   * install starts.
+   */
   private final ReentrantLock installing = new ReentrantLock();
 
   private final AtomicReference<@Nullable Install> current = new AtomicReference<>();
@@ -52,7 +58,10 @@ final class StateInstaller {
     return result;
   }
 
-  /** Ends an install from a former leader, because Ratis would wait for it forever. */
+  /**
+   * Aborts a running install if it fetches from a former leader, because Ratis would wait for that
+   * install forever.
+   */
   void leaderChanged(String leader) {
     Install install = current.get();
     if (install != null && !install.leader().equals(leader)) {
@@ -74,7 +83,8 @@ final class StateInstaller {
     try {
       install(leader, firstInLog, result);
     } catch (IOException e) {
-      // The leader repeats its request at once when an install has failed.
+      // Report the failure only after a pause, because the leader repeats its request immediately
+      // when an install has failed.
       CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
           .execute(() -> result.completeExceptionally(e));
     } catch (RuntimeException | Error e) {
@@ -88,14 +98,17 @@ final class StateInstaller {
   private void install(String leader, long firstInLog, CompletableFuture<TermIndex> result)
       throws IOException {
     if (machine.getLastAppliedTermIndex().getIndex() + 1 >= firstInLog) {
-      // Nothing is missing. Ratis would shorten the log to a position that is returned here, so
-      // this method only makes the position durable, and the leader asks again.
+      // This member lacks no entry that the leader has deleted, so there is nothing to fetch.
+      // Reporting success would make Ratis cut the log back to the reported position. Instead, make
+      // the applied position durable, record it as the snapshot index, and fail. The leader then
+      // repeats its request.
       LogPosition position = machine.persist();
       machine.division().getRaftLog().updateSnapshotIndex(position.index());
       throw new IOException("no entry is missing up to " + position);
     }
     LogPosition position = state.install(leader);
-    // This is also necessary after an abandoned install: its entries must not be applied again.
+    // Advance the position even if this install was abandoned in the meantime. The state contains
+    // the changes of the entries up to this position, so they must not be applied again.
     machine.advanceTo(position);
     result.complete(TermIndex.valueOf(position.term(), position.index()));
   }

@@ -21,12 +21,18 @@ final class Submission implements Message {
     return term == ReplicatedLog.ANY_TERM || term == presentTerm;
   }
 
-  /** Ratis calls this method just before it appends the entry. */
+  /**
+   * Records that the entry may be in the Raft log from now on. The state machine calls this method
+   * just before Ratis appends the entry.
+   */
   void markAppended() {
     appended = true;
   }
 
-  /** Whether the log may contain the entry. If not, no member ever applies the command. */
+  /**
+   * Returns whether the Raft log may contain the entry. If the result is false, no member ever
+   * applies the command.
+   */
   boolean isAppended() {
     return appended;
   }

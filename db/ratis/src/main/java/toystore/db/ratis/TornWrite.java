@@ -6,10 +6,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.WireFormat;
 
 /**
- * Distinguishes a write that a crash interrupted from damage. Ratis does not record which entries
- * it has synced, so this class accepts only what an interrupted write leaves behind: the beginning
- * of an entry, and then nothing but zeros, or the end of the file. A short write can end after any
- * byte. Everything else counts as damage of an acknowledged entry.
+ * Distinguishes a write that a crash has interrupted from damage to a segment file. Ratis does not
+ * record which entries it has synced, so this class can judge only by the bytes. An interrupted
+ * write leaves the beginning of an entry, cut off after any byte, and followed only by zeros or by
+ * the end of the file. Any other content is treated as damage to an acknowledged entry.
  */
 final class TornWrite {
   private static final int TERM_TAG = 0x08;
@@ -18,7 +18,7 @@ final class TornWrite {
   private TornWrite() {}
 
   /**
-   * Whether an interrupted write begins at this offset.
+   * Returns whether the bytes from this offset on are the remains of an interrupted write.
    *
    * @param bytes the whole file
    * @param start the end of the last intact entry
@@ -36,9 +36,12 @@ final class TornWrite {
   }
 
   /**
-   * A damaged length can make an entry seem to reach beyond all later ones. But the message begins
-   * with the term, the index and the length of its rest, so the two lengths must agree. The rest is
-   * not examined, because a buyer's text can look like entries.
+   * Returns whether the length prefix of an incomplete entry is plausible.
+   *
+   * <p>A damaged length prefix can make an entry seem to extend past all later entries, so that it
+   * looks like an interrupted write. But the entry's protobuf message begins with the term, the
+   * index and the length of its payload, and this inner length must agree with the prefix. The
+   * payload is not searched for later entries, because text from a buyer can look like entries.
    */
   private static boolean hasRightLength(ByteBuffer bytes, EntryFrame entry, int written) {
     if (entry.message() < 0) {
@@ -49,7 +52,7 @@ final class TornWrite {
     try {
       int tag = fields.readRawVarint32();
       for (int expected : new int[] {TERM_TAG, INDEX_TAG}) {
-        // A field with the value 0 is absent.
+        // Protobuf omits a field whose value is 0, so the term or the index may be absent.
         if (tag == expected) {
           fields.skipField(tag);
           tag = fields.readRawVarint32();
@@ -59,7 +62,8 @@ final class TornWrite {
           && fields.readRawVarint32() + fields.getTotalBytesRead()
               == entry.end() - EntryFrame.CHECKSUM_BYTES - entry.message();
     } catch (IOException _) {
-      // The write has ended within these fields, unless a number is malformed.
+      // If the parser has run out of bytes, the write was cut off within these fields. If bytes are
+      // left, a varint is malformed, which is damage.
       return fields.getTotalBytesRead() == present;
     }
   }

@@ -17,21 +17,33 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Ends a candidate's wait for votes that it does not need. Ratis waits a whole election timeout for
- * a silent member with a higher priority, in the pre-vote and again in the vote. A former candidate
- * also answers no other candidate until this wait has ended. For Ratis, an abandoned request is a
- * failed one, and Ratis still counts the votes itself.
+ * Sends a candidate's vote requests, and abandons each request whose reply the candidate does not
+ * need any more. Ratis sees an abandoned request as a failed request, and still counts the votes
+ * itself.
+ *
+ * <p>Without this class, Ratis would wait a whole election timeout for a silent member with a
+ * higher priority, once in the pre-vote and again in the vote. Also, a member that has stopped
+ * being a candidate answers no other candidate until this wait has ended.
  */
 final class VoteRequests {
   private static final long POLL_MS = 5;
 
-  /** A member with a higher priority has this part of the shortest election timeout to object. */
+  /**
+   * The minimum election timeout divided by this number is the grace period. A candidate that has a
+   * majority still waits this long, so that a member with a higher priority can reject it.
+   */
   private static final int GRACE_DIVISOR = 10;
 
-  /** The members that have granted the latest request to them. */
+  /**
+   * The members that have granted their vote in reply to the latest request that they were sent.
+   */
   private final Set<RaftPeerId> granted = ConcurrentHashMap.newKeySet();
 
-  /** Runs a request for a vote on another thread, and waits as long as its reply matters. */
+  /**
+   * Sends a vote request on another thread, and waits for the reply. Gives up with an exception if
+   * this member has stopped being a candidate, or if it has had a majority for the whole grace
+   * period.
+   */
   RequestVoteReplyProto send(
       RaftServer.Division candidate, RaftPeerId voter, Callable<RequestVoteReplyProto> request)
       throws IOException {
@@ -43,7 +55,8 @@ final class VoteRequests {
     while (majorityMs <= graceMs && candidate.getInfo().isCandidate()) {
       try {
         RequestVoteReplyProto reply = pending.get(POLL_MS, TimeUnit.MILLISECONDS);
-        // Ratis may not count the vote of a member with an empty log.
+        // Do not count the vote of a member with an empty log, because Ratis might ignore that
+        // vote.
         if (reply.getServerReply().getSuccess() && reply.getLastEntry().getTerm() > 0) {
           granted.add(voter);
         }
@@ -60,7 +73,10 @@ final class VoteRequests {
     throw new IOException("the vote of " + voter + " is no longer needed");
   }
 
-  /** While the members change, a candidate needs a majority of the old and of the new ones. */
+  /**
+   * Returns whether a majority has granted its vote. During a membership change, a candidate needs
+   * a majority of the old members and a majority of the new members.
+   */
   private boolean hasMajority(RaftServer.Division candidate) {
     RaftConfiguration members = candidate.getRaftConf();
     return hasMajority(candidate.getId(), members.getCurrentPeers())
