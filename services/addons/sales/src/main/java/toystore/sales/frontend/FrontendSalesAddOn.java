@@ -11,7 +11,7 @@ import toystore.sales.frontend.checkout.CheckoutRefusals;
 import toystore.sales.frontend.checkout.CheckoutSender;
 import toystore.sales.frontend.ticket.TicketSender;
 
-/** The side of the add-on that runs in a front end. */
+/** The part of the sales add-on that runs in a front end. */
 public final class FrontendSalesAddOn implements SalesAddOn {
   @Override
   public Sales start(Node node, Leaders leaders, NodeReaders readers, UnknownProducts products) {

@@ -40,7 +40,7 @@ import toystore.sales.frontend.ticket.TicketSender;
 import toystore.sales.message.SalesCalls;
 import toystore.settings.StoreConfig;
 
-/** The public routes of the add-on, each with the permission that it requires. */
+/** The public routes of the sales add-on, each with the permission that it requires. */
 record SalesRoutes(
     Node node,
     OrderReader replicas,
@@ -51,7 +51,7 @@ record SalesRoutes(
     CheckoutMetrics steps)
     implements SalesAddOn.Sales {
 
-  /** Helidon tries the routes in this order, so the frequent ones come first. */
+  /** Registers the routes. Helidon tries them in this order, so the frequent ones come first. */
   @Override
   public void addTo(NodeRoutes routes, PagedStreams streams) {
     StoreConfig config = node.config();

@@ -1,4 +1,4 @@
-/** Puts the add-on's parts of a front end together. */
+/** Assembles the parts of the sales add-on that run in a front end. */
 @NullMarked
 package toystore.sales.frontend;
 

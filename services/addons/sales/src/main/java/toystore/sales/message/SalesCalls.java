@@ -35,9 +35,9 @@ import toystore.protocol.api.Refund;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.Ticket;
 
-/** The calls of this add-on, which an order replica answers for the front ends. */
+/** The calls that front ends make to the order replicas for the sales add-on. */
 public final class SalesCalls {
-  /** The largest number of orders in one step of a search. */
+  /** The maximum number of orders that one {@link SearchStep} returns. */
   public static final int MAX_SEARCHED = 1_000;
 
   public record CheckoutId(UUID id) {}
@@ -63,8 +63,8 @@ public final class SalesCalls {
   /**
    * Asks for a page of the tickets of an order.
    *
-   * @param proof the client's proof, or {@link OrderProof#NONE}. Only a front end of release 2.0.0
-   *     leaves it out
+   * @param proof the client's proof of the order, or {@link OrderProof#NONE} if the client sent
+   *     none. It is null only in a call from a front end of release 2.0.0
    */
   public record TicketsOfOrder(
       long number,
@@ -78,7 +78,10 @@ public final class SalesCalls {
 
   public record Code(String code) {}
 
-  /** Names the pool or the product at which tickets are admitted. */
+  /**
+   * Asks for the number of admissions at a door. {@code at} is the name of the pool or product at
+   * whose entrance the tickets are admitted.
+   */
   public record Door(String at) {}
 
   public record OrderNumbers(List<Long> orders) {}
@@ -98,7 +101,10 @@ public final class SalesCalls {
     }
   }
 
-  /** Asks for one step of a search for the orders of a product, of a pool, or of both. */
+  /**
+   * Asks for the next part of a search for orders. The search filters by product, by pool, or by
+   * both.
+   */
   public record SearchStep(
       @Nullable String product,
       @Nullable String pool,
@@ -109,7 +115,10 @@ public final class SalesCalls {
     }
   }
 
-  /** Asks for the sales by minute since a time, or if that is null, after an order number. */
+  /**
+   * Asks for the sales per minute since the time {@code sinceMs}. If that time is null, it asks for
+   * the sales after the order with the number {@code after}.
+   */
   public record MinutesFrom(@Nullable Long sinceMs, @IfAbsent(-1) long after) {}
 
   public record Minute(String minute, long sold, BigDecimal revenue) {
@@ -120,7 +129,10 @@ public final class SalesCalls {
 
   public record Minutes(List<Minute> minutes, long after, boolean more) {}
 
-  /** Asks for the page of a report that begins where the page before has ended. */
+  /**
+   * Asks for the page of a report that begins at the cursor {@code after}, where the previous page
+   * ended.
+   */
   public record ReportPage(
       @Nullable String by,
       @Nullable String from,
@@ -138,7 +150,7 @@ public final class SalesCalls {
     }
   }
 
-  /** The leader decides checkouts, cancellations and exchanges. */
+  /** Asks the order leader to decide a batch of checkouts, cancellations and exchanges. */
   public static final Call<CheckoutRequest.Batch, CheckoutAnswer.Batch> CHECKOUT_REQUESTS =
       Call.message(
           "/season-requests",
@@ -162,7 +174,10 @@ public final class SalesCalls {
       Call.message(
           "/payouts", PayoutMessage.class, PayoutMessage.Answer.class, FRONTEND, LEADER_ONLY);
 
-  /** A proof must stay out of the logged message, so a payout with one has a call of its own. */
+  /**
+   * Like {@link #PAY_OUT}, but with a proof of the order. It is a separate call because the leader
+   * writes the {@link PayoutMessage} to the Raft log, and the proof must not be stored there.
+   */
   public static final Call<PayoutMessage.Proven, PayoutMessage.Answer> PAY_OUT_WITH_PROOF =
       Call.message(
           "/proven/payouts",
@@ -204,7 +219,10 @@ public final class SalesCalls {
   public static final Call<SearchStep, Encoded<Found<List<Order>>>> SEARCH_ORDERS =
       read("/reports/orders", SearchStep.class);
 
-  /** Like {@link #SEARCH_ORDERS}, but finds only the orders for which staff owe money. */
+  /**
+   * Like {@link #SEARCH_ORDERS}, but finds only the orders for which staff still owe the buyer a
+   * refund.
+   */
   public static final Call<SearchStep, Encoded<Found<List<Order>>>> SEARCH_OWED_ORDERS =
       SEARCH_ORDERS.at("/owed-orders");
 
@@ -217,12 +235,18 @@ public final class SalesCalls {
   public static final Call<ReportPage, RevenuePage> SALES =
       Call.get("/sales-pages", ReportPage.class, cbor(RevenuePage.class));
 
-  /** Like {@link #SALES}, with the label of a payment or an empty text as the name of each line. */
+  /**
+   * Like {@link #SALES}, but grouped by means of payment. The name of each line is a payment label
+   * such as "cash" instead of a product, and is empty for the shop's online payments.
+   */
   public static final Call<ReportPage, RevenuePage> TAKINGS = SALES.at("/takings-pages");
 
   private SalesCalls() {}
 
-  /** A read for a client, which any replica answers once it has applied all committed entries. */
+  /**
+   * Declares a call that reads data for a client. Any replica can answer it, once it has applied
+   * all committed log entries.
+   */
   private static <Q extends Record, T> Call<Q, Encoded<Found<T>>> read(
       String path, Class<Q> request) {
     return Call.get(path, request, encodedJson(), BATCHED);

@@ -12,17 +12,20 @@ import toystore.protocol.api.Ticket;
 
 /** The order leader's answer to a {@link TicketRequest}. */
 public sealed interface TicketAnswer extends CborRecord {
-  /** The request has succeeded, now or earlier. */
+  /**
+   * The request has succeeded. {@code replayed} is true if an earlier attempt with the same key had
+   * already made the change.
+   */
   @CborTag(0)
   record Done(Ticket ticket, boolean replayed) implements TicketAnswer {}
 
-  /** The state of the ticket refuses the request, which has had no effect. */
+  /** The request is refused because of the ticket's state, and has had no effect. */
   @CborTag(1)
   record Refused(Refusal.Reason reason, Ticket ticket) implements TicketAnswer {
     /**
-     * The error for the client.
+     * Returns the API error for the client.
      *
-     * @param at the place of the request, if it has one
+     * @param at the door at which the ticket was scanned, or null if the request is not a scan
      */
     public ApiException error(@Nullable String at) {
       String message =

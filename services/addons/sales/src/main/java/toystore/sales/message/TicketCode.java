@@ -7,11 +7,14 @@ import java.security.MessageDigest;
 import toystore.internal.http.ApiException;
 
 /**
- * The code of a ticket, in Crockford's base 32: 13 characters that only the store can compute, one
- * with the length of the unit, the unit, and the order's number. So a code finds its ticket without
- * an index. It has 16 to 26 characters, and printed tickets depend on this form.
+ * The code of a ticket, in Crockford's base 32. It has 16 to 26 characters, and consists of four
+ * parts: a signature of 13 characters that only the store can compute, one character with the
+ * length of the unit, the unit (the ticket's number within its order), and the order's number.
  *
- * @param signature the first 13 characters, which are 65 bits
+ * <p>The store can therefore find a ticket from its code without an index. Tickets that are already
+ * printed depend on this format.
+ *
+ * @param signature the first 13 characters, which encode 65 bits
  */
 public record TicketCode(String signature, long order, int unit) {
   private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -20,7 +23,7 @@ public record TicketCode(String signature, long order, int unit) {
   private static final int MAX_UNIT_LENGTH = 4;
   private static final int MAX_ORDER_LENGTH = 8;
 
-  /** The code whose signature is the beginning of these bytes. */
+  /** Returns the code whose signature is the first 65 bits of {@code mac}. */
   public static TicketCode of(byte[] mac, long order, int unit) {
     BigInteger bits = new BigInteger(1, mac);
     StringBuilder signature = new StringBuilder();
@@ -31,7 +34,7 @@ public record TicketCode(String signature, long order, int unit) {
   }
 
   /**
-   * Reads what a person has typed, or a scanner has sent.
+   * Parses a code that a person has typed or a scanner has sent.
    *
    * @throws ApiException with status 404 if no ticket can have this code
    */
@@ -51,14 +54,18 @@ public record TicketCode(String signature, long order, int unit) {
             code.substring(0, SIGNATURE_LENGTH),
             number(code.substring(orderAt)),
             (int) number(code.substring(unitAt, orderAt)));
-    // A zero before a number would give the ticket a second code.
+    // Reject leading zeros in the unit or the order number. They would give the same ticket a
+    // second code.
     if (read.unit == 0 || !read.text().equals(code)) {
       throw unknown();
     }
     return read;
   }
 
-  /** The error for a code that names no ticket. It does not repeat the text, which may be long. */
+  /**
+   * Returns the error for a code that belongs to no ticket. The message does not repeat the
+   * client's text, which may be long.
+   */
   public static ApiException unknown() {
     return new ApiException(404, "no ticket has this code");
   }
@@ -67,7 +74,8 @@ public record TicketCode(String signature, long order, int unit) {
     StringBuilder code = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
       char typed = text.charAt(i);
-      // A mail program or a phone can turn a hyphen into a dash, and a space into another one.
+      // Skip every kind of space and dash, because a mail program or a phone can replace a plain
+      // hyphen or space with a typographic one.
       if (Character.isWhitespace(typed)
           || Character.isSpaceChar(typed)
           || Character.getType(typed) == Character.DASH_PUNCTUATION) {
@@ -95,18 +103,21 @@ public record TicketCode(String signature, long order, int unit) {
     return (number >>> BITS == 0 ? "" : digits(number >>> BITS)) + digit(number);
   }
 
-  /** The code as the API shows it. */
+  /** Returns the code as the API shows it. */
   public String text() {
     String ofUnit = digits(unit);
     return signature + digit(ofUnit.length()) + ofUnit + digits(order);
   }
 
-  /** Compares in constant time, so that the time of a refusal reveals no part of a signature. */
+  /**
+   * Compares two codes in constant time, so that the duration of a refusal reveals no part of a
+   * signature.
+   */
   public boolean matches(TicketCode other) {
     return MessageDigest.isEqual(text().getBytes(UTF_8), other.text().getBytes(UTF_8));
   }
 
-  /** Leaves the signature out, because whoever reads a log must not get in with it. */
+  /** Omits the signature, so that somebody who reads a node's log file cannot use the ticket. */
   @Override
   public String toString() {
     return "ticket " + unit + " of order " + order;

@@ -10,7 +10,9 @@ import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.RequestKey;
 import toystore.protocol.api.Added;
 
-/** A change of a ticket that a front end passes to the order leader. It can be repeated safely. */
+/**
+ * A request to change a ticket, which a front end passes to the order leader. It is safe to repeat.
+ */
 public sealed interface TicketRequest extends CborRecord {
   UUID keyId();
 
@@ -18,7 +20,7 @@ public sealed interface TicketRequest extends CborRecord {
 
   int unit();
 
-  /** The name of the client, if it has one. */
+  /** Returns the name of the client, or null if it has none. */
   @Nullable String by();
 
   default RequestKey key() {
@@ -26,9 +28,10 @@ public sealed interface TicketRequest extends CborRecord {
   }
 
   /**
-   * Admits the holder of a code at a place, or undoes that.
+   * Admits the holder of a code at the door {@code at}, or undoes that admission.
    *
-   * @param admission the time of the admission that an undo means, or null for the present one
+   * @param admission the time of the admission to undo, or null to undo the ticket's current
+   *     admission at this door
    */
   @CborTag(0)
   record Scan(
@@ -55,10 +58,11 @@ public sealed interface TicketRequest extends CborRecord {
   record Replace(UUID keyId, long order, int unit, @Nullable String by) implements TicketRequest {}
 
   /**
-   * One call of a front end.
+   * The requests that a front end sends in one call.
    *
    * @param budgetMs how long the front end waits for the answers
-   * @param proofs the leader executes the batch only if all are right; null if there are none
+   * @param proofs the proofs of orders that the clients have sent, or null if there are none. The
+   *     leader executes the batch only if all of them are valid
    */
   record Batch(
       long budgetMs, List<TicketRequest> requests, @Added @Nullable List<OrderProof> proofs)

@@ -1,4 +1,7 @@
-/** The messages about tickets and call-offs from a front end to the order leader. */
+/**
+ * The calls from front ends to order replicas for the sales add-on, and the messages about tickets
+ * and call-offs.
+ */
 @NullMarked
 package toystore.sales.message;
 

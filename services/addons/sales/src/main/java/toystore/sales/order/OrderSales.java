@@ -50,7 +50,7 @@ import toystore.sales.order.ticket.TicketRepetition;
 import toystore.sales.order.ticket.TicketService;
 import toystore.settings.StoreConfig;
 
-/** The services and routes of the add-on in one order replica. */
+/** The services and routes of the sales add-on in one order replica. */
 final class OrderSales implements OrderAddOn.Sales {
   private final Replica<OrderLog> replica;
   private final OrderLeader leader;
@@ -119,7 +119,8 @@ final class OrderSales implements OrderAddOn.Sales {
 
   private int level(int wanted) throws Exception {
     if (!leader.upgrade().reaches(wanted)) {
-      // A deposed leader may lack the entry that has raised the level.
+      // If this replica has lost its leadership without noticing, it may lack the log entry that
+      // raised the feature level. So catch up before reporting a level that is too low.
       replica.readGuard().awaitAllCommitted(timeout);
     }
     return replica.state().journal().level();
@@ -128,7 +129,8 @@ final class OrderSales implements OrderAddOn.Sales {
   private List<CheckoutAnswer> sell(List<CheckoutRequest> batch, Deadline deadline)
       throws Exception {
     leader.comparison().await(deadline);
-    // A refund or an exchange must know whether its tickets were used.
+    // After a restore, first repeat the ticket changes that the restore has lost. A refund or an
+    // exchange must know whether its tickets were used.
     repetition.complete();
     return leader.keys().sell(batch, checkouts::decide, deadline);
   }

@@ -14,7 +14,7 @@ import toystore.sales.order.queue.QueueFeature;
 import toystore.sales.order.ticket.RefundRules;
 import toystore.sales.order.ticket.TicketFeature;
 
-/** The side of the add-on that runs in an order replica. */
+/** The part of the sales add-on that runs in an order replica. */
 public final class OrderSalesAddOn implements OrderAddOn {
   @Override
   public List<OrderFeature> features(Journal journal) {

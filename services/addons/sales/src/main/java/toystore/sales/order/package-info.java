@@ -1,4 +1,4 @@
-/** Puts the add-on's parts of an order replica together. */
+/** Assembles the parts of the sales add-on that run in an order replica. */
 @NullMarked
 package toystore.sales.order;
 

@@ -26,7 +26,10 @@ import toystore.sales.message.CallOffMessage;
 import toystore.sales.message.SalesCalls;
 import toystore.settings.HttpSettings;
 
-/** The requests for call-offs and payouts. */
+/**
+ * Handles the public requests for call-offs and payouts. A payout records that staff have given a
+ * buyer the refund that they owed.
+ */
 public record CallOffRoutes(CallOffSender leader, JournalQueries journal, HttpSettings http) {
   public void callOff(ServerRequest request, ServerResponse response) throws InterruptedException {
     BodyFields body =

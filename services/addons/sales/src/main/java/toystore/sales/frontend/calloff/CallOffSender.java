@@ -19,7 +19,10 @@ import toystore.sales.message.SalesCalls;
 import toystore.settings.BatchSettings;
 import toystore.settings.StoreConfig;
 
-/** Lets the order leader decide call-offs and payouts. They are rare, so each travels alone. */
+/**
+ * Forwards call-offs and payouts to the order leader, which decides them. These requests are rare,
+ * so they are not batched.
+ */
 public final class CallOffSender implements AutoCloseable {
   private static final int LANES = 4;
   private static final Duration MAX_PAUSE = Duration.ofMillis(100);
@@ -65,7 +68,10 @@ public final class CallOffSender implements AutoCloseable {
         name, new BatchSettings(1, config.batch().maxQueued()), LANES, MAX_PAUSE, sender);
   }
 
-  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  /**
+   * Sends the request to the leader and returns its final answer. Throws the same exceptions as
+   * {@link Forwarder#decide}.
+   */
   CallOff callOff(CallOffMessage request, Deadline deadline) throws InterruptedException {
     return callOffs.decide(new ProvenWrite<>(request, null), null, deadline);
   }

@@ -1,4 +1,7 @@
-/** The public routes that call a pool off, and pay back what staff owe. */
+/**
+ * The public routes that call a pool off, and that record payouts of the refunds that staff owe to
+ * buyers.
+ */
 @NullMarked
 package toystore.sales.frontend.calloff;
 

@@ -16,7 +16,7 @@ import toystore.node.access.IdentifiedClient;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.Refund;
 
-/** Reads a request to cancel units of an order, or to give money back. */
+/** Parses the body of a request that cancels units of an order, or only gives money back. */
 final class CancellationBody {
   private static final List<String> DETAILS =
       List.of("units", "if_unused", "amount", "pay_back", "once", "paid_by", "by_card");

@@ -17,8 +17,11 @@ import toystore.node.metrics.Meters;
 import toystore.node.metrics.TimerBuckets;
 
 /**
- * Counts the requests that change checkouts or cancel orders, and measures how long they take. All
- * counters exist from the start of the front end, so that the first failure is an increase.
+ * Counts the requests that change checkouts or cancel orders, and measures how long they take. A
+ * <em>step</em> is one kind of request, such as create, confirm or cancel.
+ *
+ * <p>All counters are registered at zero when the front end starts, so that monitoring sees the
+ * first failure as an increase.
  */
 public final class CheckoutMetrics {
   private final MeterRegistry registry;
@@ -29,29 +32,41 @@ public final class CheckoutMetrics {
     this.registry = registry;
   }
 
-  /** The successes of the steps that {@link #buying} measures. */
+  /**
+   * Returns the number and the total duration of the successful requests that {@link #buying} and
+   * {@link #creating} have measured.
+   */
   public NodeDetails.Purchases successful() {
     return new NodeDetails.Purchases(bought.sum(), boughtNanos.sum() / 1e6);
   }
 
-  /** The handler of a step, whose checkout may have to wait in a queue. */
+  /** A request handler that also reports whether the checkout has to wait in a queue. */
   @FunctionalInterface
   public interface Step {
-    /** Answers with status 200, and returns whether the checkout waits. */
+    /** Sends a response with status 200, and returns whether the checkout is waiting in a queue. */
     boolean handle(ServerRequest request, ServerResponse response) throws Exception;
   }
 
-  /** Like {@link #buying}, with the further outcome {@code waiting}, which reserves nothing. */
+  /**
+   * Wraps the handler that creates checkouts, like {@link #buying}. A checkout that joins a queue
+   * has reserved nothing, so it is counted under the separate outcome {@code waiting}.
+   */
   public Handler creating(Step create) {
     return timed("create", create, counter("create", "waiting"), true);
   }
 
-  /** Like {@link #measured}, for a step that every buyer waits for. */
+  /**
+   * Like {@link #measured}, but also adds each success to the figures of {@link #successful}. Use
+   * it for a step that every buyer has to wait for.
+   */
   public Handler buying(String step, Handler handler) {
     return timed(step, neverWaiting(handler), null, true);
   }
 
-  /** The time of a refusal counts too: a confirm that comes too late ends as one. */
+  /**
+   * Wraps a handler so that its requests are counted by outcome, and timed. Refusals (status 409)
+   * are timed too, because a confirm that comes too late ends as a refusal.
+   */
   public Handler measured(String step, Handler handler) {
     return timed(step, neverWaiting(handler), null, false);
   }

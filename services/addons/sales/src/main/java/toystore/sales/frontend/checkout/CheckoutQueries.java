@@ -52,7 +52,10 @@ public record CheckoutQueries(JournalQueries journal) {
         parameters);
   }
 
-  /** Unlike the cancellations, these sums have no reasons, so buyers may read them. */
+  /**
+   * Answers with the number of cancelled units of each given order. Buyers may read these numbers
+   * because, unlike the cancellations themselves, they do not reveal why an order was cancelled.
+   */
   public void cancelledUnits(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "orders");
     var orders = new SalesCalls.OrderNumbers(RequestParameters.orderNumbers(request));

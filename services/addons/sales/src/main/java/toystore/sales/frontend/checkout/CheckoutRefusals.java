@@ -18,7 +18,10 @@ import toystore.internal.stored.catalog.SaleTimes;
 import toystore.node.metrics.Meters;
 import toystore.protocol.api.Refusal;
 
-/** Turns the answers that are no success into the errors of the API, and counts the refusals. */
+/**
+ * Converts the order leader's unsuccessful answers into API errors, and counts the refusals by
+ * reason.
+ */
 public final class CheckoutRefusals implements BasketErrors {
   private final UnknownProducts products;
   private final Map<Refusal.Reason, Counter> counters = new EnumMap<>(Refusal.Reason.class);
@@ -128,13 +131,19 @@ public final class CheckoutRefusals implements BasketErrors {
             reason == Refusal.Reason.TOO_MUCH ? left : null));
   }
 
-  /** The refusal of a request that is allowed only a number of times. */
+  /**
+   * Returns the refusal for a request that is allowed only a limited number of times and has
+   * reached that limit, such as the extension of a checkout.
+   */
   ApiException noneLeft(String message) {
     return refused(
         message, new Refusal(Refusal.Reason.TOO_MANY, null, null, 0, null, null, null, null));
   }
 
-  /** A basket has many products, so the message says which one is unknown. */
+  /**
+   * Returns the error for an unknown product. A basket can have many products, so the message of a
+   * 404 includes the product's name.
+   */
   private static ApiException named(ApiProblem problem) {
     String message =
         problem.message() + (problem.code() == 404 ? ": '" + problem.requested() + "'" : "");

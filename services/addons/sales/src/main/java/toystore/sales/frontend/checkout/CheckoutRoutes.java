@@ -23,17 +23,22 @@ import toystore.node.overload.LongBodies;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 
-/** The requests that change checkouts or cancel orders. */
+/** Handles the public requests that create or change checkouts, or cancel orders. */
 public record CheckoutRoutes(
     CheckoutSender leader,
     CheckoutRefusals refusals,
     LongBodies baskets,
     int maxBodyBytes,
     BooleanSupplier maySell) {
-  /** The largest basket fits, even if each character of its names is escaped. */
+  /**
+   * The size limit for a request body with a basket. The largest basket fits, even if every
+   * character of its product names is escaped in JSON.
+   */
   static final int MAX_BASKET_BYTES = 2 << 20;
 
-  /** Returns whether the checkout waits in a queue. */
+  /**
+   * Creates a checkout and sends the response. Returns whether the checkout is waiting in a queue.
+   */
   public boolean create(ServerRequest request, ServerResponse response) throws Exception {
     CheckoutRequest.Create basket = basket(request);
     if (basket.paidBy() != null && !maySell.getAsBoolean()) {
@@ -90,7 +95,10 @@ public record CheckoutRoutes(
     return true;
   }
 
-  /** Adds up the lines of each product, in the order of their first mention. */
+  /**
+   * Parses the lines of a basket. Lines for the same product are merged into one, at the position
+   * of the first of them.
+   */
   static List<Basket.Line> lines(JsonNode items) {
     Map<String, Integer> units = new LinkedHashMap<>();
     for (int i = 0; i < items.size(); i++) {

@@ -27,29 +27,43 @@ import toystore.node.rpc.LeaderClient;
 import toystore.sales.message.SalesCalls;
 import toystore.settings.StoreConfig;
 
-/** Lets the order leader decide what the journal records: checkouts and cancellations. */
+/**
+ * Forwards requests about checkouts and cancellations to the order leader, which decides them. The
+ * requests wait in three separate queues, and are sent in batches.
+ */
 public final class CheckoutSender implements AutoCloseable {
   private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
-  /** A request for which the leader had no room is taken to be this many times larger. */
+  /**
+   * The factor by which the estimated size of a request grows each time that the leader has no room
+   * for it in a batch.
+   */
   private static final int GROWTH = 8;
 
   private final LeaderClient orders;
   private final Duration timeout;
   private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> newCheckouts;
 
-  /** A payment is confirmed even while the catalog is down, so it never waits behind a basket. */
+  /**
+   * The queue for requests that need only the order log, such as confirms. A payment must be
+   * confirmed even while the catalog is down, so it never waits behind a new basket, which needs
+   * the catalog.
+   */
   private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> logOnly;
 
   /**
-   * Returns and late payments need the catalog, but do not wait behind the crowd of new baskets.
+   * The queue for requests that return units to the stock, and for confirms of expired checkouts.
+   * They need the catalog, but must not wait behind a crowd of new baskets.
    */
   private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> followUps;
 
-  /** The bytes that waiting requests may have. The queues limit only their number. */
+  /** Limits the total bytes of the waiting requests. The queues limit only their number. */
   private final MemoryBudget memory = new MemoryBudget();
 
-  /** What the requests to a checkout or with a key cost, as far as their answers have shown. */
+  /**
+   * The estimated size of requests in bytes, by checkout id or idempotency key. The estimates come
+   * from the leader's earlier answers.
+   */
   private final KnownSizes<Object> sizes = new KnownSizes<>();
 
   public CheckoutSender(LeaderClient orders, StoreConfig config) {
@@ -63,12 +77,18 @@ public final class CheckoutSender implements AutoCloseable {
         new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches(true));
   }
 
-  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  /**
+   * Sends the request to the leader and returns its final answer. Throws the same exceptions as
+   * {@link Forwarder#decide}.
+   */
   CheckoutAnswer decide(CheckoutRequest request) throws InterruptedException {
     return decide(request, null);
   }
 
-  /** Like {@link #decide(CheckoutRequest)}, for a request that names an order. */
+  /**
+   * Like {@link #decide(CheckoutRequest)}, but also sends the client's proof of the order that the
+   * request refers to, if there is a proof.
+   */
   CheckoutAnswer decide(CheckoutRequest request, @Nullable OrderProof proof)
       throws InterruptedException {
     int bytes = request.bytes();
@@ -105,8 +125,12 @@ public final class CheckoutSender implements AutoCloseable {
   }
 
   /**
-   * Sends each batch with one call. Only the leader knows the size of a checkout. A request for
-   * which it has no room goes to the back of the queue as a larger one, and at last travels alone.
+   * Sends each batch to the leader in one call.
+   *
+   * <p>A small request can refer to a large checkout, and only the leader knows that size. If the
+   * leader has no room for a request in the batch, the request goes to the back of the queue with a
+   * larger size estimate. If that keeps happening, the request is finally sent in a batch of its
+   * own.
    */
   private final class Batches extends WriteSender<CheckoutRequest, CheckoutAnswer> {
     private final boolean servesOldest;

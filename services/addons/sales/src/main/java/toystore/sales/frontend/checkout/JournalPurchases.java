@@ -6,7 +6,10 @@ import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.protocol.api.Basket;
 
-/** Decides a purchase with a customer like a checkout of one line that is confirmed at once. */
+/**
+ * Handles a purchase that has a customer. The order leader decides it like a checkout of one line
+ * that is confirmed at once.
+ */
 public record JournalPurchases(CheckoutSender leader, CheckoutRefusals refusals)
     implements CustomerPurchases {
   @Override

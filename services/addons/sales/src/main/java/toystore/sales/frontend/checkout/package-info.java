@@ -1,4 +1,7 @@
-/** Checkouts, cancellations, and the purchases that count for the limits of a customer. */
+/**
+ * The front end's routes for checkouts, for cancellations, and for the purchases that count towards
+ * a customer's limits.
+ */
 @NullMarked
 package toystore.sales.frontend.checkout;
 

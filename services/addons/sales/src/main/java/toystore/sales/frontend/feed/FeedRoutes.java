@@ -32,7 +32,10 @@ public record FeedRoutes(OrderReader replicas) {
             "view");
   }
 
-  /** The readers of the feed are a few back offices, so each can have its own pages. */
+  /**
+   * Returns the handler that streams the feed. Only a few back-office programs read the feed, so
+   * each stream fetches its own pages from the replicas.
+   */
   public Handler stream(PagedStreams streams) {
     return streams.paged(
         request -> {

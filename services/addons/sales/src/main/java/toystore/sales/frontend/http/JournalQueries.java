@@ -21,12 +21,21 @@ import toystore.internal.message.Found;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 
-/** Passes queries for what the journal records on to any order replica. */
+/**
+ * Forwards queries about the journal's data to any order replica, and relays the answers to the
+ * client.
+ */
 public record JournalQueries(OrderReader replicas) {
-  /** The answer for a client, and the position after which the next page begins. */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  /**
+   * One page of a query's result: the JSON for the client, and the cursor of the next page, or null
+   * if there is no next page.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Pages are never compared.
   public record Page(byte[] json, boolean empty, @Nullable String next) {
-    /** The client gets the bytes of a {@link Found} up to the end of its data. */
+    /**
+     * Builds a page from the JSON of a {@link Found} without decoding its data. The client's JSON
+     * is a copy of the bytes up to the end of the field {@code data}, plus a closing brace.
+     */
     static Page of(Encoded<? extends Found<?>> found) throws IOException {
       return Json.scan(
           found.bytes(),
@@ -48,7 +57,10 @@ public record JournalQueries(OrderReader replicas) {
     return replicas.readForClient(read, Page::of);
   }
 
-  /** Answers a query that has only one page. Refuses other parameters than these. */
+  /**
+   * Answers a query whose result is not paged. Rejects any query parameter that is not in {@code
+   * parameters}.
+   */
   public <T> void relay(
       ServerRequest request,
       ServerResponse response,
@@ -60,9 +72,11 @@ public record JournalQueries(OrderReader replicas) {
   }
 
   /**
-   * Answers with one page, and links to the next. Refuses other parameters than these.
+   * Answers with one page of a list, and with a link to the next page. Rejects any query parameter
+   * that is not in {@code parameters}.
    *
-   * @param pageAfter makes the read of the page after a position, or of the first one for null
+   * @param pageAfter builds the call that reads the page after a cursor, or the first page if the
+   *     cursor is null
    * @param path the public path of the list
    */
   public <T> void relayPage(
@@ -83,7 +97,8 @@ public record JournalQueries(OrderReader replicas) {
     String after = query.get("after");
     Page found;
     String next;
-    // A replica looks at a bounded number of records, of which none may be for this client.
+    // A replica scans a limited number of records in each call, so a page can be empty although
+    // more results follow. Skip empty pages as long as the cursor advances.
     do {
       found = read(pageAfter.apply(query.get("after")));
       next = found.next();
@@ -94,7 +109,10 @@ public record JournalQueries(OrderReader replicas) {
     send(request, response, found);
   }
 
-  /** Accepts the values that the manual shows for {@code view}. None of them has an effect. */
+  /**
+   * Checks the query parameter {@code view}. The documented values {@code full} and {@code all} are
+   * accepted but have no effect, and any other value is rejected.
+   */
   public static void checkView(ServerRequest request) {
     String view = RequestParameters.text(request, "view");
     if (view != null && !view.equals("full") && !view.equals("all")) {

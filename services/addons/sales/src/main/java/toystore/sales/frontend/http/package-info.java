@@ -1,4 +1,4 @@
-/** What the routes of several features share. */
+/** The code with which the routes of several features forward queries to the order replicas. */
 @NullMarked
 package toystore.sales.frontend.http;
 

@@ -25,13 +25,16 @@ import toystore.protocol.api.SalesRow;
 /**
  * Answers {@code GET /reports/sales} and {@code GET /reports/days}.
  *
- * @param zone the store's
+ * @param zone the store's time zone, which applies unless the request gives another one
  */
 public record RevenueReportRoute(RevenueReports reports, String zone) {
   private static final String PRODUCT = "product";
   private static final int MAX_PRODUCTS = 100;
 
-  /** Rows whose memory is reserved until they are sent. */
+  /**
+   * A copy of a report's rows, with its ETag. The rows count against {@code MemoryBudget.SENDING}
+   * until they have been sent.
+   */
   private record Snapshot(String tag, List<RevenueSum> rows) {
     int bytes() {
       return rows.size() * RevenueSum.BYTES;
@@ -64,7 +67,10 @@ public record RevenueReportRoute(RevenueReports reports, String zone) {
         sum -> sum.row(query.by()));
   }
 
-  /** Shares its pass over the orders with the report by product of the same days. */
+  /**
+   * Answers with the totals of each day. They come from the cached report by product for the same
+   * days, so both reports need only one scan of the orders.
+   */
   public void days(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "from", "to", "zone");
     SalesQuery days = ReportParameters.parse(parameters(request, zone));
@@ -72,7 +78,10 @@ public record RevenueReportRoute(RevenueReports reports, String zone) {
     send(request, response, query, RevenueTotals::days, DayRow::of);
   }
 
-  /** The parameters of a request, with the store's zone unless it names another. */
+  /**
+   * Returns a function that looks up the request's query parameters by name. If the request has no
+   * parameter {@code zone}, the function returns the store's time zone for it.
+   */
   static Function<String, @Nullable String> parameters(ServerRequest request, String zone) {
     return name -> {
       String given = RequestParameters.text(request, name);

@@ -25,19 +25,23 @@ import toystore.protocol.api.SalesQuery;
 import toystore.sales.message.SalesCalls;
 
 /**
- * Adds up reports, and keeps the latest ones. A repeated request then reads only what has happened
- * since, and one that has run out of time continues where it was.
+ * Builds reports by adding up pages from the order replicas, and caches the most recently used
+ * reports. A repeated request therefore reads only the changes since the previous request. If a
+ * request times out, its repetition continues from the last page that was added.
  */
 public final class RevenueReports {
-  /** Twice the products of a store, so a report by product and that of one day always fit. */
+  /**
+   * The maximum number of rows in one report. It is twice the maximum number of products in a
+   * store, so a report by product and a report for a single day always fit.
+   */
   static final int MAX_ROWS = 200_000;
 
   static final int MAX_KEPT = 16;
 
-  /** The rows of all kept reports. Each takes about 200 bytes. */
+  /** The maximum number of rows in all cached reports together. Each row takes about 200 bytes. */
   private static final int MAX_KEPT_ROWS = 300_000;
 
-  /** A report that a request has begun. Its monitor guards the totals. */
+  /** A cached report, which may still be incomplete. Its monitor guards the totals. */
   private static final class Kept {
     final RevenueTotals totals;
     volatile int rows;
@@ -52,16 +56,25 @@ public final class RevenueReports {
   private final OrderReader replicas;
   private final Duration timeout;
 
-  /** New reports take turns. So do the others, which therefore wait for no whole pass. */
+  /**
+   * Lets only one request at a time build a report that is not complete yet. Requests that only
+   * update a complete report use {@code updates} instead, so they never wait for another report's
+   * scan of all orders.
+   */
   private final Bulkhead firstPasses = new Bulkhead(1, "reports");
 
   private final Bulkhead updates = new Bulkhead(1, "reports");
 
-  /** Guarded by this, least recently used first. A rush of buyers may take the memory. */
+  /**
+   * The cached reports, least recently used first. Guarded by this. The references are soft, so
+   * that the JVM can reclaim the memory during a rush of buyers.
+   */
   private final SequencedMap<SalesQuery, SoftReference<Kept>> kept = new LinkedHashMap<>();
 
   /**
-   * @param pages the call with which the replicas return the pages
+   * Creates an empty cache of reports.
+   *
+   * @param pages the call that fetches one page of a report from an order replica
    */
   public RevenueReports(
       Call<SalesCalls.ReportPage, RevenuePage> pages, OrderReader replicas, Duration timeout) {
@@ -73,9 +86,10 @@ public final class RevenueReports {
   }
 
   /**
-   * Brings a report up to a moment after this call began.
+   * Updates a report so that it includes every change made before this call began, and returns the
+   * result of {@code use}.
    *
-   * @param use gets the totals, while no other thread changes them
+   * @param use reads the totals; no other thread changes them meanwhile
    */
   <T> T read(SalesQuery query, Function<RevenueTotals, T> use) throws Exception {
     Deadline deadline = Deadline.in(timeout);

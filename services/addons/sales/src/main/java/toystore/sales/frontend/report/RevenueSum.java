@@ -9,11 +9,11 @@ import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
 
 /**
- * The units and the money of one row of a report. Money has 128 bits, because 9,224 of the largest
- * orders overflow a long.
+ * The units and the money of one row of a report. Each sum of money is a 128-bit number of cents,
+ * stored in two longs, because 9,224 of the largest possible orders overflow a long.
  */
 final class RevenueSum implements Comparable<RevenueSum> {
-  /** About what a copy takes of the heap, with its place in a list. */
+  /** The approximate heap size of one {@link #copy}, including its slot in a list. */
   static final int BYTES = 88;
 
   private final long day;
@@ -50,7 +50,7 @@ final class RevenueSum implements Comparable<RevenueSum> {
     refundedLow += price * line.cancelled();
   }
 
-  /** The upper 64 bits of {@code low + price * units}, where {@code low} is unsigned. */
+  /** Returns the upper 64 bits of {@code low + price * units}, where {@code low} is unsigned. */
   private static long carry(long low, long price, long units) {
     return Math.multiplyHigh(price, units)
         + (Long.compareUnsigned(low + price * units, low) < 0 ? 1 : 0);
@@ -81,13 +81,19 @@ final class RevenueSum implements Comparable<RevenueSum> {
             new BigInteger(ByteBuffer.allocate(16).putLong(high).putLong(low).array()), 2);
   }
 
-  /** By day, and then by the code points of the name, which is the order of its bytes in UTF-8. */
+  /**
+   * Orders rows by day, and then by the code points of the name, which equals the byte order of
+   * UTF-8.
+   */
   @Override
   public int compareTo(RevenueSum other) {
     return day != other.day ? Long.compare(day, other.day) : sortKey.compareTo(other.sortKey);
   }
 
-  /** UTF-16 has the order of code points, once its surrogates come after all other characters. */
+  /**
+   * Returns a string whose natural order is the code point order of {@code name}. Java compares
+   * UTF-16 chars, which gives that order only if the surrogates are moved above all other chars.
+   */
   private static String sortKey(String name) {
     char[] key = name.toCharArray();
     boolean changed = false;

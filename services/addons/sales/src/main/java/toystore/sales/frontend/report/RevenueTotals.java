@@ -15,22 +15,31 @@ import toystore.internal.http.ApiException;
 import toystore.internal.message.RevenuePage;
 import toystore.protocol.api.SalesQuery;
 
-/** The rows of one report, up to a place in the order log. Not thread-safe. */
+/** The rows of one report, added up from the pages that have been read so far. Not thread-safe. */
 final class RevenueTotals {
 
   private final SalesQuery.By by;
   private final int maxRows;
 
-  /** The rows by their name. A report by product has all of them in day 0. */
+  /**
+   * The rows by epoch day, and then by name. A report by product is not split into days, and keeps
+   * all its rows under day 0.
+   */
   private final NavigableMap<Long, Map<String, RevenueSum>> byDay = new TreeMap<>();
 
-  /** The sums of all products, which only a report by product has. */
+  /** The total over all products for each epoch day. Only a report by product fills this map. */
   private final NavigableMap<Long, RevenueSum> days = new TreeMap<>();
 
-  /** Stays nearly sorted, so that sorting it again is cheap. */
+  /**
+   * The same rows as in {@code byDay}. The list stays nearly sorted between requests, so that
+   * sorting it again is cheap.
+   */
   private final List<RevenueSum> rows = new ArrayList<>();
 
-  /** This day and all later ones are left out, because they would make too many rows. */
+  /**
+   * The first epoch day that is left out, together with all later days, because the report would
+   * exceed {@code maxRows}. It is {@code Long.MAX_VALUE} if no day is left out.
+   */
   private long droppedFrom = Long.MAX_VALUE;
 
   private @Nullable String place;
@@ -40,7 +49,7 @@ final class RevenueTotals {
     this.maxRows = maxRows;
   }
 
-  /** Where the next page begins, or null before the first one. */
+  /** Returns the cursor at which the next page begins, or null if no page has been added yet. */
   @Nullable String place() {
     return place;
   }
@@ -84,10 +93,10 @@ final class RevenueTotals {
   }
 
   /**
-   * A copy of the rows, in the order of day and name.
+   * Returns a copy of the rows, sorted by day and name.
    *
-   * @param names selects the rows of these products, unless it is empty
-   * @throws ApiException with status 400 if there are too many
+   * @param names the products whose rows are wanted, or an empty set for all rows
+   * @throws ApiException with status 400 if the report has too many rows
    */
   List<RevenueSum> sortedRows(Set<String> names) {
     if (droppedFrom != Long.MAX_VALUE) {
@@ -114,7 +123,7 @@ final class RevenueTotals {
     return rows.stream().map(RevenueSum::copy).toList();
   }
 
-  /** A copy of the sums of each day. */
+  /** Returns a copy of the total of each day. */
   List<RevenueSum> days() {
     return days.values().stream().map(RevenueSum::copy).toList();
   }

@@ -16,7 +16,8 @@ import toystore.sales.frontend.http.JournalQueries;
 import toystore.sales.message.SalesCalls;
 
 /**
- * Answers the queries that read through many orders. Each request is one short step at a replica.
+ * Answers the queries that scan many orders. For each request, a replica scans only a short part of
+ * the orders, and the client continues with a further request.
  */
 public record ScanQueries(JournalQueries journal, String zone) {
   public void orders(ServerRequest request, ServerResponse response) throws Exception {

@@ -14,7 +14,11 @@ import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
 import toystore.protocol.api.Takings;
 
-/** Answers {@code GET /reports/takings}: the labels in their order, and then the shop. */
+/**
+ * Answers {@code GET /reports/takings}. The answer has one row for each payment label in {@code
+ * paid_by}, such as cash or card, sorted by label. The last row has the shop's online payments,
+ * which have no label.
+ */
 public record TakingsRoute(RevenueReports byLabel, String zone) implements Handler {
 
   @Override

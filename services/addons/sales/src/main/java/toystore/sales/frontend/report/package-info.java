@@ -1,4 +1,6 @@
-/** The report of sales, which a front end adds up from the pages of order replicas. */
+/**
+ * The sales reports, which a front end adds up from pages that it fetches from the order replicas.
+ */
 @NullMarked
 package toystore.sales.frontend.report;
 

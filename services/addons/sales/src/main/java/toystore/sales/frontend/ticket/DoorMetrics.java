@@ -35,13 +35,16 @@ public final class DoorMetrics {
   private final Map<String, Counter> counters = new HashMap<>();
   private final Timer decided;
 
-  /** Answers with status 200, and returns the outcome. */
+  /**
+   * Handles one scan of a ticket: sends a response with status 200, and returns the name of the
+   * outcome.
+   */
   @FunctionalInterface
   interface Scan {
     String answer() throws InterruptedException;
   }
 
-  /** All counters exist from the start, so that the first failure is an increase. */
+  /** Registers all counters at zero, so that monitoring sees the first failure as an increase. */
   public DoorMetrics(MeterRegistry registry) {
     for (String outcome : OUTCOMES) {
       counters.put(

@@ -19,7 +19,9 @@ import toystore.sales.message.TicketAnswer;
 import toystore.sales.message.TicketCode;
 import toystore.sales.message.TicketRequest;
 
-/** The requests that admit a ticket, undo that, or replace its code. */
+/**
+ * Handles the public requests that admit a ticket, undo an admission, or replace a ticket's code.
+ */
 public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBodyBytes) {
   private static final int MAX_TIME = 40;
 
@@ -31,7 +33,10 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
     });
   }
 
-  /** The code comes last, so that a door with a wrong request does not blame the ticket. */
+  /**
+   * Parses the request for an admission or an undo. The ticket's code is checked last, so that a
+   * malformed request gets status 400 and is not reported as an unknown ticket.
+   */
   private TicketRequest.Scan scan(ServerRequest request) {
     BodyFields body = BodyFields.read(request, maxBodyBytes, "code", "at", "undo", "admission");
     UUID keyId = IdempotencyKey.id(request, ApiPaths.ADMISSIONS);
@@ -67,7 +72,10 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
     var _ = answer(request, response, leader.decide(replace, ProofHeader.of(request)), null);
   }
 
-  /** Returns whether the client has sent this request before. */
+  /**
+   * Sends the ticket to the client, or throws the error for a failed request. Returns whether the
+   * client has sent this request before.
+   */
   private boolean answer(
       ServerRequest request, ServerResponse response, TicketAnswer answer, @Nullable String at) {
     return switch (answer) {

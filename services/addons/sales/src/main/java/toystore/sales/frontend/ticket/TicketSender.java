@@ -20,7 +20,10 @@ import toystore.sales.message.TicketAnswer;
 import toystore.sales.message.TicketRequest;
 import toystore.settings.StoreConfig;
 
-/** Lets the order leader decide requests about tickets. They wait behind no buyer. */
+/**
+ * Forwards requests about tickets to the order leader, which decides them. They have a queue of
+ * their own, so they never wait behind checkouts or purchases.
+ */
 public final class TicketSender implements AutoCloseable {
   private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
@@ -34,7 +37,10 @@ public final class TicketSender implements AutoCloseable {
     this.batches = new Forwarder<>("ticket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
   }
 
-  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  /**
+   * Sends the request to the leader and returns its final answer. Throws the same exceptions as
+   * {@link Forwarder#decide}.
+   */
   TicketAnswer decide(TicketRequest request, @Nullable OrderProof proof)
       throws InterruptedException {
     return batches.decide(

@@ -1,4 +1,4 @@
-/** Tickets and the door. */
+/** The front end's routes that read tickets, admit them, and replace their codes. */
 @NullMarked
 package toystore.sales.frontend.ticket;
 

@@ -18,9 +18,12 @@ import toystore.order.journal.JournalWriter;
 import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
 
-/** Call-offs and payouts in one replica of the order log. Memory has nothing of them. */
+/**
+ * Applies the log entries for call-offs and payouts in one order replica. All their state is in the
+ * journal, and this class keeps nothing in memory.
+ */
 public record CallOffFeature(JournalBook journal) implements OrderFeature {
-  /** Names the list of the first records of all call-offs. */
+  /** The name of the journal's list that contains the first record of every call-off. */
   private static final UUID ALL = CheckoutIds.of("call-offs");
 
   @Override
@@ -33,7 +36,13 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
         : List.of();
   }
 
-  /** Each step has a record, so a catalog that follows any refund has closed the pool before. */
+  /**
+   * Applies one step of a call-off. Returns false, and changes nothing, if the call-off has changed
+   * since the leader planned the step.
+   *
+   * <p>Every step writes a {@link PoolCalledOff} record before its refunds. The catalog applies the
+   * records in order, so it always closes the pool before the refunded units return to the stock.
+   */
   private boolean refund(OrderLogCommand.RefundPool step, JournalWriter writer) {
     PoolCalledOff next = step.next();
     if (!Objects.equals(journal.callOffOf(next.pool()), step.before())) {
@@ -47,7 +56,11 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
     return true;
   }
 
-  /** A backup can have the beginning of a call-off, and the pool from just before its close. */
+  /**
+   * Writes a new record for each call-off that was running in the backup, so that the catalog
+   * closes the pool again. A backup can contain the beginning of a call-off together with a catalog
+   * in which the pool was not closed yet.
+   */
   @Override
   public void continueRestore(JournalWriter writer) {
     for (long first : journal.list(ALL, -1, Integer.MAX_VALUE)) {

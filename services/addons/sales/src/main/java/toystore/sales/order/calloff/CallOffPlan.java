@@ -11,10 +11,12 @@ import toystore.protocol.api.CallOffState;
 import toystore.sales.message.CallOffMessage;
 
 /**
- * Decides the next step of a call-off from what the leader has read. It calls nobody.
+ * Decides the next step of a call-off from the data that the leader has read. It makes no calls to
+ * other nodes.
  *
- * @param before the newest state in the journal, if the pool ever had a call-off
- * @param next that state with the request's choices, or the beginning of a new call-off
+ * @param before the call-off's newest state in the journal, or null if the pool has never had a
+ *     call-off
+ * @param next that state with the request's choices added, or the first state of a new call-off
  */
 record CallOffPlan(
     CallOffMessage request, PoolRows rows, @Nullable PoolCalledOff before, PoolCalledOff next) {
@@ -29,9 +31,9 @@ record CallOffPlan(
   }
 
   /**
-   * Continues the pool's call-off, or begins one.
+   * Returns a plan that continues the pool's call-off, or begins a new one.
    *
-   * @throws ApiException with status 400 if the request does not fit the pool
+   * @throws ApiException with status 400 if the request is not valid for this pool
    */
   static CallOffPlan of(
       CallOffMessage request,
@@ -48,7 +50,8 @@ record CallOffPlan(
       throw ApiException.badRequest(
           "the fair share is only for an evening, and this pool has no starts_at; choose for each product, or set it for this pool and for every other evening of its passes");
     }
-    // Only the catalog knows that a pool was opened again after its call-off.
+    // The journal does not record that a pool was reopened after its call-off. Only the catalog
+    // shows that, by removing the pool's calledOff mark.
     PoolCalledOff next =
         before != null && (before.runs() || rows.setup(pool).calledOff() != null || number != null)
             ? before.with(before.state(), before.choices().and(request.choices()))
@@ -66,7 +69,11 @@ record CallOffPlan(
     return next.first() == 0;
   }
 
-  /** The sale does not wait for a long search if the choices fit the products known so far. */
+  /**
+   * Returns whether a new call-off may close the pool before the survey has read all orders, which
+   * can take long. It may if the request has a choice for every product found so far, and mentions
+   * no unknown product.
+   */
   boolean hurries(PoolSurvey survey) {
     return begins()
         && !request.dryRun()
@@ -75,9 +82,11 @@ record CallOffPlan(
   }
 
   /**
-   * The survey must have reached the end of the log, unless this plan {@link #hurries}.
+   * Returns the next step. The survey must have read to the end of the journal, unless {@link
+   * #hurries} returned true.
    *
-   * @throws ApiException with status 400 if the choices do not fit the products
+   * @throws ApiException with status 400 if a product has no choice, or a choice is for an unknown
+   *     product
    */
   Step step(PoolSurvey survey) {
     requireKnownProducts(survey);
@@ -115,7 +124,11 @@ record CallOffPlan(
     }
   }
 
-  /** A mistyped pass must not be cancelled as one of the others. */
+  /**
+   * Rejects a choice for a product that the pool does not have. If the seller has mistyped the name
+   * of a pass, the real pass would otherwise get the choice for all other products, and could be
+   * cancelled by mistake.
+   */
   private void requireKnownProducts(PoolSurvey survey) {
     String unknown = unknownProduct(survey);
     if (unknown != null) {

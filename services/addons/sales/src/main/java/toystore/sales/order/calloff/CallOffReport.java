@@ -24,15 +24,26 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.sales.message.CallOffMessage;
 
-/** Makes the answer to a request for a call-off. */
+/**
+ * Builds the answer to a call-off request: the refunds for each product, their totals, and
+ * warnings.
+ */
 record CallOffReport(
     CallOffMessage request, PoolCalledOff callOff, PoolRows rows, PoolSurvey survey) {
   private static final int MAX_NAMED = 20;
 
-  /** The answer must fit into one message. */
+  /**
+   * The size limit for all product rows of the answer together. The answer must fit into one
+   * message between nodes.
+   */
   private static final int MAX_ROW_BYTES = 900_000;
 
-  /** Adds the forecasts, which replace the sums of their products, to what is refunded. */
+  /**
+   * Returns the answer.
+   *
+   * @param forecasts the sums that a dry run predicts, by product. They include the refunds that
+   *     are already made. A product without a forecast shows only those refunds
+   */
   CallOff answer(@Nullable Long number, boolean done, Map<String, RefundSums> forecasts) {
     List<CallOff.Row> products = new ArrayList<>();
     RefundSums total = RefundSums.NONE;
@@ -156,7 +167,9 @@ record CallOffReport(
     if (choice == null || earlier.isEmpty()) {
       return false;
     }
-    // Release 1.2.0 logged no choice, and an order with less value left got a smaller amount.
+    // For a fixed amount, one matching earlier refund is enough. Release 1.2.0 recorded no choices,
+    // so the survey infers them from the refunds, and an order with little value left got less than
+    // the chosen amount.
     return choice.eachCents() != null
         ? !earlier.contains(choice)
         : earlier.stream().anyMatch(made -> !made.equals(choice) && !made.equals(Choice.CANCEL));
@@ -168,7 +181,10 @@ record CallOffReport(
         : Optional.of(sentence.replaceFirst("%s", Matcher.quoteReplacement(subjects)));
   }
 
-  /** Names the products that have a property. The text is empty if none has it. */
+  /**
+   * Returns the names of the products that match the predicate, as text for a message. The text is
+   * empty if no product matches.
+   */
   String products(BiPredicate<String, PoolSurvey.Found> property) {
     return some(
         survey.products.entrySet().stream()

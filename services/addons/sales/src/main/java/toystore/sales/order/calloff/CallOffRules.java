@@ -25,19 +25,32 @@ import toystore.sales.order.ticket.RefundRules;
 import toystore.sales.order.ticket.TicketIndex;
 import toystore.sales.order.ticket.TicketValues;
 
-/** Decides what one order gets in a call-off. The dry run and the log ask the same rules. */
+/**
+ * Decides the refund that one order gets in a call-off. A dry run uses the same rules as the
+ * replicas do when they apply the real call-off.
+ */
 record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
   private static final String REASON = "called off";
 
-  /** The valid tickets of an order, and the money for them. */
+  /**
+   * The refund that an order is due: the number of its valid tickets, the money for them, and
+   * whether the refund cancels them.
+   */
   private record Due(int tickets, Paid parts, boolean cancels) {}
 
-  /** Whether the buyer has paid, but the shop has no payment that it could return. */
+  /**
+   * Returns whether staff took the money for an order with this payment label. The shop then has no
+   * online payment that it could return.
+   */
   static boolean isByHand(@Nullable String paidBy) {
     return paidBy != null && !PaidBy.isFree(paidBy);
   }
 
-  /** What an order has got, or would get now. Without a choice, only its tickets count. */
+  /**
+   * Returns the refund that an order has already got for this pool, or else the refund that it
+   * would get. If the seller has made no choice for its product, the result counts the order and
+   * its tickets but no money.
+   */
   RefundSums forecast(PoolOrder order) {
     boolean byHand = isByHand(order.paidBy());
     OrderCancelled made = refundFor(order, callOff.pool());
@@ -47,7 +60,8 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     Choice choice = callOff.choices().of(order.product());
     Due due = due(order, requireNonNullElse(choice, Choice.CANCEL));
     if (due == null) {
-      // The seller must also see how many tickets get nothing.
+      // If the seller chose the amount 0, still count the tickets, so that the seller sees how many
+      // get nothing.
       OrdersSince.Sale sale = order.bought().order();
       int valid = new OrderTickets(journal, sale.number(), sale.quantity()).remaining();
       return Choice.each(0).equals(choice)
@@ -58,14 +72,19 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     return new RefundSums(1, due.tickets, parts, callOff.start().amounts() ? parts.staff() : 0);
   }
 
-  /** Refunds an order whose product has a choice. Its label keeps it from a second refund. */
+  /**
+   * Refunds an order. The seller must have made a choice for its product. The refund carries the
+   * pool's label in its field {@code once}, which prevents a second refund of this order for the
+   * same pool.
+   */
   void refund(PoolOrder order, @Nullable String by, JournalWriter writer) {
     Due due = due(order, requireNonNull(callOff.choices().of(order.product())));
     if (due == null) {
       return;
     }
     String label = PoolCalledOff.label(callOff.pool());
-    // The pool is closed, but a pass also has places on other evenings, so the units return.
+    // Cancelled units return to the stock although this pool is closed, because a pass also has
+    // seats on other evenings.
     var cancel =
         new CheckoutRequest.Cancel(
             CheckoutIds.of("call-off refund", label, Long.toString(order.number())),
@@ -83,7 +102,9 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     if (order.bought().paid() != null) {
       return new RefundDetails(null, false, cents, true, once, null, true, null);
     }
-    // Without its payment, all of an order goes by its label. Stored entries depend on this.
+    // The log entry does not say who took which part of the order's total, so the order's payment
+    // label decides who pays the whole refund. Log entries that are already stored depend on this
+    // rule.
     boolean free = PaidBy.FREE.equals(order.paidBy());
     boolean payBack = callOff.start().amounts() ? order.paidBy() == null : cents == 0 || !free;
     boolean owed = callOff.start().amounts() && cents > 0 && !payBack && !free;
@@ -91,7 +112,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
         null, false, cents, payBack, once, owed ? PaidBy.OWED : null, false, null);
   }
 
-  /** Null if the order gets nothing. */
+  /** Returns the refund that the order is due under this choice, or null if it gets nothing. */
   private @Nullable Due due(PoolOrder order, Choice choice) {
     Long each = choice.fairShare() ? fairShare(order) : choice.eachCents();
     OrdersSince.Sale sale = order.bought().order();
@@ -117,7 +138,10 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
         each == null);
   }
 
-  /** The cents for each ticket, or null if it has no evening left. */
+  /**
+   * Returns the fair share of the called-off evening in cents per ticket. Returns null if the
+   * tickets have no other evening left, so that they must be cancelled.
+   */
   private @Nullable Long fairShare(PoolOrder order) {
     int unit = order.bought().unit();
     long part = order.bought().order().unitPriceCents() / order.evenings().size() / unit * unit;
@@ -138,7 +162,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     return staysValid ? Math.max(0, share) / unit * unit : null;
   }
 
-  /** What a refund has given for each ticket that was valid then. */
+  /** Returns the cents that a refund paid for each ticket that was valid just before the refund. */
   static long centsForEach(OrderCancelled made) {
     return made.wholeCents()
         / Math.max(1, made.cancellation().quantity() + made.cancellation().remaining());

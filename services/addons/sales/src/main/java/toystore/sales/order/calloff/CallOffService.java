@@ -39,44 +39,61 @@ import toystore.sales.message.CallOffMessage;
 import toystore.sales.order.payment.Payments;
 
 /**
- * Makes the steps that a {@link CallOffPlan} chooses, while this replica leads
- * (docs/internals/design/tickets.md). Memory only saves time: a new leader finds in the journal all
- * that it needs to continue.
+ * Executes the steps of a call-off that a {@link CallOffPlan} chooses, while this replica leads
+ * (docs/internals/design/tickets.md). The state in memory is only a cache: a new leader finds
+ * everything that it needs to continue in the journal.
  *
- * <p>An entry names the state of the call-off that the leader had read, and has no effect in any
- * other state. So a late entry can neither change the choices nor close a reopened pool.
+ * <p>Each log entry contains the state of the call-off that the leader had read, and has no effect
+ * if that state has changed. So a delayed entry can neither change the seller's choices nor close a
+ * reopened pool.
  *
- * <p>An exchange holds none of its kept units, so the last step cannot wait for it. Its entry is
- * refused if a call-off is running, or began after the leader asked the catalog. The order log
- * therefore need not learn that a pool was opened again.
+ * <p>The last step waits until the catalog holds no units of the pool. That wait misses an exchange
+ * that reuses the seats of its old tickets, because the exchange needs no hold for them. Instead,
+ * the replicas refuse the exchange's log entry if a call-off is running, or began after the leader
+ * asked the catalog for the exchange. With this rule, the order log never needs to record that a
+ * pool was reopened.
  *
- * <p>If the catalog returns to files from before a pool's reopening, it marks the pool as called
- * off again. A later sale in the journal removes the mark, but the pool stays closed ({@code
- * BasketRules}). A restore logs each running call-off again. A recovery reads from the journal
- * which pools are called off.
+ * <p>Lost data are handled as follows. If the catalog is rolled back to a state from before a pool
+ * was reopened, it marks the pool as called off again. A later sale in the journal removes that
+ * mark, but the pool stays closed (see {@code BasketRules}). A restore writes a new record for each
+ * running call-off. A recovery of the catalog reads from the journal which pools are called off.
  */
 public final class CallOffService {
-  /** A request begins no further step after this time. */
+  /**
+   * How long one request works on a call-off. After this time it begins no further step, and
+   * answers.
+   */
   private static final Duration WORK = Duration.ofSeconds(2);
 
-  /** How long a call-off looks for products that have left the pool, before it ends the sale. */
+  /**
+   * How long a new call-off searches the orders before it closes the pool anyway. The search finds
+   * products that were once sold from the pool but have since left it.
+   */
   private static final Duration GLANCE = Duration.ofMillis(200);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** How long memory keeps a survey for which nobody asks. */
+  /**
+   * How long the {@link PoolSurvey} of a pool stays cached after the last request for that pool.
+   */
   private static final Duration KEEP_SURVEY = Duration.ofMinutes(2);
 
-  /** A dry run that nobody has continued for this time begins anew. */
+  /**
+   * How long an unfinished dry run stays cached. If no request continues it within this time, it
+   * starts from the beginning.
+   */
   private static final Duration KEEP_FORECAST = Duration.ofSeconds(15);
 
-  /** Returns once the catalog has followed the whole journal. */
+  /** Waits until the catalog has applied all records of the journal. */
   @FunctionalInterface
   public interface CatalogUpdate {
     void await(Deadline deadline) throws Exception;
   }
 
-  /** What the requests for one pool share. They take turns. */
+  /**
+   * The cached state that all requests for one pool share. Its lock lets only one of them work at a
+   * time.
+   */
   private static final class Progress {
     final ReentrantLock turn = new ReentrantLock(true);
     final Map<CallOffChoices, Forecast> forecasts = new HashMap<>();
@@ -84,7 +101,10 @@ public final class CallOffService {
     Deadline kept = Deadline.in(KEEP_SURVEY);
   }
 
-  /** An unfinished dry run: the orders that it has yet to add to its sums. */
+  /**
+   * An unfinished dry run: its sums so far, and the numbers of the orders that it has not added
+   * yet.
+   */
   private static final class Forecast {
     final BitSet left = new BitSet();
     final Map<String, RefundSums> sums = new HashMap<>();
@@ -119,12 +139,18 @@ public final class CallOffService {
     this.unitCents = unitCents;
   }
 
-  /** Makes steps for a short while. A request that fails can be repeated. */
+  /**
+   * Executes steps of the call-off for a short time, and reports its progress. A request that fails
+   * is safe to repeat.
+   */
   public CallOff work(CallOffMessage request) throws Exception {
     return work(request, Duration.ofMillis(Math.min(WORK.toMillis(), request.budgetMs() / 4)));
   }
 
-  /** Like {@link #work(CallOffMessage)}, for this time, but with at least one step. */
+  /**
+   * Like {@link #work(CallOffMessage)}, but works for the given time. It always executes at least
+   * one step.
+   */
   public CallOff work(CallOffMessage request, Duration time) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(request.budgetMs()));
     PoolRows rows = new PoolRows(request.pool(), catalog);
@@ -156,14 +182,19 @@ public final class CallOffService {
     return progress;
   }
 
-  /** Reads the journal and the catalog, in an order that misses no sale between them. */
+  /**
+   * Reads the journal and the catalog, and plans the next step. The reads are ordered so that a
+   * concurrent sale cannot be missed: it appears either as held units in the catalog or as a record
+   * in the journal.
+   */
   private CallOffPlan look(CallOffMessage request, PoolRows rows, Deadline deadline)
       throws Exception {
     long term = proposer.term();
     PoolCalledOff before = log.journal().callOffOf(request.pool());
     catalogUpdate.await(deadline);
     rows.refresh(!request.dryRun() && rows.held() > 0, deadline);
-    // From here on, the journal has each order and reservation that the rows no longer call held.
+    // Wait for the log entries that are in flight. After that, every order or reservation whose
+    // units the catalog did not report as held is in this replica's journal.
     proposer.confirmReads(term, deadline.timeLimit());
     var start =
         new PoolCalledOff.Start(
@@ -174,7 +205,7 @@ public final class CallOffService {
     return CallOffPlan.of(request, rows, before, start);
   }
 
-  /** Adds at most one entry to the log. */
+  /** Executes one step of the plan, which adds at most one entry to the order log. */
   private CallOff step(CallOffPlan plan, Progress progress, Deadline enough, Deadline deadline)
       throws Exception {
     PoolCalledOff next = plan.next();
@@ -248,7 +279,10 @@ public final class CallOffService {
         deadline.timeLimit());
   }
 
-  /** A checkout that is confirmed first has orders, which the next step finds. */
+  /**
+   * Releases as many of the reserved checkouts as fit into one log entry. If a buyer confirms a
+   * checkout before the release, the next step finds its orders.
+   */
   private void release(BitSet reserved, Deadline deadline) throws Exception {
     ByteBudget budget = new ByteBudget();
     List<CheckoutStep> steps =
@@ -270,7 +304,10 @@ public final class CallOffService {
         .toList();
   }
 
-  /** Reads an order from the journal, because it may have been archived since the beginning. */
+  /**
+   * Reads an order from the journal record that placed it. The order itself may have been archived
+   * since the call-off began.
+   */
   private PoolOrder order(CallOffPlan plan, int number) {
     JournalRecord placing = requireNonNull(log.journal().placing(number));
     CheckoutRow checkout = ((CheckoutEntry) placing.entry()).checkout();

@@ -34,14 +34,18 @@ import toystore.order.log.OrderLog;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Finds the first order that an archive must leave in the store, because a door, a call-off or a
- * payout still needs it. One object serves one request.
+ * Finds the first order that must not be archived, because an admission, a call-off or a payout may
+ * still need it. Each instance serves one request.
  *
- * <p>The orders of a checkout stay together, because a shop reads their tickets together. An order
- * also stays for the tickets of its exchanges, whose refunds go back to its payment.
+ * <p>The orders of one checkout are kept or archived together, because a shop reads their tickets
+ * together. An order is also kept while the tickets that it was exchanged for are needed, because
+ * their refunds go back to the original order's payment.
  */
 public final class NeededOrders {
-  /** An evening has no end, and a festival is one evening. */
+  /**
+   * How long after its beginning an evening counts as over. The store has no end time for an
+   * evening, and one evening can stand for a festival of several days.
+   */
   static final Duration OVER_AFTER = Duration.ofDays(7);
 
   private static final int NAMES_PER_CALL = 200;
@@ -55,7 +59,10 @@ public final class NeededOrders {
   private final Deadline deadline;
   private final Map<String, Stock> pools = new HashMap<>();
 
-  /** The close of each product that the catalog has described, or null if it has none. */
+  /**
+   * The time at which the sale closes, for each product that has been read from the catalog. The
+   * value is null if the product has no closing time.
+   */
   private final Map<String, @Nullable Long> closes = new HashMap<>();
 
   public NeededOrders(
@@ -143,7 +150,10 @@ public final class NeededOrders {
     return null;
   }
 
-  /** Names a pool or product at which an order's tickets may still get in, and says why. */
+  /**
+   * Returns the pool or product at which an order's tickets may still be admitted, with the reason,
+   * as text for a message. Returns null if there is none.
+   */
   private @Nullable String stillValid(Sold order) throws IOException {
     ask(List.of(order.product()));
     List<PoolUse> places = Door.places(order.product(), order.uses(), this::door);
@@ -160,7 +170,8 @@ public final class NeededOrders {
         return "'" + use.name() + "', which counts as over only a week after its beginning";
       }
     }
-    // A ticket that gets in at its product has no date but the close of its sale.
+    // If the ticket's door is its product and not a pool, there is no starting time, so use the
+    // closing time of the sale instead.
     return places.contains(new PoolUse(order.product(), 1))
             && (isRecent(closes.get(order.product()))
                 || order.uses().stream().anyMatch(use -> isRecent(setup(use.name()).closesAtMs())))
@@ -168,7 +179,7 @@ public final class NeededOrders {
         : null;
   }
 
-  /** Whether a time is still ahead, or less than {@link #OVER_AFTER} ago. */
+  /** Returns whether a time is in the future, or less than {@link #OVER_AFTER} ago. */
   private boolean isRecent(@Nullable Long timeMs) {
     return timeMs != null && wallMs - timeMs < OVER_AFTER.toMillis();
   }
@@ -183,7 +194,10 @@ public final class NeededOrders {
     return row != null ? Door.of(row.stocked(), row.saleSetup()) : Door.FOR_ALL;
   }
 
-  /** Reads these products from the catalog, with all pools and their products, unless it has. */
+  /**
+   * Reads these products from the catalog, together with all pools and their products. Does nothing
+   * if all of these products have been read already.
+   */
   private void ask(List<String> products) throws IOException {
     if (!closes.keySet().containsAll(products)) {
       products.forEach(name -> closes.putIfAbsent(name, null));

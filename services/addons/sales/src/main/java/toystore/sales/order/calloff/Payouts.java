@@ -20,7 +20,10 @@ import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.api.Payout;
 import toystore.protocol.api.Refusal;
 
-/** Reads and settles what orders are owed. The journal has it, so it outlasts their archiving. */
+/**
+ * Reads the refunds that staff owe for an order, and records their payout. Both are stored in the
+ * journal, so they remain after the order is archived.
+ */
 public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
   public Payout.Account account(long order) {
     requireOrder(order);
@@ -34,7 +37,10 @@ public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
     return new Payout.Account(order, owed, made, proof);
   }
 
-  /** Lets the log decide, so that only one of two cashiers is told to pay. */
+  /**
+   * Records the payout of all money that staff owe for an order. The request goes through the order
+   * log, so that only one of two concurrent cashiers is told to pay.
+   */
   public PayoutMessage.Answer pay(PayoutMessage request) throws Exception {
     if (proposer.stopsSales() && log.journal().byKey(request.keyId()) == null) {
       throw new ApiException(WentBack.LEADER_REFUSAL);

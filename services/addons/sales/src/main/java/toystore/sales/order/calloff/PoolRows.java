@@ -18,7 +18,10 @@ import toystore.internal.text.Spelling;
 import toystore.internal.time.Deadline;
 import toystore.protocol.api.PoolUse;
 
-/** What the catalog says about a pool and its products, for one request. Not thread-safe. */
+/**
+ * A copy of the catalog's rows for all pools and for the products of one pool. It lives for one
+ * call-off request. Not thread-safe.
+ */
 final class PoolRows {
   private final String pool;
   private final Map<String, Stock> pools = new HashMap<>();
@@ -31,10 +34,11 @@ final class PoolRows {
   }
 
   /**
-   * Reads the present state of the catalog.
+   * Updates the copy to the current state of the catalog.
    *
-   * @param hurriesHolds lets the catalog ask at once what has become of its old holds
-   * @throws ApiException with status 404 if it has no such pool
+   * @param hurriesHolds whether the catalog should ask the order log at once for the outcome of its
+   *     old open holds
+   * @throws ApiException with status 404 if the catalog has no such pool
    */
   void refresh(boolean hurriesHolds, Deadline deadline) throws IOException {
     var _ = catalog.read(true, List.of(), hurriesHolds, null, deadline);
@@ -63,12 +67,15 @@ final class PoolRows {
     return requireNonNull(pools.get(pool)).held();
   }
 
-  /** The products that use the pool today, also retired ones. */
+  /** Returns the products that currently use the pool, including retired ones. */
   Set<String> products() {
     return products.keySet();
   }
 
-  /** The setup of any pool or of one of these products, and otherwise none. */
+  /**
+   * Returns the sale setup of any pool, or of a product that uses this pool. Returns {@link
+   * SaleSetup#NONE} for any other name.
+   */
   SaleSetup setup(String name) {
     Stock row = pools.get(name);
     return row == null ? products.getOrDefault(name, SaleSetup.NONE) : row.saleSetup();
@@ -78,7 +85,11 @@ final class PoolRows {
     return setup(name).described().startsAtMs() != null;
   }
 
-  /** Whether a pool that the fair share does not count may be an evening that lacks its date. */
+  /**
+   * Returns whether a pool admits tickets but has no starting time, and is not called off. Such a
+   * pool may be an evening whose date the seller forgot, and the calculation of the fair share
+   * ignores it.
+   */
   boolean isUndatedDoor(String name) {
     Stock row = pools.get(name);
     return row != null
@@ -87,7 +98,11 @@ final class PoolRows {
         && row.saleSetup().calledOff() == null;
   }
 
-  /** See {@link PoolOrder#evenings}. */
+  /**
+   * Returns the value of {@link PoolOrder#evenings} for an order that took units of these pools:
+   * the pool that is called off and the order's other evenings, each with those of its shares that
+   * the order uses.
+   */
   List<PoolOrder.Evening> evenings(List<PoolUse> taken) {
     List<String> names = taken.stream().map(PoolUse::name).toList();
     List<PoolOrder.Evening> evenings = new ArrayList<>();

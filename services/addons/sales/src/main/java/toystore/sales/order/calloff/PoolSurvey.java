@@ -29,45 +29,60 @@ import toystore.order.log.table.OrderCursor;
 import toystore.protocol.api.Checkout;
 
 /**
- * What the journal says about the orders and reservations of one pool. The survey reads each row of
- * the pool and of its products once, and goes on where the last request has stopped. It needs a few
- * bits for each order of the store. Not thread-safe.
+ * Collects the orders, refunds and reservations of one pool for a call-off. The survey reads each
+ * journal record and order of the pool and its products once, and continues where the previous
+ * request stopped. It needs a few bits of memory for each order in the store. Not thread-safe.
  */
 final class PoolSurvey {
-  /** What the orders of one product have in common. */
+  /** The survey's summary of the orders of one product. */
   static final class Found {
     RefundSums refunded = RefundSums.NONE;
     boolean hasOrders;
     long lowestPriceCents = Long.MAX_VALUE;
     boolean refundedForAnotherPool;
 
-    /** The pools of which its orders have taken units. */
+    /** The pools from which the product's orders have taken units. */
     final Set<String> pools = new HashSet<>();
 
-    /** The number of its orders in {@link PoolSurvey#outside}. */
+    /** The number of the product's orders that are in {@link PoolSurvey#outside}. */
     int outside;
 
-    /** The choices behind its refunds, by the call-off's number, or 0 for release 1.2.0. */
+    /**
+     * The seller's choices under which the product's orders were refunded, by the number of the
+     * call-off. The call-offs of release 1.2.0 have no number, and are listed under 0.
+     */
     final Map<Long, Set<Choice>> choices = new HashMap<>();
   }
 
   final SortedMap<String, Found> products = new TreeMap<>();
 
-  /** The orders with units of the pool that have valid tickets, and no refund for it. */
+  /**
+   * The numbers of the orders that took units of the pool, still have valid tickets, and have not
+   * been refunded by a call-off of this pool.
+   */
   final BitSet open = new BitSet();
 
-  /** The orders that would be open if they were not archived. */
+  /** The numbers of the orders that would be in {@link #open}, but are archived. */
   final BitSet archived = new BitSet();
 
-  /** The orders of the products with valid tickets, but without units of the pool. */
+  /**
+   * The numbers of the orders that are for one of the pool's products and have valid tickets, but
+   * took no units of the pool.
+   */
   final BitSet outside = new BitSet();
 
-  /** The first records of the reserved checkouts with units of the pool. */
+  /**
+   * The reserved checkouts that have units of the pool, each identified by the number of its first
+   * journal record.
+   */
   final BitSet reserved = new BitSet();
 
   int released;
 
-  /** The log has decided all open orders below this number, in the newest call-off. */
+  /**
+   * The order number up to which (exclusive) the newest call-off has processed the orders in {@link
+   * #open}. An order that was due no refund stays in that set.
+   */
   int decidedBelow;
 
   private final OrderLog log;
@@ -81,8 +96,10 @@ final class PoolSurvey {
   private long nextOrder;
 
   /**
-   * @param firstKept the orders below this number count as archived
-   * @param users the products that use the pool today
+   * Creates a survey that has not read anything yet.
+   *
+   * @param firstKept the orders below this number are treated as archived
+   * @param users the products that currently use the pool
    */
   PoolSurvey(OrderLog log, String pool, long firstKept, Set<String> users) {
     this.log = log;
@@ -97,7 +114,10 @@ final class PoolSurvey {
     return this.firstKept == firstKept && this.users.equals(users);
   }
 
-  /** Reads on, at least a little. Returns whether it has reached the present end of the log. */
+  /**
+   * Continues reading until {@code enough} passes, but always makes some progress. Returns whether
+   * the survey has reached the current end of the orders and the journal.
+   */
   boolean advance(Deadline enough) {
     OrderLog.Counts end = log.counts();
     Cursors cursors = cursors();
@@ -116,7 +136,11 @@ final class PoolSurvey {
     return false;
   }
 
-  /** Find the rows of the pool, and of the products that are known when there are this many. */
+  /**
+   * The index cursors that find the records and orders of the pool and its products. {@code
+   * products} is the number of products that the survey knew when it created the cursors. It
+   * creates new cursors when it finds another product.
+   */
   private record Cursors(int products, IndexCursor records, IndexCursor orders, OrderCursor rows) {}
 
   private Cursors cursors() {
@@ -129,7 +153,11 @@ final class PoolSurvey {
         new OrderCursor(log.lookup()));
   }
 
-  /** Reads the orders up to a number that have no units of the pool. Their records are noted. */
+  /**
+   * Reads the products' orders below {@code end}, and adds those without units of the pool to
+   * {@link #outside}. The journal records of these orders have been processed already. Returns
+   * whether it has reached {@code end}.
+   */
   private boolean readOrders(Cursors cursors, long end, Deadline enough) {
     nextOrder = Math.max(nextOrder, Math.min(end, log.archived()));
     while (nextOrder < end) {

@@ -7,21 +7,26 @@ import toystore.internal.stored.checkout.PaidBy;
 import toystore.internal.stored.checkout.RefundRow;
 import toystore.internal.stored.journal.OrderCancelled;
 
-/** What some orders get in a call-off; see {@link toystore.protocol.api.CallOff}. */
+/**
+ * The totals of the refunds that a set of orders gets in a call-off. See {@link
+ * toystore.protocol.api.CallOff}.
+ */
 record RefundSums(long orders, long tickets, Paid parts, long owedCents) {
   static final RefundSums NONE = new RefundSums(0, 0, Paid.NOTHING, 0);
 
   /**
-   * The sums of a refund that is made.
+   * Returns the totals of one refund that is already in the journal.
    *
-   * @param byHand whether staff have sold the order
+   * @param byHand whether staff took the money for the order
    */
   static RefundSums of(OrderCancelled made, boolean byHand) {
     int tickets = made.cancellation().quantity() + made.cancellation().remaining();
     RefundRow row = requireNonNull(made.refund());
     Paid parts = row.parts();
     if (parts != null) {
-      // A program can give its own refund the label of a call-off, and name the payer.
+      // The refund may not come from a call-off: a client can put a call-off's label on a refund of
+      // its own, and choose who pays it. So check who really took the money, and whether staff owe
+      // any.
       boolean shopTook = requireNonNull(made.from().paid()).shop() > 0;
       long owed = row.payBack() || made.isOwed() ? parts.staff() : 0;
       return new RefundSums(

@@ -1,4 +1,7 @@
-/** Calls a pool off, and records what staff owe and pay back (docs/internals/design/tickets.md). */
+/**
+ * Calls pools off, and records the refunds that staff owe and their payouts
+ * (docs/internals/design/tickets.md).
+ */
 @NullMarked
 package toystore.sales.order.calloff;
 

@@ -23,8 +23,9 @@ import toystore.protocol.api.Basket;
 import toystore.replica.LeadershipListener;
 
 /**
- * Tells the catalog what the journal has done to the stock, and asks it to hold baskets. Every call
- * first brings the catalog up to date, so that returned units can be held again at once.
+ * The order leader's client for the catalog. It sends the catalog the stock changes
+ * (<em>moves</em>) of new journal records, and asks it to hold the units of baskets. Every call
+ * sends the outstanding moves first, so that returned units can be held again at once.
  */
 public final class BasketClient implements LeadershipListener {
   private static final int MAX_RELEASES = 5_000;
@@ -34,12 +35,15 @@ public final class BasketClient implements LeadershipListener {
   private final HoldIds ids;
   private final Journal.View journal;
 
-  /** One call runs at a time, so that no move is sent twice. */
+  /** Lets only one call to the catalog run at a time, so that no move is sent twice. */
   private final ReentrantLock lock = new ReentrantLock(true);
 
   private final Queue<UUID> released = new ConcurrentLinkedQueue<>();
 
-  /** The number of records that the catalog has followed, or -1 before this leader has asked. */
+  /**
+   * The number of journal records whose moves the catalog has applied, or -1 if this leader has not
+   * asked it yet.
+   */
   private volatile long followed = -1;
 
   private volatile long ownsSinceNanos = System.nanoTime();
@@ -56,7 +60,8 @@ public final class BasketClient implements LeadershipListener {
   }
 
   /**
-   * Lets the catalog resolve all earlier holds, because this leader may not learn their outcomes.
+   * Gives up responsibility for all holds requested so far, because this leader may never learn
+   * their outcomes. The catalog then asks the order log itself whether they were used.
    */
   public void disownHolds() {
     ownsSinceNanos = System.nanoTime();
@@ -72,7 +77,7 @@ public final class BasketClient implements LeadershipListener {
     return ids.newHoldId();
   }
 
-  /** 128 random bits for the id of a checkout. */
+  /** Returns 128 secure random bits for the id of a checkout. */
   public static UUID secret() {
     byte[] bytes = new byte[16];
     RANDOM.nextBytes(bytes);
@@ -80,24 +85,33 @@ public final class BasketClient implements LeadershipListener {
     return new UUID(bits.getLong(), bits.getLong());
   }
 
-  /** A granted hold for the log. */
+  /** Converts a hold that the catalog has granted into the form in which a log entry stores it. */
   public CheckoutStep.Held held(BasketHold hold, long askedAtMs, BasketHold.Granted granted) {
 
     return new CheckoutStep.Held(
         hold.holdId(), askedAtMs, secret(), granted.lines(), granted.pools());
   }
 
-  /** Releases a hold with the next call. No record may ever use it. */
+  /**
+   * Releases a hold with the next call to the catalog. The caller must be sure that no journal
+   * record can ever use the hold.
+   */
   public void release(CheckoutStep.Held held) {
     released.addAll(held.holds());
   }
 
-  /** Returns when every front end shows all units that were returned or released before. */
+  /**
+   * Sends the catalog all outstanding moves and releases. When this method returns, every front end
+   * shows the units that were returned or released before the call.
+   */
   public void update(Deadline deadline) throws IOException, InterruptedException, TimeoutException {
     var _ = hold(List.of(), deadline);
   }
 
-  /** Like {@link #update}, and then asks for holds, which fit into one {@link ByteBudget}. */
+  /**
+   * Like {@link #update}, but then requests the holds, and returns the catalog's answer for each.
+   * Together, the holds must fit into one {@link ByteBudget}.
+   */
   public List<BasketHold.Answer> hold(List<BasketHold> holds, Deadline deadline)
       throws IOException, InterruptedException, TimeoutException {
     if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
@@ -109,7 +123,8 @@ public final class BasketClient implements LeadershipListener {
         long from = followed;
         StockMove.Page moves = journal.moves(from < 0 ? end : Math.min(from, end), end);
         List<UUID> releases = released.stream().limit(MAX_RELEASES).toList();
-        // Two of the largest baskets do not fit into one message.
+        // The holds go with the last page of moves, unless that page has a large basket: two of the
+        // largest baskets do not fit into one message.
         boolean withHolds =
             !holds.isEmpty()
                 && from >= 0

@@ -10,13 +10,18 @@ import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.order.journal.Journal;
 
 /**
- * Chooses the requests for which a batch has room. A request of a few bytes can concern the largest
- * checkout, so the records that it makes each replica read count too. They bound its answer.
+ * Chooses the requests of a batch that fit into the leader's size limit. A request of a few bytes
+ * can refer to a very large checkout. So the size of a request includes the journal records that
+ * each replica must read for it, which are also an upper bound for the size of its answer.
  *
- * <p>The other requests return to the front end's queue, where they count as larger ones.
+ * <p>The requests that do not fit return to the front end's queue, where they get a larger size
+ * estimate.
  */
 record BatchRoom(Journal.View journal) {
-  /** The positions of the cheapest requests that fit into one {@link ByteBudget}: at least one. */
+  /**
+   * Returns the positions of the smallest requests that together fit into one {@link ByteBudget}.
+   * At least one request is always chosen.
+   */
   BitSet admit(List<CheckoutRequest> requests) {
     int[] bytes = requests.stream().mapToInt(r -> requests.size() == 1 ? 0 : bytes(r)).toArray();
     ByteBudget budget = new ByteBudget();
@@ -36,7 +41,8 @@ record BatchRoom(Journal.View journal) {
     } else if (request instanceof CheckoutRequest.Cancel cancel) {
       bytes = Math.max(bytes, journal.bytesOfPlacing(cancel.order()));
     } else if (request instanceof CheckoutRequest.Swap swap) {
-      // The answer names the pools of the old order three times.
+      // The answer to an exchange lists the pools of the old order three times, so count that
+      // order's record more than once.
       bytes += 2 * journal.bytesOfPlacing(swap.order());
     }
     if (request instanceof CheckoutRequest.Keyed keyed) {

@@ -10,7 +10,10 @@ import toystore.internal.stored.step.BasketHold;
 import toystore.internal.stored.step.CheckoutStep;
 import toystore.protocol.api.Refusal;
 
-/** One request on its way through the order leader. It has a step if the log must decide it. */
+/**
+ * The state of one request while the order leader processes it. If the request must be decided
+ * through the order log, it gets a {@link CheckoutStep}, which becomes part of a log entry.
+ */
 public final class CheckoutAttempt {
 
   private final CheckoutRequest request;
@@ -28,7 +31,7 @@ public final class CheckoutAttempt {
     return request;
   }
 
-  /** The units that the request would take, or null if it takes none. */
+  /** Returns the hold that the request needs from the catalog, or null if it takes no units. */
   public @Nullable BasketHold wanted() {
     return wanted;
   }
@@ -50,7 +53,7 @@ public final class CheckoutAttempt {
     customer = buyer;
   }
 
-  /** Notes the order whose tickets the request cancels. */
+  /** Stores the order whose tickets the request cancels. */
   void takeFrom(BoughtOrder order) {
     bought = order;
   }
@@ -67,7 +70,10 @@ public final class CheckoutAttempt {
     answer = given;
   }
 
-  /** Notes why the request gets no units. The log must close the checkout of a late payment. */
+  /**
+   * Stores why the request gets no units. A late payment (the confirm of an expired checkout) that
+   * is finally refused still gets a step, because a log entry must close its checkout for good.
+   */
   public void deny(CheckoutAnswer why) {
     if (request instanceof CheckoutRequest.Retake && isFinal(why)) {
       boolean hasCause = requireNonNull(wanted).orLess();
@@ -77,7 +83,10 @@ public final class CheckoutAttempt {
     }
   }
 
-  /** Whether an answer is one that the front end passes on. */
+  /**
+   * Returns whether the front end passes this answer on to the client. After any other answer, it
+   * repeats the request.
+   */
   public static boolean isFinal(CheckoutAnswer answer) {
     return !(answer instanceof CheckoutAnswer.Undecided || answer instanceof CheckoutAnswer.NoRoom);
   }
@@ -88,7 +97,8 @@ public final class CheckoutAttempt {
       case CheckoutAnswer.OutOfStock _ -> Refusal.Reason.OUT_OF_STOCK;
       case CheckoutAnswer.PriceChanged _ -> Refusal.Reason.PRICE_CHANGED;
       case CheckoutAnswer.NoProduct _ -> Refusal.Reason.RETIRED;
-      // A checkout without a customer also fails on a limit that was set since.
+      // Besides an exceeded limit, this covers a checkout without a customer whose product or pool
+      // got a limit per customer after the reservation.
       default -> Refusal.Reason.LIMIT_EXCEEDED;
     };
   }

@@ -20,22 +20,32 @@ import toystore.order.journal.JournalBook;
 import toystore.protocol.api.Checkout;
 import toystore.sales.order.payment.Refunds;
 
-/** Reads checkouts and cancellations from the journal. */
+/**
+ * Reads checkouts and cancellations from the journal. The <em>number</em> of a checkout is the
+ * number of its first journal record.
+ */
 public interface CheckoutBook {
   JournalBook journal();
 
   Refunds refunds();
 
-  /** The newest record of the checkout that began with this record, or else that record itself. */
+  /**
+   * Returns the newest record of the checkout with this number. If the record with this number does
+   * not begin a checkout, returns that record itself, or null if it does not exist.
+   */
   @Nullable JournalRecord lastChange(long number);
 
-  /** Like {@link #lastChange}, but an extension comes with its whole checkout. */
+  /** Like {@link #lastChange}, but expands the record of an extension with {@link #whole}. */
   default @Nullable JournalRecord latest(long number) {
     JournalRecord stored = lastChange(number);
     return stored == null ? null : whole(stored);
   }
 
-  /** A record that has its whole checkout, if it has one. It may not match its hash. */
+  /**
+   * Expands the record of an {@link Extension}, which stores only the new deadline, so that it
+   * contains the whole checkout. The result keeps the stored hash, which then does not match its
+   * content. Any other record is returned unchanged.
+   */
   default JournalRecord whole(JournalRecord stored) {
     return stored.entry() instanceof Extension extension
         ? new JournalRecord(
@@ -47,7 +57,7 @@ public interface CheckoutBook {
         : stored;
   }
 
-  /** Those of these checkouts that are reserved, in the same order. */
+  /** Returns the checkouts with these numbers that are reserved, in the order of the numbers. */
   default List<CheckoutRow> reserved(List<Long> numbers) {
     return numbers.stream()
         .map(number -> checkoutIn(requireNonNull(latest(number))))
@@ -55,12 +65,15 @@ public interface CheckoutBook {
         .toList();
   }
 
-  /** The checkout in a record that must have one. */
+  /** Returns the checkout in a record. The record must contain a checkout. */
   static CheckoutRow checkoutIn(JournalRecord record) {
     return ((CheckoutEntry) record.entry()).checkout();
   }
 
-  /** The checkout that clients can see in a record, or null. */
+  /**
+   * Returns the checkout in a record, or null if it has none that clients can see. A purchase is
+   * stored as a checkout too, but clients see only its order.
+   */
   static @Nullable CheckoutRow shownIn(@Nullable JournalRecord record) {
     return record != null
             && record.entry() instanceof CheckoutEntry change
@@ -69,30 +82,37 @@ public interface CheckoutBook {
         : null;
   }
 
-  /** The present state of a checkout, or null if none has this id. */
+  /** Returns the current state of the checkout with this id, or null if there is none. */
   default @Nullable CheckoutRow checkout(UUID id) {
     CheckoutRow found = shownIn(latest(CheckoutIds.number(id)));
     return found != null && found.id().equals(id) ? found : null;
   }
 
-  /** Whether a late payment may confirm this checkout. */
+  /**
+   * Returns whether this checkout has expired, but may still be confirmed if its payment arrives
+   * late.
+   */
   default boolean mayRetake(CheckoutRow checkout) {
     return checkout.state() == Checkout.State.EXPIRED
         && !checkout.closed()
         && checkout.number() > journal().lastRestore();
   }
 
-  /** The units that an order has left. */
+  /** Returns the number of an order's units that are not cancelled. */
   default int remaining(OrdersSince.Sale order) {
     return order.quantity() - cancelled(order.number());
   }
 
-  /** The cancelled units of the order with this number. */
+  /** Returns the number of cancelled units of the order with this number. */
   default int cancelled(long order) {
     return (int) journal().value(OrderCancelled.of(order));
   }
 
-  /** The answer to a request whose key has been used, or null for any other request. */
+  /**
+   * Returns the answer to a request whose key is already in the journal: the replayed success, or
+   * an error if the key was used with a different body. Returns null if the request has no key, or
+   * a new one.
+   */
   default @Nullable CheckoutAnswer repeat(CheckoutRequest request, long nowMs) {
     if (!(request instanceof CheckoutRequest.Keyed keyed)) {
       return null;
@@ -132,7 +152,7 @@ public interface CheckoutBook {
         request instanceof CheckoutRequest.Swap swap ? exchangedBy(swap) : null);
   }
 
-  /** The cancellation of an exchange that has taken place. */
+  /** Returns the cancellation of the old tickets for an exchange that is already in the journal. */
   default CheckoutAnswer.Refunded exchangedBy(CheckoutRequest.Swap swap) {
     return (CheckoutAnswer.Refunded) requireNonNull(repeat(swap.cancel(), 0));
   }

@@ -24,11 +24,13 @@ import toystore.protocol.api.Checkout;
 import toystore.sales.order.payment.Refunds;
 
 /**
- * Checkouts and cancellations in one replica of the order log. As in the {@link Journal}, memory
- * has only what H2 has not committed yet, and each read looks there first.
+ * Applies the log entries for checkouts and cancellations in one order replica, and stores their
+ * state. As in the {@link Journal}, only the records that H2 has not committed yet are kept in
+ * memory, and each read checks memory before H2. So the number of reserved checkouts is limited
+ * only by the disk.
  *
- * <p>So only the disk limits the open checkouts. A record that moves stock has the whole checkout,
- * so that the catalog needs no other record. An extension has only the new deadline.
+ * <p>A record that changes the stock contains the whole checkout, so that the catalog needs no
+ * other record to apply it. The record of an extension contains only the new deadline.
  */
 public final class CheckoutFeature implements OrderFeature {
   private final Map<Long, JournalRecord> latest = new ConcurrentHashMap<>();
@@ -48,17 +50,20 @@ public final class CheckoutFeature implements OrderFeature {
     return forClients;
   }
 
-  /** Reads checkouts on the thread that applies the log, or {@link OrderLog#betweenEntries}. */
+  /**
+   * Returns the reader of checkouts for the thread that applies the order log, and for code that
+   * runs inside {@link OrderLog#betweenEntries}.
+   */
   public CheckoutBook bookForLog() {
     return forLog;
   }
 
-  /** Reads checkouts on any other thread. */
+  /** Returns the reader of checkouts for all threads that may not use {@link #bookForLog}. */
   public CheckoutBook book() {
     return forClients;
   }
 
-  /** The number of reserved checkouts. */
+  /** Returns the number of reserved checkouts. */
   public long openCount() {
     return open.get();
   }
@@ -75,7 +80,8 @@ public final class CheckoutFeature implements OrderFeature {
   }
 
   /**
-   * The shop may have refunded any checkout since the backup, so none may be confirmed any more.
+   * Ends the next batch of reserved checkouts for good. The shop may have refunded the payment for
+   * any of them since the backup was made, so none of them may be confirmed after the restore.
    */
   @Override
   public void continueRestore(JournalWriter writer) {
@@ -109,7 +115,10 @@ public final class CheckoutFeature implements OrderFeature {
     latest.remove(CheckoutIndex.firstNumber(record), record);
   }
 
-  /** Reads checkouts. The methods that say "written" see only what H2 has committed. */
+  /**
+   * Reads checkouts from memory and H2. The methods {@code open} and {@code due} see only the
+   * records that H2 has committed.
+   */
   final class View implements CheckoutBook {
     private final Journal.View journal;
 
@@ -152,12 +161,15 @@ public final class CheckoutFeature implements OrderFeature {
           .toList();
     }
 
-    /** The written reservations, oldest first. */
+    /** Returns the reserved checkouts in H2 whose number is above {@code after}, oldest first. */
     List<CheckoutTables.Open> open(long after, int limit) {
       return journal.read(c -> CheckoutTables.open(c, after, limit));
     }
 
-    /** The written reservations whose deadline has passed, by deadline. */
+    /**
+     * Returns the reserved checkouts in H2 whose deadline has passed, sorted by deadline. The list
+     * begins after the row {@code after}.
+     */
     List<CheckoutTables.Open> due(CheckoutTables.Open after, long nowMs, int limit) {
       return journal.read(c -> CheckoutTables.due(c, after, nowMs, limit));
     }

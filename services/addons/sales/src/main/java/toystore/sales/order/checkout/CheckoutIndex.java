@@ -12,7 +12,11 @@ import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.OrderCancelled;
 import toystore.order.journal.JournalRows;
 
-/** The named values and lists of checkouts and cancellations. */
+/**
+ * Indexes the journal records of checkouts and cancellations. The journal's index consists of
+ * counters and of lists of record numbers, each named by a UUID. This class decides which counters
+ * a record sets, and to which lists it is added.
+ */
 public record CheckoutIndex(CheckoutBook book) implements JournalRows.Index {
   @Override
   public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
@@ -41,7 +45,10 @@ public record CheckoutIndex(CheckoutBook book) implements JournalRows.Index {
     }
   }
 
-  /** The number of the first record of a record's checkout, or its own if it has none. */
+  /**
+   * Returns the number of the first record of the checkout that this record changes. If the record
+   * changes no checkout, returns its own number.
+   */
   public static long firstNumber(JournalRecord record) {
     return switch (record.entry()) {
       case CheckoutEntry change -> change.checkout().number();
@@ -50,17 +57,20 @@ public record CheckoutIndex(CheckoutBook book) implements JournalRows.Index {
     };
   }
 
-  /** Lists contain only the first record of a checkout. */
+  /**
+   * Returns whether a record belongs in the lists by customer and by reference. Of the records of a
+   * checkout, only the first one does.
+   */
   static boolean isListed(JournalRecord record) {
     return firstNumber(record) == record.number();
   }
 
-  /** Names the list of a customer's checkouts, purchases and cancellations. */
+  /** Returns the name of the list of a customer's checkouts, purchases and cancellations. */
   public static UUID withCustomer(String customer) {
     return CheckoutIds.of("customer", customer);
   }
 
-  /** Names the list of the checkouts with a reference. */
+  /** Returns the name of the list of the checkouts that have this reference. */
   static UUID withReference(String reference) {
     return CheckoutIds.of("reference", reference);
   }

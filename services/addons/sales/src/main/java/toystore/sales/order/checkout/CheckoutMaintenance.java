@@ -12,18 +12,23 @@ import toystore.order.log.leader.LeaderTasks;
 import toystore.order.log.leader.OrderProposer;
 
 /**
- * The periodic work of the order leader for checkouts. One thread logs the time and expires
- * reservations. Another one tells the catalog, so that a missing catalog stops no expiry.
+ * The periodic work of the order leader for checkouts. One thread writes the current time to the
+ * order log, and expires overdue reservations. A second thread sends the stock changes to the
+ * catalog, so that an unreachable catalog does not delay the expiry.
  */
 public final class CheckoutMaintenance {
 
   /**
-   * With this and the period of the tasks, a stop of all replicas loses less than a second of the
-   * log's time.
+   * While checkouts are reserved, the leader writes the time to the order log when the last written
+   * time is this old. This interval plus the period of the leader's tasks is below a second, so the
+   * log's clock loses less than a second if all replicas stop.
    */
   private static final long LOG_TIME_MS = 800;
 
-  /** Purchases wait while an entry is applied, so one entry ends no more reservations than this. */
+  /**
+   * The maximum number of reservations that one log entry expires. It is limited because purchases
+   * wait while an entry is applied.
+   */
   private static final int MAX_EXPIRED = 500;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -35,8 +40,9 @@ public final class CheckoutMaintenance {
   private final OrderProposer proposer;
 
   /**
-   * The earliest deadline in each entry of expiries, by the number of records that the catalog must
-   * have followed for the units to be back.
+   * The batches of expired reservations whose units have not returned to the catalog yet. The map
+   * key is the number of journal records that the catalog must apply to get the batch's units back.
+   * The value is the earliest deadline in the batch.
    */
   private final ConcurrentSkipListMap<Long, Long> returning = new ConcurrentSkipListMap<>();
 
@@ -68,8 +74,9 @@ public final class CheckoutMaintenance {
       var _ = proposer.fence(TIMEOUT);
     }
     if (checkouts.openCount() > 0) {
-      // Deadlines are found in H2, whatever storage.flush-interval is. The shortest is a second
-      // away.
+      // Overdue reservations are looked up in H2, so wait until H2 has committed all records older
+      // than one second, whatever storage.flush-interval is. Newer reservations cannot be overdue,
+      // because the shortest one lasts a second.
       var _ = Deadline.in(TIMEOUT).await(log.journalWritten(1_000));
     }
     long nowMs = proposer.timeMs();
@@ -93,7 +100,10 @@ public final class CheckoutMaintenance {
     return checkouts.openCount() > 0;
   }
 
-  /** How long ago the oldest deadline has passed whose units are not back, in seconds. */
+  /**
+   * Returns the seconds since the deadline of the oldest expired reservation whose units have not
+   * returned to the catalog yet, or 0 if there is none.
+   */
   double lateSeconds() {
     Map.Entry<Long, Long> oldest = returning.firstEntry();
     return oldest == null ? 0 : Math.max(0, proposer.timeMs() - oldest.getValue()) / 1e3;

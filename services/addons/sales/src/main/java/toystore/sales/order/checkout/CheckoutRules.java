@@ -31,14 +31,18 @@ import toystore.protocol.api.Refusal;
 
 /**
  * Decides the checkouts and cancellations of one log entry (docs/internals/design/checkout.md). The
- * rules use neither storage nor network, so that a model can drive them.
+ * rules access neither storage nor network directly, so that tests can run them on a model of the
+ * store.
  */
 public final class CheckoutRules {
-  /** The answer to a request whose key another request has used. */
+  /** The answer to a request whose key has already been used for a different request. */
   public static final CheckoutAnswer OTHER_BODY =
       new CheckoutAnswer.Failed(ApiException.keyReused().problem());
 
-  /** An older front end could not read a kind of answer that is only for this refusal. */
+  /**
+   * The refusal of too many extensions. It uses the general answer {@code Failed}, because an older
+   * front end could not decode a new type of answer.
+   */
   private static final CheckoutAnswer NO_MORE_EXTENSIONS =
       new CheckoutAnswer.Failed(
           new ApiProblem(
@@ -60,14 +64,20 @@ public final class CheckoutRules {
     this.orders = writer.orders();
   }
 
-  /** Ends reserved checkouts for good, before their deadlines. Only a restore does this. */
+  /**
+   * Expires reserved checkouts regardless of their deadlines, and so that no late payment can
+   * confirm them. Only a restore does this.
+   */
   public void abandon(List<Long> numbers) {
     book.reserved(numbers)
         .forEach(checkout ->
             change(new CheckoutEntry.Expired(checkout.ended(Checkout.State.EXPIRED, true))));
   }
 
-  /** Ends those of these different checkouts that are reserved beyond their deadlines. */
+  /**
+   * Expires the checkouts with these numbers that are reserved and past their deadlines. The list
+   * must have no duplicates.
+   */
   public void expire(List<Long> numbers) {
     book.reserved(numbers).forEach(this::expireIfDue);
   }
@@ -83,7 +93,10 @@ public final class CheckoutRules {
     return decide(step, null);
   }
 
-  /** Like {@link #decide(CheckoutStep)}, for a basket that has its turn in a queue at once. */
+  /**
+   * Like {@link #decide(CheckoutStep)}. {@code entry} is not null for a basket that joins a queue
+   * and gets its turn at once.
+   */
   public CheckoutAnswer decide(CheckoutStep step, @Nullable QueueEntry entry) {
     CheckoutAnswer repeated = book.repeat(step.request(), writer.timeMs());
     if (repeated != null) {
@@ -107,13 +120,19 @@ public final class CheckoutRules {
     };
   }
 
-  /** Whether the leader must release the hold of a step that got this answer. */
+  /**
+   * Returns whether the leader must release a hold, because the request that got this answer has
+   * not used it.
+   */
   public static boolean releases(CheckoutStep.Held held, CheckoutAnswer answer) {
     return !(answer instanceof CheckoutAnswer.Done done
         && done.checkout().holdId().equals(held.holdId()));
   }
 
-  /** Whether a part of this hold may have been released. */
+  /**
+   * Returns whether this hold is unusable, because the units of one of its lines or pools may have
+   * been released.
+   */
   public boolean isVoid(CheckoutStep.Held held) {
     for (UUID id : held.holds()) {
       if (orders.isVoid(id, held.askedAtMs())) {
@@ -159,7 +178,9 @@ public final class CheckoutRules {
     return CheckoutIds.checkout(held.random(), book.journal().count());
   }
 
-  /** A checkout that is reserved from now on, at the prices of its hold. */
+  /**
+   * Builds a checkout that is reserved from the time of this log entry, at the prices of its hold.
+   */
   public CheckoutRow reserved(
       UUID id, CheckoutRequest.Create create, CheckoutStep.Held held, @Nullable QueueEntry entry) {
     List<CheckoutRow.Line> lines = new ArrayList<>();
@@ -187,12 +208,19 @@ public final class CheckoutRules {
         null);
   }
 
-  /** The catalog holds a product or pool with a limit only for a customer. */
+  /**
+   * Returns the products and pools whose limit per customer this checkout would exceed. A checkout
+   * without a customer needs no check, because the catalog holds a product or pool with a limit
+   * only for a basket that has a customer.
+   */
   public List<Refusal.Line> overLimit(CheckoutRow checkout, CheckoutStep.Held held) {
     return overLimit(checkout, held, null);
   }
 
-  /** Counts the customer's units without those that an exchange gives back. */
+  /**
+   * Like the method above, for an exchange. The units of the old tickets, given in {@code brought},
+   * do not count towards the customer's limits.
+   */
   List<Refusal.Line> overLimit(
       CheckoutRow checkout, CheckoutStep.Held held, @Nullable List<Basket.Line> brought) {
     record Limited(String name, int units, long limit) {}
@@ -246,7 +274,11 @@ public final class CheckoutRules {
         Refusal.Reason.WAITING, requireNonNull(checkout.entry()).pool(), null);
   }
 
-  /** The lines keep their prices: the catalog has held them only if the total has not risen. */
+  /**
+   * Confirms an expired checkout with a new hold, because its payment has arrived late. The lines
+   * keep their original prices: the catalog has granted the hold only if the current total is not
+   * higher.
+   */
   private CheckoutAnswer retake(
       CheckoutRow checkout, CheckoutStep.@Nullable Held held, Refusal.@Nullable Reason cause) {
     if (!book.mayRetake(checkout)) {
@@ -268,7 +300,8 @@ public final class CheckoutRules {
               line.unitPriceCents(),
               held.terms().get(lines.size()).version()));
     }
-    // A doubtful hold is found through this key.
+    // The hold was requested under the checkout's id. If the catalog later asks whether the hold
+    // was used, the order log finds this record by that key.
     RequestKey key = new RequestKey(checkout.id(), held.holdId());
     CheckoutRow confirmed =
         checkout.confirmed(held.holdId(), lines, held.shares(), orders.nextNumber());
@@ -288,7 +321,10 @@ public final class CheckoutRules {
     };
   }
 
-  /** After this answer the shop refunds the payment, so no late confirm may succeed any more. */
+  /**
+   * Answers that the checkout has ended, and closes it for good if it is expired. After this answer
+   * the shop refunds the payment, so no late confirm may succeed any more.
+   */
   private CheckoutAnswer refuseForGood(CheckoutRow checkout, Refusal.@Nullable Reason cause) {
     CheckoutRow ended =
         book.mayRetake(checkout)
@@ -318,7 +354,11 @@ public final class CheckoutRules {
     return done(checkout);
   }
 
-  /** An extension without effect counts too, because its key is stored for ever. */
+  /**
+   * Records an extension, unless the checkout has reached the maximum number of extensions. An
+   * extension that does not move the deadline counts towards that maximum too, because its key is
+   * stored for ever.
+   */
   private CheckoutAnswer extendTo(long deadlineMs, CheckoutRow checkout, RequestKey key) {
     JournalRecord last = requireNonNull(book.lastChange(checkout.number()));
     Extension earlier = last.entry() instanceof Extension extension ? extension : null;

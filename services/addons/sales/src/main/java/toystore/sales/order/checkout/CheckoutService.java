@@ -33,15 +33,17 @@ import toystore.sales.order.payment.Payments;
 
 /**
  * Decides checkouts and cancellations while this replica leads (docs/internals/design/checkout.md).
- * A batch gets one attempt: one call to the catalog, one log entry unless nothing changes, and
- * another call if units return. The front end repeats what stays undecided, so a request that must
- * wait delays no other.
+ * The leader makes one attempt for each batch: one call to the catalog, one log entry unless
+ * nothing changes, and a second call to the catalog if units return to the stock. The front end
+ * repeats the requests that stay undecided, so a request that must wait does not delay the others.
  *
- * <p>After the leader has confirmed that it leads, it looks up each key again, so that an earlier
- * attempt wins over a refusal.
+ * <p>Before the leader refuses a request, it confirms that it still leads, and then looks up the
+ * request's key again. If an earlier attempt with that key has succeeded, the client gets that
+ * success instead of the refusal.
  *
- * <p>A basket stays undecided if open holds could cover its shortage, or if the customer's earlier
- * baskets in the batch may use up a limit.
+ * <p>A basket stays undecided in two cases. Either the stock is too low, but would be enough if the
+ * open holds of other requests were released. Or the same customer's earlier baskets in the batch
+ * may use up a limit.
  */
 public final class CheckoutService {
   private static final CheckoutAnswer NO_CHECKOUT =
@@ -64,7 +66,10 @@ public final class CheckoutService {
   private final Queues queues;
   private final int unitCents;
 
-  /** The keys for which a batch asks the catalog. Two attempts could get different answers. */
+  /**
+   * The keys of the requests for which a batch is currently getting a hold. A concurrent attempt
+   * with the same key stays undecided, because the two attempts could get different answers.
+   */
   private final Set<UUID> inProgress = ConcurrentHashMap.newKeySet();
 
   public CheckoutService(
@@ -79,7 +84,10 @@ public final class CheckoutService {
     this.unitCents = unitCents;
   }
 
-  /** Returns one answer for each request. If this method throws, all are undecided. */
+  /**
+   * Returns one answer for each request. If this method throws, the outcome of every request is
+   * unknown.
+   */
   public List<CheckoutAnswer> decide(List<CheckoutRequest> requests, Deadline deadline)
       throws Exception {
     List<CheckoutAttempt> attempts = requests.stream().map(CheckoutAttempt::new).toList();
@@ -116,7 +124,11 @@ public final class CheckoutService {
     }
   }
 
-  /** Such a request is logged before the baskets of its batch wait for the catalog. */
+  /**
+   * Returns whether the request is a confirm, release or extension, which races with the expiry of
+   * its checkout. The leader decides these requests first, so that they do not wait while the
+   * catalog holds the baskets of the same batch.
+   */
   private static boolean racesWithExpiry(CheckoutRequest request) {
     return request instanceof CheckoutRequest.ToCheckout
         && !(request instanceof CheckoutRequest.Retake);
@@ -200,7 +212,8 @@ public final class CheckoutService {
     if (!inProgress.add(hold.keyId())) {
       return;
     }
-    // Another request with this key may have ended since the first look.
+    // Check the key again, because another request with this key may have finished since prepare()
+    // checked it.
     if (journal.byKey(hold.keyId()) == null) {
       attempt.want(hold, customer);
     } else {
@@ -239,7 +252,8 @@ public final class CheckoutService {
     } else {
       BoughtOrder bought =
           Payments.inUnit(new FullOrders(journal).bought(order), journal, unitCents);
-      // A refund in parts needs the payment, even if the shop has taken all of it.
+      // A refund that goes back partly by card needs to know who took the order's money, even if
+      // the shop took all of it.
       attempt.takeFrom(
           attempt.request() instanceof CheckoutRequest.Cancel cancel && cancel.hasPartByCard()
               ? Payments.withPayment(bought, journal)
@@ -248,7 +262,10 @@ public final class CheckoutService {
     }
   }
 
-  /** If the old tickets refuse an exchange, the log says so, and nothing is held for it. */
+  /**
+   * Prepares an exchange. If the old tickets cannot be cancelled, the leader requests no hold, and
+   * leaves the refusal to the rules of the order log.
+   */
   private void prepareExchange(
       CheckoutAttempt attempt, CheckoutRequest.Swap swap, LoggedOrder order, Deadline deadline)
       throws IOException {
@@ -294,14 +311,18 @@ public final class CheckoutService {
   }
 
   /**
-   * Lets the log decide the steps, and makes the refusals final. Without an entry, this needs the
-   * outcome of every earlier attempt, and a proof that this replica has led since that term.
+   * Decides the attempts that have a step, and makes sure that the refusals are final.
+   *
+   * <p>If the steps would change nothing, the leader saves the log entry and answers from a {@link
+   * DryRun}. Before that, it must wait for the outcome of all its earlier log entries, and confirm
+   * that it has led without a break since {@code term}.
    */
   private void log(List<CheckoutAttempt> attempts, long term, Deadline deadline) throws Exception {
     List<CheckoutAttempt> stepping = attempts.stream().filter(each -> each.step() != null).toList();
     List<CheckoutStep> steps = stepping.stream().map(each -> requireNonNull(each.step())).toList();
     List<CheckoutAnswer> decided = null;
-    // The first run is only a forecast, which spares other batches the wait and the lock.
+    // The first dry run only predicts whether a log entry is needed. A batch that needs one thus
+    // skips the wait in confirmReads and the lock in betweenEntries.
     if (DryRun.answers(book, steps, proposer.timeMs()) != null) {
       proposer.confirmReads(term, deadline.timeLimit());
       decided = log.betweenEntries(() -> DryRun.answers(bookForLog, steps, proposer.timeMs()));
@@ -315,9 +336,11 @@ public final class CheckoutService {
   }
 
   /**
-   * Releases an unused hold, and lets a refusal give way to an earlier attempt with the same key.
+   * Releases the attempt's hold if it was not used. If the attempt was refused but an earlier
+   * attempt with the same key has succeeded, replaces the refusal with that success.
    *
-   * @return whether the answer tells of units that have returned
+   * @return whether units may have returned to the stock, so that the catalog must be updated
+   *     before the leader answers
    */
   private boolean finish(CheckoutAttempt attempt) {
     CheckoutRequest request = attempt.request();

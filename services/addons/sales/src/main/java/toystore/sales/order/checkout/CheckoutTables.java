@@ -21,18 +21,21 @@ import toystore.order.journal.JournalTables;
 import toystore.protocol.api.Checkout;
 import toystore.replica.RecordTable;
 
-/** The SQL that finds the newest record of each checkout, and the reservations by deadline. */
+/**
+ * The H2 tables {@code open_checkouts} and {@code ended_checkouts}. They find the newest journal
+ * record of each checkout, and the reserved checkouts by deadline.
+ */
 final class CheckoutTables {
   private record Latest(long number, long latest) {}
 
   /**
-   * A reserved checkout.
+   * A row of {@code open_checkouts}: a reserved checkout.
    *
-   * @param latest the number of its newest record
-   * @param bytes see {@link ByteBudget}
+   * @param latest the number of the checkout's newest journal record
+   * @param bytes the checkout's estimated size, for a {@link ByteBudget}
    */
   record Open(long number, long latest, long deadlineMs, int bytes) {
-    /** Comes before all others. */
+    /** A cursor that sorts before every real row. */
     static final Open FIRST = new Open(0, 0, 0, 0);
   }
 
@@ -41,14 +44,18 @@ final class CheckoutTables {
   private static final RecordTable<Open> OPEN = new RecordTable<>("open_checkouts", Open.class);
 
   /**
-   * The index has deadlines rounded up to this step. Reservations that are due together then expire
-   * in the order of their rows, and not at random places all over the file.
+   * The deadlines in {@code open_checkouts} are rounded up to a multiple of this step. Reservations
+   * that are due at about the same time then expire in the order of their rows, which avoids writes
+   * at random positions all over the H2 file.
    */
   private static final long DUE_STEP_MS = 250;
 
   private CheckoutTables() {}
 
-  /** Writes only the last state of each row that consecutive records change. */
+  /**
+   * Updates both tables for a run of consecutive journal records. If several of the records change
+   * the same checkout, only its final state is written to {@code open_checkouts}.
+   */
   static void write(Connection transaction, List<JournalRecord> records) throws SQLException {
     long first = records.getFirst().number();
     List<Latest> ends = new ArrayList<>();
@@ -99,7 +106,11 @@ final class CheckoutTables {
         transaction, "DELETE FROM open_checkouts WHERE number = ANY(?)", chunks(numbers));
   }
 
-  /** A statement costs more than a row, but H2 compares each row with every element of an array. */
+  /**
+   * Splits the numbers into small arrays for {@code ANY(?)}. One statement for each number would be
+   * slow, and so would one large array, because H2 compares each row with every element of the
+   * array.
+   */
   private static List<Long[]> chunks(List<Long> numbers) {
     return numbers.stream()
         .gather(Gatherers.windowFixed(32))
@@ -107,7 +118,7 @@ final class CheckoutTables {
         .toList();
   }
 
-  /** The newest records of those of these checkouts that are reserved. */
+  /** Returns the newest record of each reserved checkout whose number is in the list. */
   static List<JournalRecord> ofOpen(Connection connection, List<Long> numbers) throws SQLException {
     List<JournalRecord> found = new ArrayList<>();
     for (Object some : chunks(numbers)) {
@@ -121,7 +132,8 @@ final class CheckoutTables {
   }
 
   static Optional<JournalRecord> latest(Connection connection, long number) throws SQLException {
-    // A checkout can move from the first table to the second one between the queries.
+    // Query open_checkouts first. A checkout that ends between the two queries moves from there to
+    // ended_checkouts, so this order cannot miss it.
     Open open = findOpen(connection, number);
     if (open != null) {
       return JournalTables.record(connection, open.latest());

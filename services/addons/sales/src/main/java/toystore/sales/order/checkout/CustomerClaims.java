@@ -15,9 +15,13 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Tells the catalog what the customers of one batch have and want. Only the catalog knows the
- * limits, and only the journal knows the units. The log checks limits again, because another batch
- * can overtake this one.
+ * Adds <em>claims</em> to the holds of one batch. A claim tells the catalog how many units of a
+ * product or pool the customer already has, and how many the customer's earlier baskets in the
+ * batch want. The catalog needs this to check the limits per customer: only the catalog stores the
+ * limits, and only the journal stores the customer's units.
+ *
+ * <p>The replicas check the limits again when they apply the log entry, because another batch can
+ * overtake this one.
  */
 final class CustomerClaims {
   private record Customer(ToLongFunction<String> owned, Map<String, Long> pending) {}
@@ -26,7 +30,11 @@ final class CustomerClaims {
   private final Function<String, List<PoolUse>> uses;
   private final Map<String, Customer> customers = new HashMap<>();
 
-  /** Keeps the call within a message. The log checks the limits of the other pools. */
+  /**
+   * Limits the size of the claims for pools, so that the call to the catalog fits into one message.
+   * If a claim is left out, the replicas still check that pool's limit when they apply the log
+   * entry.
+   */
   private final ByteBudget poolBytes = new ByteBudget();
 
   CustomerClaims(CheckoutBook book, Function<String, List<PoolUse>> uses) {
@@ -34,7 +42,10 @@ final class CustomerClaims {
     this.book = book;
   }
 
-  /** Returns the next hold of the batch with its claims. */
+  /**
+   * Returns the hold with the claims of the customer {@code name} added. Call it for the holds in
+   * the order of the batch.
+   */
   BasketHold addTo(BasketHold hold, @Nullable String name) {
     if (name == null) {
       return hold;

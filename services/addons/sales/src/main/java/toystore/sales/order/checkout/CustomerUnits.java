@@ -15,31 +15,41 @@ import toystore.internal.stored.journal.OrderCancelled;
 import toystore.protocol.api.Checkout;
 
 /**
- * A customer's reserved and bought units of each product and pool, less the cancelled ones. A place
- * in a queue counts as one unit under a name of its own.
+ * Counts a customer's units of each product and pool: the reserved and bought units, less the
+ * cancelled ones. A checkout that waits in a queue counts as one unit under a special name (see
+ * {@link #placeIn}).
  *
- * <p>Most customers have few records, which are added up when a limit asks for it. So a reservation
- * and its expiry change no row at a random place for each of their lines. Once a customer has more
- * records or products, the sums are stored and kept up to date, so that no check takes long.
+ * <p>Most customers have few journal records, so their sums are not stored, but added up whenever a
+ * limit is checked. A reservation and its expiry then need not update one row for each line, at
+ * random positions of the H2 file. Once a customer has many records or products, the sums are
+ * stored and kept up to date, so that no check takes long.
  *
- * @param name names the customer's list, and the value that says whether the sums are stored
+ * @param name the name of two items in the journal's index: the list of the customer's records, and
+ *     a flag that is 1 if the customer's sums are stored
  */
 public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
   private static final int MAX_ADDED_UP = 16;
 
-  /** Bounds the sums that one small request can cause, and so the memory for an entry. */
+  /**
+   * The sums of a customer are stored as soon as there are more than this many. This limits the
+   * number of earlier sums that one small request can cause to be written, and so the memory that a
+   * log entry needs.
+   */
   private static final int MAX_PRODUCTS = 32;
 
   public CustomerUnits(CheckoutBook book, String customer) {
     this(book, customer, CheckoutIndex.withCustomer(customer));
   }
 
-  /** The name under which a customer has a place in a queue. No product has a control character. */
+  /**
+   * Returns the name under which a customer's waiting checkout in this pool's queue is counted. It
+   * cannot clash with a product, because no product name contains a control character.
+   */
   public static String placeIn(String pool) {
     return "\n" + pool;
   }
 
-  /** Returns the units by the name of the product or pool. */
+  /** Returns a function that maps the name of a product or pool to the customer's units of it. */
   public ToLongFunction<String> read() {
     if (book.journal().value(name) != 0) {
       return product -> book.journal().value(nameOf(product));
@@ -48,7 +58,10 @@ public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
     return product -> units.getOrDefault(product, 0L);
   }
 
-  /** Puts the values that the next record of this customer sets. */
+  /**
+   * Puts the stored sums that a new record of this customer changes into {@code values}. Begins to
+   * store the sums if the customer has too many records or products with this record.
+   */
   void update(JournalRecord record, Map<UUID, Long> values) {
     Map<String, Long> change = new HashMap<>();
     int places =
@@ -93,7 +106,11 @@ public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
     return units;
   }
 
-  /** Subtracts a cancellation, or adds the units and the place of a checkout this many times. */
+  /**
+   * Adds the effect of one record to {@code units}. For a cancellation, it subtracts the cancelled
+   * units. For a checkout, it adds the checkout's units multiplied by {@code times}, and adds
+   * {@code waiting} to the count for the checkout's queue.
+   */
   private static void add(JournalRecord record, long times, long places, Map<String, Long> units) {
     if (record.entry() instanceof OrderCancelled cancelled) {
       units.merge(

@@ -10,10 +10,11 @@ import toystore.internal.stored.step.CheckoutStep;
 import toystore.order.journal.JournalWriter;
 
 /**
- * Applies the {@link CheckoutRules} without an entry, as long as they only read the journal.
+ * Runs the {@link CheckoutRules} without a log entry, and gives up as soon as they do more than
+ * read the journal.
  *
- * <p>The leader runs them between two entries, for a request about an existing checkout. It
- * proposes an entry only if they would add a record.
+ * <p>The leader does this for requests about existing checkouts, while no log entry is being
+ * applied. It proposes an entry only if the rules would add a journal record.
  */
 final class DryRun implements JournalWriter.Orders {
   private boolean needsEntry;
@@ -21,7 +22,8 @@ final class DryRun implements JournalWriter.Orders {
   private DryRun() {}
 
   /**
-   * What an entry with these steps would answer at this time of the log.
+   * Returns the answers that a log entry with these steps would give at the log time {@code
+   * timeMs}.
    *
    * @return null if the entry could change anything
    */
@@ -41,7 +43,10 @@ final class DryRun implements JournalWriter.Orders {
     return answers;
   }
 
-  /** Any use of the orders ends the run, so its result does not matter. */
+  /**
+   * Marks the dry run as failed, because the rules have accessed the orders. The run's answers are
+   * discarded, so {@code result} can be any value.
+   */
   private <T> T giveUp(T result) {
     needsEntry = true;
     return result;

@@ -26,14 +26,20 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
 
 /**
- * Decides an exchange in the order log (docs/internals/design/tickets.md). It checks everything
- * first, and then adds three records: the cancellation, the reservation and its confirm. Further
- * ones return a part of the difference by card, and write off a difference that nobody had paid.
+ * Decides an exchange of tickets when its log entry is applied (docs/internals/design/tickets.md).
+ * It checks everything first, and then adds three journal records: the cancellation of the old
+ * tickets, the reservation of the new ones, and the confirm of that reservation.
+ *
+ * <p>Up to two further records can follow. One refunds a part of the price difference by card. The
+ * other writes off the part of the difference that the buyer never paid.
  */
 record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sales) {
 
   /**
-   * @param held null if the leader expects that the old tickets refuse the request
+   * Makes the exchange, or refuses it.
+   *
+   * @param held the hold for the new tickets, or null if the leader requested none because it
+   *     expected that the old tickets cannot be cancelled
    */
   CheckoutAnswer decide(
       CheckoutRequest.Swap swap, BoughtOrder bought, CheckoutStep.@Nullable Held held) {
@@ -51,14 +57,16 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
         sales.reserved(
             CheckoutIds.checkout(held.random(), book.journal().count() + 1), basket, held, null);
     for (PoolShare pool : wanted.shares()) {
-      // A call-off waits for held units, but kept ones are not held.
+      // A call-off waits for held units before it finishes, but an exchange has no hold for the
+      // units that it reuses from the old tickets. So check for a call-off here.
       if (book.journal().isCalledOff(pool.name(), held.askedAtMs())) {
         return new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, pool.name(), null);
       }
     }
     RefundRow worth = old.row();
     Paid parts = worth.parts();
-    // Cheaper tickets first use up what nobody has paid.
+    // If the new tickets are cheaper, first write off the part of the old value that the buyer got
+    // for free. Only the rest of the difference is returned as money.
     long writtenOff =
         parts == null ? 0 : Math.clamp(worth.cents() - wanted.totalCents(), 0, parts.free());
     long difference = wanted.totalCents() - (worth.cents() - writtenOff);
@@ -72,7 +80,8 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
       return new CheckoutAnswer.OverLimit(over);
     }
 
-    // What goes back by card is a refund of its own, so it does not pass to the new tickets.
+    // The money that goes back by card is a separate refund, so it is not credited to the new
+    // tickets.
     long byCard = requireNonNullElse(swap.byCard(), 0L);
     Paid passed = parts == null ? null : parts.after(PaidBy.CARD, byCard);
     RefundRow credit = worth.with(worth.cents() - writtenOff - byCard, false, null, passed);
@@ -125,7 +134,7 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
     return null;
   }
 
-  /** The units that both the old and the new tickets have. */
+  /** Returns the units of each product and pool that the new tickets reuse from the old ones. */
   private static List<Basket.Line> kept(List<Basket.Line> brought, CheckoutRow wanted) {
     List<Basket.Line> needed = new ArrayList<>(wanted.basket());
     wanted.shares().forEach(share -> needed.add(new Basket.Line(share.name(), share.units())));

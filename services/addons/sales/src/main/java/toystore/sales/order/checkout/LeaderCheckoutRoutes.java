@@ -39,7 +39,10 @@ import toystore.sales.order.payment.ProofCheck;
 
 /** The endpoints of an order replica for checkouts and cancellations. */
 public final class LeaderCheckoutRoutes {
-  /** A listing looks at no more checkouts than this, so that it ends soon if few match. */
+  /**
+   * The maximum number of checkouts that one page of a list scans, so that the call ends soon even
+   * if few checkouts match.
+   */
   private static final int MAX_SCANNED = 2_000;
 
   private final ReadGuard guard;
@@ -83,7 +86,11 @@ public final class LeaderCheckoutRoutes {
         .serve(SalesCalls.CHECKOUTS, reads.handler(this::checkouts));
   }
 
-  /** The front end needs a checkout's place, but not its pools, which could fill the message. */
+  /**
+   * Prepares an answer for the front end. It adds the position of a waiting checkout in its queue.
+   * It removes the checkout's pools, which the front end does not need, and which could make the
+   * message too large.
+   */
   private CheckoutAnswer shown(CheckoutRequest request, CheckoutAnswer answer) {
     if (answer instanceof CheckoutAnswer.Refunded made) {
       RefundDetails terms = ((CheckoutRequest.Cancel) request).terms();
@@ -188,8 +195,8 @@ public final class LeaderCheckoutRoutes {
                     : book.open(after, MAX_SCANNED).stream()
                         .map(CheckoutTables.Open::number)
                         .toList();
-    // A filter can make the list look at all of them. Otherwise, one more shows that a page
-    // follows.
+    // Estimate the cost. With a filter, the loop below may read all of these checkouts. Without
+    // one, it reads one more than the limit, to find out whether another page follows.
     boolean filters =
         reference != null ? customer != null || state != null : customer != null && state != null;
     call.requireCheap(

@@ -13,16 +13,19 @@ import toystore.order.log.leader.BatchDecider;
 
 /**
  * Refuses each request that needs a higher {@link FeatureLevel} than the store has, and passes the
- * others of its batch on.
+ * other requests of the batch on to {@code next}.
  *
- * @param obstacle names the replicas that keep the level from rising
+ * @param obstacle returns a text that lists the replicas that keep the level from rising
  */
 public record LevelFilter(
     StoreLevel store, Supplier<String> obstacle, BatchDecider<CheckoutRequest, CheckoutAnswer> next)
     implements BatchDecider<CheckoutRequest, CheckoutAnswer> {
   @FunctionalInterface
   public interface StoreLevel {
-    /** The level of the store. If it is below {@code wanted}, no leader has had a higher one. */
+    /**
+     * Returns the store's feature level. A result below {@code wanted} is never stale: no leader
+     * has raised the level any higher.
+     */
     int level(int wanted) throws Exception;
   }
 

@@ -4,18 +4,30 @@ import java.util.List;
 import toystore.internal.time.Deadline;
 import toystore.protocol.api.PoolUse;
 
-/** What checkouts need of the queues on the order leader. */
+/** The operations of the pools' queues that the order leader needs to decide checkouts. */
 public interface Queues {
 
-  /** The pools of a product, as far as the leader knows them. */
+  /**
+   * Returns the pools that a product uses, according to the leader's copy of the catalog, which may
+   * be stale.
+   */
   List<PoolUse> uses(String product);
 
-  /** Whether a request that wants units is willing to wait, or may have to obey a queue. */
+  /**
+   * Returns whether a request for units must go to {@link #decide}, because it is willing to wait,
+   * or because a queue may have priority over it.
+   */
   boolean concern(CheckoutAttempt attempt);
 
-  /** Gives each of these requests its answer. A refusal comes after all earlier entries. */
+  /**
+   * Decides these requests, and stores the answer in each attempt. A request is refused only after
+   * all earlier log entries have their outcome.
+   */
   void decide(List<CheckoutAttempt> attempts, Deadline deadline) throws Exception;
 
-  /** Tells that the catalog knows a queue which {@link #concern} did not. */
+  /**
+   * Reports that the leader's copy of the catalog is stale: the catalog has found a queue for a
+   * request for which {@link #concern} returned false.
+   */
   void outdated();
 }

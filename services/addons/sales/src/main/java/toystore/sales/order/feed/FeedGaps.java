@@ -12,12 +12,17 @@ import toystore.internal.stored.journal.OrderCancelled;
 import toystore.order.journal.Journal;
 
 /**
- * Finds the long gaps of the feed, so that a reader passes each in one step. A gap is a run of
- * records without events, and without an order between them. Nothing is stored, because the search
- * is cheap: outside a gap, it reads only one of {@link #STEP} records.
+ * Finds the long gaps in the feed, so that a reader of the feed can skip each gap in one step. A
+ * gap is a run of journal records that produce no events, with no order placed between them.
+ *
+ * <p>The gaps are kept only in memory, because searching again is cheap: outside a gap, the search
+ * reads only one in every {@link #STEP} records.
  */
 public final class FeedGaps implements AutoCloseable {
-  /** A reader passes fewer than twice this many records of a gap one by one. */
+  /**
+   * The distance between the records that the search samples. A reader of the feed reads fewer than
+   * twice this many records of a gap before it can skip the rest.
+   */
   static final int STEP = 256;
 
   private static final long OUTSIDE = -1;
@@ -26,12 +31,15 @@ public final class FeedGaps implements AutoCloseable {
   private final Journal.View journal;
   private final PeriodicTask timer = PeriodicTask.named("feed-gaps");
 
-  /** The number of the last record of each known gap, by that of its first one. */
+  /** Maps the number of each known gap's first record to the number of its last record. */
   private final ConcurrentSkipListMap<Long, Long> gaps = new ConcurrentSkipListMap<>();
 
   private long next = STEP;
 
-  /** The first record of the gap that the search is in, and the number of orders before it. */
+  /**
+   * The number of the first record of the gap that the search is in, or {@code OUTSIDE}. The field
+   * {@code orders} has the number of orders before that gap.
+   */
   private long first = OUTSIDE;
 
   private long orders;
@@ -40,12 +48,15 @@ public final class FeedGaps implements AutoCloseable {
     this.journal = journal;
   }
 
-  /** Searches the journal in the background, and then its new records each second. */
+  /**
+   * Starts a background thread that searches the whole journal once, and then searches the new
+   * records every second.
+   */
   public void start() {
     timer.start(Thread.ofPlatform(), Duration.ZERO, () -> INTERVAL, this::search);
   }
 
-  /** Continues up to the newest record. Only one thread calls this method. */
+  /** Continues the search up to the newest record. Only one thread calls this method. */
   void search() {
     long end = journal.count();
     while (next < end && !timer.isClosed()) {
@@ -89,7 +100,10 @@ public final class FeedGaps implements AutoCloseable {
         || record.entry().inFeed(journal::entry).event("", record.stamp()) != null;
   }
 
-  /** The number of the last record of the known gap that has this record, or else its own. */
+  /**
+   * Returns the number of the last record of the known gap that contains this record. Returns
+   * {@code record} itself if no known gap contains it.
+   */
   long lastOf(long record) {
     Map.Entry<Long, Long> gap = gaps.floorEntry(record);
     return gap == null ? record : Math.max(record, gap.getValue());

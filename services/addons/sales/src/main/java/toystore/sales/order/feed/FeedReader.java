@@ -33,12 +33,15 @@ import toystore.protocol.api.Refund;
 import toystore.protocol.api.TicketEvent;
 
 /**
- * Reads one page of the feed, which is not stored: it merges the orders and the journal. A place in
- * the feed is a number of orders and a number of records. Its id also contains a part of both
- * running hashes, so that no id of a history that a restore has lost is accepted.
+ * Reads one page of the feed. The feed is not stored: this class computes it by merging the orders
+ * and the journal.
+ *
+ * <p>A cursor in the feed consists of the number of orders and the number of journal records before
+ * it. Its text form, the id of an event, also contains a part of the running hashes of both
+ * sequences. So an id from a history that was lost in a restore is rejected.
  */
 public final class FeedReader {
-  /** Stands for the place after the newest event. */
+  /** The value of {@code after} that stands for the cursor after the newest event. */
   public static final String NOW = "now";
 
   private static final Pattern ID = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]{16}");
@@ -53,10 +56,12 @@ public final class FeedReader {
   private @Nullable JournalRecord record;
 
   /**
-   * Finds a place.
+   * Creates a reader at a cursor.
    *
-   * @param after the id of an event, {@link #NOW}, or null for the first order that is not archived
-   * @throws ApiException with status 400 if the text is no id, and 410 if the place is gone
+   * @param after the id of an event, {@link #NOW}, or null to begin at the first order that is not
+   *     archived
+   * @throws ApiException with status 400 if the text is not an id, and 410 if that part of the feed
+   *     is lost or archived
    */
   public FeedReader(OrderLog log, FeedGaps gaps, @Nullable String after) {
     this.log = log;
@@ -84,12 +89,13 @@ public final class FeedReader {
     }
   }
 
-  /** About what a page costs, found without reading it. */
+  /** Estimates how many bytes a replica must read for a page, without reading the page. */
   static int bytes(OrderLog log, @Nullable String after, int limit) {
     OrderLog.Counts end = log.counts();
     Matcher parts = ID.matcher(after == null ? "" : after);
     if (!parts.matches()) {
-      // The place is found by a search among all records.
+      // Without an id, finding the cursor can take a search over all records, so treat the page as
+      // expensive.
       return ByteBudget.BYTES;
     }
     long order = Long.parseLong(parts.group(1));
@@ -105,7 +111,7 @@ public final class FeedReader {
     return bytes;
   }
 
-  /** What it costs to read about the order that an entry names. */
+  /** Estimates the bytes that must be read to look up the order to which a journal entry refers. */
   private static int bytesOfOrder(FullOrders views, JournalEntry entry) {
     return switch (entry) {
       case OrderCancelled made -> views.bytesOfCheckout(made.from().order());
@@ -114,7 +120,11 @@ public final class FeedReader {
     };
   }
 
-  /** The record that has the data for the event of a record. Decodes only a short record. */
+  /**
+   * Returns the number of the record that contains the data for this record's event. That is the
+   * record itself, except for an extension, whose checkout is in an earlier record. Extensions are
+   * short, so long records are not decoded.
+   */
   private static long shownBy(Journal.View journal, long number) {
     JournalRecord small =
         journal.bytesOf(number) < MAX_EXTENSION_BYTES ? journal.record(number) : null;
@@ -132,7 +142,7 @@ public final class FeedReader {
     record = journal.record(recordCount - 1);
   }
 
-  /** The number of records that come before an order in the feed. */
+  /** Returns the number of journal records that come before an order in the feed. */
   private long recordsBefore(long order) {
     return journal.countWhile(end.records(), earlier -> earlier.orders() <= order);
   }
@@ -141,7 +151,7 @@ public final class FeedReader {
     return record == null ? 0 : record.number() + 1;
   }
 
-  /** The id of the place that this reader has reached. */
+  /** Returns the id of this reader's current cursor. */
   public String id() {
     String journalHash = record == null ? RunningHash.START : record.hash();
     return orders.orders()
@@ -152,7 +162,10 @@ public final class FeedReader {
         + journalHash.substring(0, 8);
   }
 
-  /** The next events. There are no more only if this reader has not moved. */
+  /**
+   * Returns up to {@code limit} events, and advances the cursor. The list can be empty although
+   * more events follow. The end of the feed is reached only if the cursor has not moved.
+   */
   public List<FeedEvent> next(int limit) {
     Iterator<LoggedOrder> rows = log.lookup().after(orders.orders() - 1, limit).iterator();
     log.lookup().requireKept(orders.orders());
@@ -196,7 +209,10 @@ public final class FeedReader {
     return events;
   }
 
-  /** The event of an entry, with its time and what it lacks of its order, which may be archived. */
+  /**
+   * Returns the event for a journal entry, or null if it has none. Adds the event's time, and the
+   * details of its order that the entry does not store. This also works if the order is archived.
+   */
   private @Nullable FeedEvent event(JournalEntry entry, JournalRecord record, FullOrders views) {
     String time = Instant.ofEpochMilli(record.stamp().wallMs()).toString();
     if (entry instanceof OrderCancelled made) {
