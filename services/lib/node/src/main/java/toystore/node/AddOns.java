@@ -10,7 +10,11 @@ import java.util.ServiceLoader;
 public final class AddOns {
   private AddOns() {}
 
-  /** No add-on is optional: a replica without one would apply the log differently. */
+  /**
+   * Returns the add-on that implements this interface, or throws an exception if its jar is
+   * missing. No add-on is optional, because a replica that lacked an add-on would apply the Raft
+   * log differently from the other replicas.
+   */
   public static <T> T find(Class<T> type) {
     return ServiceLoader.load(type, type.getClassLoader())
         .findFirst()

@@ -9,7 +9,10 @@ import toystore.node.metrics.Meters;
 import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.notes.BackupState;
 
-/** Tells Prometheus and the other hosts what this host knows about backups. */
+/**
+ * Reports the state of the backups that this host has recorded: as metrics to Prometheus, and in
+ * answer to calls from other hosts.
+ */
 final class BackupMonitor {
   private static final long WAIT_MS = 200;
 
@@ -51,7 +54,11 @@ final class BackupMonitor {
         () -> state().loss() == null ? 0 : 1);
   }
 
-  /** Another thread reads, because a node must report its metrics even if its disk hangs. */
+  /**
+   * Reads the state of the backups from disk, and returns it. Returns the previous state if the
+   * read takes longer than {@link #WAIT_MS}. The read runs on another thread, because a node must
+   * report its metrics even if its disk hangs.
+   */
   private synchronized BackupState state() {
     if (reading.isDone()) {
       reading =

@@ -10,11 +10,11 @@ import toystore.runtime.logs.LogTime;
 
 /**
  * Formats a log entry as its time, level, logger and message, for example {@code 2026-12-24
- * 10:00:00.000+01:00 INFO toystore.node.Node order-1 started}. The stack trace of an exception
- * follows.
+ * 10:00:00.000+01:00 INFO toystore.node.Node order-1 started}. If the entry has an exception, its
+ * stack trace comes after the message.
  *
- * <p>No text in a message looks like an entry of its own: only the first line of an entry begins at
- * the left margin. Characters that control a terminal are replaced.
+ * <p>Text in a message cannot forge another entry, because all lines of an entry except the first
+ * are indented. Characters that control a terminal are replaced.
  */
 public final class LogEntryFormatter extends Formatter {
   private static final String CONTINUATION = "  ";
@@ -33,7 +33,8 @@ public final class LogEntryFormatter extends Formatter {
     if (entry.getLevel().equals(Level.WARNING)
         && thrown instanceof ApiException unavailable
         && unavailable.status() == 503) {
-      // Another node is down. That is no defect, and its trace would fill the terminal.
+      // A warning with status 503 means that another node is down, which is not a defect. Omit the
+      // stack trace, because it would fill the terminal.
       text.write(": " + unavailable.getMessage() + "\n");
     } else {
       text.write('\n');

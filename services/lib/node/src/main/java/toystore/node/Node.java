@@ -24,9 +24,18 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
-/** What the parts of a running node share: its settings, its directory and its metrics. */
+/**
+ * A running node. This object holds the things that all parts of the node use: its settings, its
+ * directory and its metrics.
+ *
+ * <p>A node is either the real node or a throwaway copy for a rehearsal. A rehearsal is a simulated
+ * sale that warms up the JVM before buyers come (see {@link Understudy}).
+ */
 public final class Node {
-  /** toyctl recognises a node's start and stop by the name of this logger. */
+  /**
+   * The logger for the start and the stop of a node. toyctl recognises these entries in the node's
+   * log file by the name of this logger.
+   */
   static final System.Logger LOG = System.getLogger(Node.class.getName());
 
   private final NodeArguments arguments;
@@ -56,7 +65,10 @@ public final class Node {
   }
 
   /**
-   * @param endCopy what a copy for a rehearsal does instead of halting; null in the real node
+   * Creates the real node, or a copy for a rehearsal.
+   *
+   * @param endCopy ends the copy after a failure for which the real node would halt the process;
+   *     null for the real node
    */
   Node(
       Assembly assembly,
@@ -83,15 +95,18 @@ public final class Node {
     this.serving = new NodeServing(this, poller, arguments.data());
   }
 
-  /** Claims the directory of the real node, and adds the parts that every such node has. */
+  /**
+   * Locks the directory of a replica, and adds the parts that every real node has. A copy for a
+   * rehearsal does not call this method.
+   */
   void open(boolean changedMembers) throws IOException {
     this.changedMembers = changedMembers;
     onStop("request log", requestLog);
     watchNodeList();
     if (self.role() != Role.FRONTEND) {
       var _ = createPrivate(directory);
-      // The directory is registered first and therefore released last, when no part uses its files
-      // any more.
+      // The directory is registered before the parts that use its files. It is therefore released
+      // after these parts have been closed.
       onStop("directory", NodeDirectory.claim(directory, config.cluster(), self.name()));
     }
     understudy = onStop("understudy", new Understudy(this));
@@ -102,14 +117,20 @@ public final class Node {
     onStop("node changes", poller.start());
   }
 
-  /** Other users of this computer must not read the orders. */
+  /**
+   * Creates a directory that only its owner can access, because other users of this computer must
+   * not read the orders.
+   */
   static Path createPrivate(Path directory) throws IOException {
     return Files.createDirectories(
         directory,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
-  /** A node for the {@link Understudy}, without its parts. */
+  /**
+   * Creates the copy of this node that {@link Understudy} runs for a rehearsal. The caller then
+   * adds the parts of the copy with {@link #assemble}.
+   */
   Node copy(StoreConfig settings, Path data, Runnable end) {
     NodeArguments own =
         NodeArguments.parse(new String[] {"--node", name(), "--data", data.toString()});
@@ -122,14 +143,17 @@ public final class Node {
     assembly.assemble(this);
   }
 
-  /** Runs this node a second time for a rehearsal. It is null in that copy. */
+  /**
+   * Returns the object that runs a copy of this node for a rehearsal, or null if this node is
+   * itself the copy.
+   */
   public @Nullable Understudy understudy() {
     return understudy;
   }
 
   /**
-   * The settings of this node. The nodes in them change when {@code toyctl member} adds or removes
-   * one; then this method returns a new object. Everything else stays the same.
+   * Returns the settings of this node. When {@code toyctl member} adds or removes a node, this
+   * method returns a new object with the new list of nodes. All other settings stay the same.
    */
   public StoreConfig config() {
     return config;
@@ -142,21 +166,23 @@ public final class Node {
     config = changed;
     nodeListeners.forEach(Runnable::run);
     if (changed.topology().changes().removes(name())) {
-      // The stop waits for requests, and this thread may be serving one.
+      // Stop on another thread. The stop waits until all requests have ended, and the current
+      // thread may be serving a request.
       Thread.ofPlatform().name("removed").start(ending::leave);
     }
   }
 
-  /** Runs a task now, and after each change of the nodes in {@link #config}. */
+  /** Runs a task now, and again after each change of the list of nodes in {@link #config}. */
   public void withEachNodeList(Runnable task) {
     nodeListeners.add(task);
     task.run();
   }
 
   /**
-   * Records and adopts changes of the nodes. If they remove this node, it stops.
+   * Records on disk that nodes were added to the store or removed from it, and updates the
+   * settings. If the changes remove this node, the node stops.
    *
-   * @throws ConfigException if they contradict the known nodes; then nothing changes
+   * @throws ConfigException if the changes contradict the known list of nodes; then nothing changes
    */
   public void learn(NodeChanges changes) throws IOException {
     nodeList.learn(changes);
@@ -193,7 +219,11 @@ public final class Node {
     return new SocketNodeCaller(connectTimeout, OwnCertificate.context(name()));
   }
 
-  /** Keeps the heap small, if this is the first node of the process and no copy for a rehearsal. */
+  /**
+   * Starts the given limit on the growth of the heap. A process needs only one limit, so this
+   * method does nothing in a copy for a rehearsal, or if this node is not the first node of its
+   * process.
+   */
   public void limitHeap(Supplier<HeapGrowthLimit> limit) {
     if (!copy && SharedProcess.isFirst(name())) {
       onStop("heap limit", limit.get());

@@ -54,7 +54,10 @@ final class NodeArguments {
     return file == null ? null : Path.of(file);
   }
 
-  /** False if the process only rewrites the node's files, and then ends. */
+  /**
+   * Returns whether the node will run as a part of the store. Returns false if the process only
+   * rewrites the node's files and then ends.
+   */
   boolean joinsStore() {
     return Stream.of("--restore", "--recover", "--convert-to").noneMatch(values::containsKey);
   }

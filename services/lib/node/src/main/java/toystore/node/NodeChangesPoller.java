@@ -29,12 +29,13 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * Asks the replicas of other hosts for their {@link NodeChanges}. In this way a host learns of
- * changes that happened while it was down or cut off, including its own replacement. While the
- * answers arrive, each round asks only one replica.
+ * Polls the replicas of other hosts for their {@link NodeChanges}, which list the nodes that were
+ * added to the store or removed from it. In this way a host learns of changes that happened while
+ * it was down or cut off, including its own replacement. The first round asks all these replicas.
+ * As long as none of them fails to answer, each later round asks only one random replica.
  *
- * <p>Changes belong to a history. Otherwise a host that has missed a restore could remove nodes of
- * the restored store.
+ * <p>A host adopts changes only from a host with the same history. Otherwise, a host that has
+ * missed a restore could remove nodes of the restored store.
  */
 final class NodeChangesPoller implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(NodeChangesPoller.class.getName());
@@ -80,10 +81,14 @@ final class NodeChangesPoller implements AutoCloseable {
     firstRound.join();
   }
 
-  /** Ends only with a failure, after which the timer calls this method again. */
+  /**
+   * Polls in an endless loop. This method ends only with an exception, after which the timer calls
+   * it again.
+   */
   private void poll() throws InterruptedException {
     try {
-      // A store on one host needs no caller, which has a thread of its own.
+      // Create the caller only when there is another host to ask, because a caller needs a thread
+      // of its own.
       while (sources().isEmpty()) {
         firstRound.complete(null);
         Thread.sleep(INTERVAL);
@@ -109,7 +114,10 @@ final class NodeChangesPoller implements AutoCloseable {
         : List.of(all.get(ThreadLocalRandom.current().nextInt(all.size())));
   }
 
-  /** Asks at the same time, so that a silent host does not delay the answer of another one. */
+  /**
+   * Asks the given replicas in parallel, so that a host that does not answer delays no other host's
+   * answer.
+   */
   private void askAll(NodeCaller caller, List<Topology.Node> sources) throws InterruptedException {
     List<Thread> calls =
         sources.stream()
@@ -140,8 +148,10 @@ final class NodeChangesPoller implements AutoCloseable {
   }
 
   /**
-   * Compares one replica of each host. The orders come first, because the catalog alone can be
-   * restored. A host without files has no history yet.
+   * Returns whether the other host has the same history as this host. Compares the ids that
+   * identify the group of one replica on each host. Order replicas are preferred, because the
+   * catalog can be restored without the orders. Returns true if there is nothing to compare, for
+   * example because this host has no Raft log and therefore no history yet.
    */
   private boolean hasSameHistory(NodeCaller caller, String otherHost)
       throws IOException, InterruptedException {
@@ -163,7 +173,10 @@ final class NodeChangesPoller implements AutoCloseable {
     return true;
   }
 
-  /** A replica that is silent, or still starts, tells no changes. */
+  /**
+   * Asks a replica for its changes of the nodes. Returns {@link NodeChanges#NONE} if the replica
+   * does not answer or is still starting.
+   */
   private NodeChanges changesOf(NodeCaller caller, Topology.Node source)
       throws InterruptedException {
     try {

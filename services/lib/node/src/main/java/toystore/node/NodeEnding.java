@@ -11,7 +11,10 @@ import toystore.settings.NodeChanges;
 import toystore.settings.Role;
 import toystore.settings.Topology;
 
-/** The ways in which a node ends: a stop, which closes its parts, or a halt, which is a crash. */
+/**
+ * Ends a node in one of two ways. A stop closes the parts of the node in order. A halt ends the
+ * process at once, as a crash would.
+ */
 public final class NodeEnding {
   /** The maximum time for reporting why the node halts. */
   private static final Duration MAX_REPORT_TIME = Duration.ofSeconds(2);
@@ -24,7 +27,10 @@ public final class NodeEnding {
   private final NodeOutput output = NodeOutput.current();
   private volatile BooleanSupplier skipsClosing = () -> false;
 
-  /** What a copy for a rehearsal does instead of halting; null in the real node. */
+  /**
+   * Null in the real node. In the throwaway copy of a node that warms up the JVM in a rehearsal,
+   * this task ends the copy instead of halting the process.
+   */
   private final @Nullable Runnable endCopy;
 
   NodeEnding(Topology.Node self, ShutdownSequence shutdown, @Nullable Runnable endCopy) {
@@ -37,14 +43,18 @@ public final class NodeEnding {
     return self.role();
   }
 
-  /** Notes that the node has all its parts. */
+  /** Records that all parts of the node have been created. */
   void assembled() {
     assembled.complete(true);
   }
 
-  /** Halts a node whose host a recovery has left behind. */
+  /**
+   * Halts this node, because {@code toyctl recover} has recovered the store on another host without
+   * this node's host.
+   */
   void haltLeftBehind() {
-    // An orderly stop would still sell to the clients that wait.
+    // Do not stop in an orderly way, because the node would then still complete the sales of
+    // waiting clients.
     output.adopt();
     ProcessExit.print(NodeChanges.LEFT_BEHIND);
     Runtime.getRuntime().halt(ProcessExit.USAGE);
@@ -63,7 +73,8 @@ public final class NodeEnding {
   }
 
   private void leaveSharedProcess() {
-    // The process goes on, so a stop during the start would leave the later parts running.
+    // Wait until the start is complete. The process continues for its other nodes, so parts that
+    // were created after the stop would keep running.
     var _ = assembled.join();
     SharedProcess.remove(this);
   }
@@ -78,8 +89,9 @@ public final class NodeEnding {
   }
 
   /**
-   * Makes the process end like a crash if the condition holds at the signal to stop. Closing files
-   * that were replaced would damage those that have their paths now.
+   * Sets a condition that is checked when the signal to stop arrives. If it is true, the process
+   * ends like a crash, without closing the parts of the node. This is for a node whose files were
+   * replaced while it ran: closing the old files would damage the new files at the same paths.
    */
   public void skipClosingIf(BooleanSupplier condition) {
     skipsClosing = condition;
@@ -91,14 +103,18 @@ public final class NodeEnding {
     }
   }
 
-  /** Like {@link #halt}, but the other nodes of a shared process go on. */
+  /**
+   * Ends this node after a failure. If other nodes run in the same process, this node stops and the
+   * other nodes continue. Otherwise this method is the same as {@link #halt}.
+   */
   public void haltAlone(String reason) {
     if (!SharedProcess.isActive() || endCopy != null) {
       halt(reason, null);
       return;
     }
     ProcessExit.print(reason);
-    // The stop interrupts the threads of this node, and so perhaps the caller.
+    // Stop on a new thread. The stop interrupts the threads of this node, and the caller may be one
+    // of them.
     Thread.ofPlatform().name("halt").start(this::leaveSharedProcess);
   }
 
@@ -128,7 +144,8 @@ public final class NodeEnding {
     }
     ProcessExit.yieldToEarlierFailure(EARLIER_FAILURE_TIME);
     output.adopt();
-    // The node must also halt if its disk hangs, and the log of this node may be on the same disk.
+    // Limit the time for the report. The node must also halt if its disk hangs, and the node's log
+    // file may be on that disk.
     ProcessExit.runWithin(
         MAX_REPORT_TIME,
         () -> {

@@ -36,13 +36,13 @@ final class NodeListMonitor implements AutoCloseable {
   private @Nullable FileTime seen;
 
   /**
-   * Starts a thread that reads the file when it has changed.
+   * Starts a thread that reads {@code cluster.json} whenever this file has changed.
    *
    * @param data the directory that contains the file
-   * @param seen what {@link #lastChange} returned before this node read its settings
+   * @param seen the result of {@link #lastChange} from just before this node read its settings
    * @param settings the settings file of this node, or null
    * @param config the present settings of this node
-   * @param onChange receives the settings with the new nodes
+   * @param onChange receives the settings with the new list of nodes
    */
   NodeListMonitor(
       Path data,
@@ -55,12 +55,14 @@ final class NodeListMonitor implements AutoCloseable {
     this.settings = settings;
     this.config = config;
     this.onChange = onChange;
-    // Each sleep of a virtual thread would wake several other threads.
+    // Use a platform thread, because each sleep of a virtual thread would wake several other
+    // threads.
     timer.start(Thread.ofPlatform(), INTERVAL, this::check);
   }
 
   /**
-   * When the file last changed, or null if there is no file because toyctl did not start the node.
+   * Returns the modification time of {@code cluster.json}. Returns null if the file does not exist
+   * because toyctl did not start the node.
    */
   static @Nullable FileTime lastChange(Path data) throws IOException {
     try {
@@ -71,10 +73,10 @@ final class NodeListMonitor implements AutoCloseable {
   }
 
   /**
-   * Records changes in the data directory, where the other nodes of this host find them, and adopts
-   * them.
+   * Records added and removed nodes in the data directory, where the other nodes of this host find
+   * them. Also applies these changes to the settings of this node.
    *
-   * @throws ConfigException if they contradict the known nodes; then nothing changes
+   * @throws ConfigException if the changes contradict the known list of nodes; then nothing changes
    */
   synchronized void learn(NodeChanges changes) throws IOException {
     NodeChanges all = NodeChanges.read(data).and(changes);

@@ -13,19 +13,23 @@ import toystore.runtime.logs.RotatedLog;
 import toystore.settings.LogFileSettings;
 
 /**
- * Where a node writes its log. That is standard error, except for the further nodes of a {@link
- * SharedProcess}, which append to their log files themselves.
+ * The destination of a node's log messages. It is usually standard error. If several nodes run in
+ * one process ({@link SharedProcess}), only the first node writes to standard error, and each other
+ * node appends to its own log file.
  */
 final class NodeOutput {
   /**
-   * The environment variable with the path of a file to which the first node also writes why the
-   * process ends.
+   * The name of the environment variable with the path of the end file. The first or only node of a
+   * process writes the reason for the exit to this file as well as to its log file.
    */
   private static final String END_FILE = "TOYCTL_END_FILE";
 
   private static final NodeOutput STANDARD_ERROR = new NodeOutput(null);
 
-  /** The threads of a node descend from the one that starts it. */
+  /**
+   * The output of the current thread's node. All threads of a node descend from the thread that
+   * starts the node, so they inherit this value.
+   */
   private static final ThreadLocal<NodeOutput> CURRENT = new InheritableThreadLocal<>();
 
   private final @Nullable Path file;
@@ -40,7 +44,11 @@ final class NodeOutput {
     return requireNonNullElse(CURRENT.get(), STANDARD_ERROR);
   }
 
-  /** The output of a further node. Without toyctl, there are no log files. */
+  /**
+   * Returns the output for a node that is not the first node of its process: a log file beside that
+   * of the first node. If toyctl did not start the process, there are no log files, and the output
+   * is standard error.
+   */
   static NodeOutput besideFirst(String node) {
     String first = System.getenv(OutputRotation.LOG_FILE);
     return first == null
@@ -53,7 +61,10 @@ final class NodeOutput {
     CURRENT.set(this);
   }
 
-  /** From now on, continues the log in a new file whenever it is full. */
+  /**
+   * Turns on rotation: whenever the log file reaches its size limit, the output continues in a new
+   * file.
+   */
   void limit(LogFileSettings settings) {
     limits = settings;
     if (file == null) {
@@ -61,7 +72,10 @@ final class NodeOutput {
     }
   }
 
-  /** The file that toyctl has prepared for the reason why this node ends the process, if any. */
+  /**
+   * Returns the file to which this node writes the reason if it ends the process, or null if toyctl
+   * has not prepared such a file.
+   */
   @Nullable Path endFile() {
     String first = System.getenv(END_FILE);
     return first == null ? null : Path.of(file == null ? first : file + ".end");
@@ -82,13 +96,15 @@ final class NodeOutput {
       if (settings != null) {
         new RotatedLog(log).rotateBeforeStart(settings);
       }
-      // A channel would refuse to write for an interrupted thread.
+      // Use a stream, because a FileChannel would refuse to write if the current thread is
+      // interrupted.
       try (OutputStream out = new FileOutputStream(log.toFile(), true)) {
         out.write(bytes);
       }
       return true;
     } catch (IOException _) {
-      // Standard error is open already, so it also works without a free file descriptor.
+      // The caller falls back to standard error. That stream is already open, so it works even if
+      // the process has no free file descriptor.
       return false;
     }
   }

@@ -17,7 +17,7 @@ import toystore.node.http.RealRequests;
 import toystore.settings.Role;
 import toystore.settings.Topology;
 
-/** The listeners of a node, with the routes that every node of its role has. */
+/** Starts the listeners of a node, and adds the routes that every node of its role has. */
 public final class NodeServing {
   private static final Duration LISTENER_CHECK_INTERVAL = Duration.ofSeconds(5);
 
@@ -44,7 +44,8 @@ public final class NodeServing {
     Understudy understudy = node.understudy();
     PrometheusMeterRegistry metrics = node.metrics();
     if (self.role() == Role.FRONTEND) {
-      // Hosts that a recovery has left behind must not sell, not even for a moment.
+      // Before serving, ask the other hosts whether 'toyctl recover' has recovered the store
+      // without this host. If so, this front end must not sell, not even briefly.
       poller.awaitFirstRound();
     } else if (understudy != null) {
       understudy.addTo(routes);
@@ -52,7 +53,8 @@ public final class NodeServing {
     if (self.role() == Role.ORDER && !node.isCopy()) {
       new BackupMonitor(data).addTo(routes, metrics);
     }
-    // A copy notes its requests too, because the compilers must see the same code.
+    // The throwaway copy of a node that warms up the JVM also tracks its requests, because the JIT
+    // compilers must see the same code there as in the real node.
     routes.noteIn(
         understudy == null
             ? new RealRequests(self.role(), System::nanoTime)

@@ -31,7 +31,10 @@ import toystore.settings.Topology;
 public final class NodeStart {
   private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofMinutes(1);
 
-  /** A silent host delays the start by this time. */
+  /**
+   * How long the start waits for the other nodes to report their release. A host that does not
+   * answer delays the start by this time.
+   */
   private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
   private NodeStart() {}
@@ -43,12 +46,14 @@ public final class NodeStart {
    */
   public static void run(String[] args, Role role, Node.Assembly assembly) {
     TerminalWatch.start();
-    // A few tasks begin before the node exists.
+    // A few periodic tasks begin before the node exists. Until then, a fatal error in such a task
+    // aborts the start.
     PeriodicTask.haltWith((_, e) -> NodeEnding.abortStart(null, ProcessExit.FAILED, e));
     Node node = null;
     try {
-      // The initialiser of Json loads hundreds of classes. Virtual threads that waited for it could
-      // block all carriers (see CarrierRescue), so it runs before the first of them.
+      // Initialise Json before the first virtual thread starts. Its initialiser loads hundreds of
+      // classes, and virtual threads that waited for it could block all carriers (see
+      // CarrierRescue).
       var _ = Json.mapper();
       node = create(NodeArguments.parse(args), role, assembly);
       SharedProcess.stopAtExit(node.ending());
@@ -112,7 +117,11 @@ public final class NodeStart {
     return node;
   }
 
-  /** A service is upgraded without a rolling restart, so each node makes the same check. */
+  /**
+   * Refuses the start if another node runs an older release that could not read the messages of
+   * this node. A rolling restart by toyctl makes the same check. But a store that runs as a system
+   * service is upgraded without a rolling restart, so each node checks too.
+   */
   private static void refuseOlderNodes(StoreConfig config, Topology.Node self)
       throws InterruptedException {
     List<Topology.Node> others =

@@ -33,7 +33,10 @@ final class ProcessExit {
 
   private ProcessExit() {}
 
-  /** Prints to the log of the current node why the process ends. */
+  /**
+   * Writes the reason why the process ends to the log file of the current node, and to the file
+   * that toyctl has prepared for this reason.
+   */
   static void print(String reason) {
     NodeOutput output = NodeOutput.current();
     output.write(PREFIX + reason + "\n");
@@ -44,9 +47,10 @@ final class ProcessExit {
   }
 
   /**
-   * In a shared process, one failure can cause another in a further node. Only the first caller
-   * returns at once, and ends the process with its reason. A later one returns after the limit, in
-   * case the report of the first one hangs.
+   * Lets the first failure determine the reported reason when several nodes run in one process.
+   * There, the failure of one node can make another node fail. The first caller returns at once,
+   * reports its reason and ends the process. Each later caller blocks for the given time, and then
+   * returns in case the first caller's report hangs.
    */
   static void yieldToEarlierFailure(Duration limit) {
     if (SharedProcess.isActive() && ENDING.getAndSet(true)) {
@@ -60,7 +64,7 @@ final class ProcessExit {
 
   /**
    * Writes the line to the beginning of a file that toyctl has filled with blanks. This needs no
-   * free space, so it works even if the disk is full and the log of the node cannot grow.
+   * free space, so it works even if the disk is full and the node's log file cannot grow.
    */
   private static void repeat(Path file, String line) {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -90,7 +94,7 @@ final class ProcessExit {
       try {
         done = reporter.join(Duration.ofNanos(deadline - System.nanoTime()));
       } catch (InterruptedException _) {
-        // The thread continues to wait, because it will do nothing else.
+        // Keep waiting. This thread has no other work, because it ends the process next.
       }
     }
   }

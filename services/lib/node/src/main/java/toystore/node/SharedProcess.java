@@ -13,13 +13,17 @@ import toystore.settings.Role;
 
 /**
  * Runs several nodes in one JVM, for the setting {@code jvm.one-process}. The nodes still reach
- * each other through their ports, each with its own certificate. If one halts, the process ends.
+ * each other through their ports, each with its own certificate. If one node halts, the whole
+ * process ends.
  *
- * <p>The first node does what a process needs only once: it limits the heap, has the metrics of the
- * process, and receives the output of the JVM in its log.
+ * <p>The first node takes on the duties that exist once in a process. It limits the heap and
+ * reports the metrics of the process, and its log file receives the output of the JVM.
  */
 public final class SharedProcess {
-  /** Empty in a process that has only one node. */
+  /**
+   * The names of the nodes in this process. The list is empty if the process runs a single node
+   * without this class.
+   */
   private static volatile List<String> names = List.of();
 
   private static final List<NodeEnding> NODES = new CopyOnWriteArrayList<>();
@@ -28,7 +32,7 @@ public final class SharedProcess {
   private SharedProcess() {}
 
   /**
-   * Starts all nodes at the same time, because a new replica waits for the others.
+   * Starts all nodes in parallel, because the start of a new replica waits for the other replicas.
    *
    * @param args first {@code NODE=MAIN_CLASS,…}, and then the arguments that all nodes get
    */
@@ -80,7 +84,10 @@ public final class SharedProcess {
     }
   }
 
-  /** The front ends stop first, because they need the replicas for their last answers. */
+  /**
+   * Stops all nodes. The front ends stop first, because they need the replicas to answer their last
+   * requests.
+   */
   private static void stopAll() {
     for (boolean frontEnds : List.of(true, false)) {
       try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -91,7 +98,10 @@ public final class SharedProcess {
     }
   }
 
-  /** Stops a node that the store no longer has. The process ends with its last node. */
+  /**
+   * Stops one node, for example because it was removed from the store. Ends the process if this was
+   * its last node.
+   */
   static void remove(NodeEnding node) {
     if (NODES.remove(node)) {
       node.stop();

@@ -8,8 +8,9 @@ import java.util.logging.LogRecord;
 import toystore.runtime.logs.RepeatedWarnings;
 
 /**
- * Writes the log of a node to its {@link NodeOutput}. {@code config/logging.properties} names this
- * class. The handlers of the JDK would delay each start, because they load the data of the locale.
+ * Writes the log messages of a node to its {@link NodeOutput}. {@code config/logging.properties}
+ * selects this handler. The handlers of the JDK would delay each start, because they load the data
+ * of the locale.
  */
 public final class StandardErrorHandler extends Handler {
   private final LogEntryFormatter formatter = new LogEntryFormatter();
@@ -37,7 +38,8 @@ public final class StandardErrorHandler extends Handler {
       }
       NodeOutput.current().write(text);
     } catch (RuntimeException e) {
-      // The code that logs must continue, for example if the text of an exception cannot be read.
+      // Logging must not throw into the code that logs, for example if the message of an exception
+      // cannot be read.
       reportError(null, e, ErrorManager.FORMAT_FAILURE);
     }
   }

@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Ends a node with the command {@code toyctl run} that has started it. That command keeps the
- * node's standard input open, so the input ends only if the command is killed. Whoever kills the
- * command means to crash the node.
+ * Halts a node when the {@code toyctl run} command that started it is killed. That command keeps
+ * the node's standard input open, so the end of the input shows that the command was killed. The
+ * node halts instead of stopping in an orderly way, because a user who kills the command intends to
+ * crash the node.
  */
 final class TerminalWatch {
   /** {@code toyctl run} sets this environment variable. */
@@ -24,7 +25,7 @@ final class TerminalWatch {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException _) {
-      // The input is gone, which is the same as its end.
+      // Treat a failure to read the input like the end of the input.
     }
     ProcessExit.print("the command that ran it in a terminal was killed");
     Runtime.getRuntime().halt(ProcessExit.FAILED);

@@ -21,27 +21,38 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 
 /**
- * Runs a second, throwaway copy of a node inside its process, so that the JVM compiles the code of
- * a sale before the buyers come (docs/internals/design/opening.md). The copy has other ports, files
- * and metrics, logs nothing, and ends instead of halting the process.
+ * Runs a second, throwaway copy of a node inside the node's process. The copy takes part in a
+ * rehearsal: a simulated sale that makes the JVM compile the code for sales before real buyers come
+ * (docs/internals/design/opening.md). The copy has its own ports, files and metrics, and logs
+ * nothing. After a fatal failure, only the copy ends, and the process continues.
  *
- * <p>A copy always uses the built-in engine. With one replica of each group on a host, a copy on
- * Ratis would replicate nothing, and so miss the transport and the appenders. It would also share
- * the process's hooks into Ratis with the real node, and need a second log cache in its heap.
+ * <p>A copy always uses the built-in engine, even if the real node uses Ratis. If a host has one
+ * replica of each group, a copy on Ratis would replicate nothing, and so would not warm up the
+ * transport and the log appenders of Ratis. It would also share the process-wide hooks into Ratis
+ * with the real node, and need a second cache of the Raft log in the heap.
  */
 public final class Understudy implements AutoCloseable {
 
   private static final System.Logger LOG = System.getLogger(Understudy.class.getName());
 
-  /** A copy ends after this time, also if its front end has died. */
+  /**
+   * The longest time for which a copy runs. The copy then ends by itself, even if the front end
+   * that directs the rehearsal has died.
+   */
   public static final Duration LONGEST = Duration.ofMinutes(2);
 
   private static final Duration STOP_TIME = Duration.ofSeconds(10);
 
-  /** A rehearsal writes about a tenth of this. It must never fill the disk of the real node. */
+  /**
+   * The free disk space that a replica needs to take part in a rehearsal. A rehearsal writes about
+   * a tenth of this amount, and must never fill the disk of the real node.
+   */
   private static final long FREE_BYTES = 1L << 30;
 
-  /** Every thread of the copy descends from the one that starts it. */
+  /**
+   * Set in all threads of the copy. They descend from the thread that starts the copy, and so
+   * inherit this value.
+   */
   private static final ThreadLocal<Boolean> PLAYING = new InheritableThreadLocal<>();
 
   private final Node node;
@@ -54,7 +65,10 @@ public final class Understudy implements AutoCloseable {
   private boolean ending;
   private boolean closed;
 
-  /** Deletes what a crash has left of an earlier rehearsal. */
+  /**
+   * Creates the object without starting a copy. Deletes any files that a crash during an earlier
+   * rehearsal has left.
+   */
   Understudy(Node node) {
     this.node = node;
     this.data = node.directory().resolve(RehearsalCue.DIRECTORY);
@@ -66,25 +80,35 @@ public final class Understudy implements AutoCloseable {
     return realRequests;
   }
 
-  /** Lets front ends direct the copy of a replica. */
+  /** Adds the calls with which a front end starts, checks and ends the copy of this replica. */
   void addTo(NodeRoutes routes) {
     routes
         .serve(NodeCalls.CUE_REHEARSAL, this::follow)
         .serve(NodeCalls.CHECK_REHEARSAL, this::answer);
   }
 
-  /** Whether the real node has requests, so that no buyer of a rehearsal may send one. */
+  /**
+   * Returns whether the real node is serving requests or has just served one. If so, the simulated
+   * buyers of a rehearsal must pause.
+   */
   public boolean hasRealRequests() {
     return realRequests.arePresent();
   }
 
-  /** Says what speaks against a rehearsal in this node. */
+  /**
+   * Reports the obstacles to a rehearsal in this node: real requests, too little free heap, or
+   * another rehearsal in progress.
+   */
   public synchronized RehearsalCheck.Answer answer(RehearsalCheck check) {
     boolean inAnother = thread != null && thread.isAlive() && portBase != check.portBase();
     return new RehearsalCheck.Answer(hasRealRequests(), lacksHeap(), inAnother, false);
   }
 
-  /** The other half is for the real sale. Garbage does not count. */
+  /**
+   * Returns whether live objects take more than half of the maximum heap. The other half must stay
+   * free for the real sale. The usage is measured after the last collection, so garbage is not
+   * included.
+   */
   private static boolean lacksHeap() {
     long live =
         ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -101,9 +125,10 @@ public final class Understudy implements AutoCloseable {
   }
 
   /**
-   * Starts or ends the copy in the background. Repeating a cue has no further effect.
+   * Starts the copy in the background, or ends it if the duration in the cue is 0. This method is
+   * idempotent.
    *
-   * @throws ApiException with status 409 if this node cannot take part now
+   * @throws ApiException with status 409 if this node cannot take part in the rehearsal now
    */
   public synchronized RehearsalCue follow(RehearsalCue cue) {
     boolean playing = thread != null && thread.isAlive();
@@ -128,7 +153,10 @@ public final class Understudy implements AutoCloseable {
     return cue;
   }
 
-  /** Creates the directory of the copy, which only this user may read. It ends with the copy. */
+  /**
+   * Creates the directory of the copy, which only its owner can access. The directory is deleted
+   * when the copy ends.
+   */
   public Path createDirectory() throws IOException {
     return Node.createPrivate(data.resolve(node.name()));
   }
@@ -142,7 +170,8 @@ public final class Understudy implements AutoCloseable {
       copy.assemble();
       Thread.sleep(length);
     } catch (Exception | LinkageError e) {
-      // The front end reports that its throwaway store does not answer.
+      // No warning is needed here. If the copy has failed, the front end that directs the rehearsal
+      // reports that the copies do not answer.
       LOG.log(Level.DEBUG, "the rehearsal ends", e);
     } finally {
       end();
@@ -155,7 +184,10 @@ public final class Understudy implements AutoCloseable {
     }
   }
 
-  /** Interrupts only once, so that nothing disturbs the stop of the copy. */
+  /**
+   * Ends the copy by interrupting its thread. Interrupts the thread only once, because a second
+   * interrupt would disturb the stop of the copy.
+   */
   private synchronized void end() {
     if (!ending && thread != null) {
       ending = true;

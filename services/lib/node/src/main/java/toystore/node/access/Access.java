@@ -5,11 +5,11 @@ import java.util.Set;
 import toystore.db.log.tls.PeerRole;
 import toystore.runtime.authority.TokenRole;
 
-/** What a client needs permission for. Each route of a node requires one of these. */
+/** The permissions that a client can have. Each route of a node requires one of them. */
 public enum Access {
   /** Reading the health and the metrics of a node. */
   MONITOR,
-  /** Reading products, pools and the files of the pages through a front end. */
+  /** Reading products, pools and the static files of the web pages through a front end. */
   BROWSE,
   /** Reading orders and the state of the store through a front end. */
   READ,

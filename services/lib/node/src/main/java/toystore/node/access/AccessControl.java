@@ -34,7 +34,10 @@ public final class AccessControl {
 
   private static final String HELP = "'toyctl token create' creates one";
 
-  /** A front end that has just started, or found the leader again, gets the tokens in this time. */
+  /**
+   * How long a request waits for the front end to get the current tokens from the order leader.
+   * This is enough for a front end that has just started, or has just found the leader again.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private final boolean encrypted;
@@ -58,8 +61,10 @@ public final class AccessControl {
   }
 
   /**
-   * Returns a handler that passes on only the requests of clients with the given permission. The
-   * pages of other web sites cannot use the permission {@link Access#OPERATE} of their readers.
+   * Returns a handler that passes on only the requests of clients with the given permission. For
+   * {@link Access#OPERATE}, {@link Access#SELL} and {@link Access#ADMIT}, the handler also prevents
+   * cross-site request forgery: a page of another web site cannot change data with the permission
+   * of the user who views it.
    */
   public Handler require(Access access, Handler handler) {
     Handler permitted = requirePermission(access, handler);
@@ -94,7 +99,10 @@ public final class AccessControl {
         };
   }
 
-  /** Returns the client if it has identified itself. Throws an exception if it lacks permission. */
+  /**
+   * Checks that the client has the permission, and throws an exception if it does not. Returns the
+   * client, or null if the client is anonymous.
+   */
   private @Nullable IdentifiedClient check(ServerRequest request, Access access)
       throws InterruptedException {
     PeerIdentity peer = identity(request.remotePeer());
@@ -155,8 +163,9 @@ public final class AccessControl {
   }
 
   /**
-   * Whether the owner of a certificate may send a request. Nodes change data only with messages,
-   * each of which names the roles that may send it. With HTTP, nodes only read.
+   * Returns whether the owner of a certificate may send this HTTP request. A node may never send a
+   * POST, because nodes use HTTP only to read. They change data only through the binary protocol
+   * between nodes, in which each kind of message declares the roles that may send it.
    */
   private static boolean mayUse(PeerRole role, Access access, ServerRequest request) {
     return Access.of(role).contains(access)

@@ -10,20 +10,29 @@ import java.util.Set;
 import toystore.internal.http.ApiException;
 
 /**
- * Refuses requests that a page of another web site sends through the browser of a user who may
- * operate the store. A browser sends such a request without asking the server first, and adds the
- * password that the user has entered for the store.
+ * Prevents cross-site request forgery. Refuses requests that a page of another web site sends
+ * through the browser of a user who may operate the store. A browser sends such a request without a
+ * preflight request, and adds the password that the user has entered for the store.
  */
 final class OriginCheck {
-  /** Browsers add this header to requests to this computer and to encrypted requests. */
+  /**
+   * The header in which a browser states where a request comes from. Browsers send it only in
+   * requests to the local computer and in encrypted requests.
+   */
   private static final HeaderName SITE = HeaderNames.create("Sec-Fetch-Site");
 
-  /** The page comes from this node, or the user has sent the request without a page. */
+  /**
+   * The values of {@code Sec-Fetch-Site} that are accepted: a page of this node has sent the
+   * request, or the user has sent it directly, without a page.
+   */
   private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
 
   private OriginCheck() {}
 
-  /** Returns a handler that passes on all requests except those that another page may have sent. */
+  /**
+   * Returns a handler that refuses requests that could change data and that a page of another site
+   * may have sent. It passes all other requests on.
+   */
   static Handler before(Handler handler) {
     return (request, response) -> {
       if (changesData(request) && !isFromOwnPage(request.headers())) {
@@ -38,7 +47,10 @@ final class OriginCheck {
     return !method.equals(Method.GET) && !method.equals(Method.HEAD);
   }
 
-  /** Whether a page of this node sent the request, or a program that is not a browser. */
+  /**
+   * Returns whether the request comes from a page of this node, or from a program that is not a
+   * browser.
+   */
   private static boolean isFromOwnPage(ServerRequestHeaders headers) {
     return headers
         .value(SITE)
@@ -50,7 +62,10 @@ final class OriginCheck {
         .orElse(true);
   }
 
-  /** The origin is {@code SCHEME://HOST[:PORT]}, or {@code null} if the browser hides it. */
+  /**
+   * Returns whether the header {@code Origin} refers to the same host and port as the header {@code
+   * Host}. An origin is {@code SCHEME://HOST[:PORT]}, or the text "null" if the browser hides it.
+   */
   private static boolean isOwn(String origin, String host) {
     int start = origin.indexOf("://");
     return start > 0 && origin.substring(start + 3).equalsIgnoreCase(host);

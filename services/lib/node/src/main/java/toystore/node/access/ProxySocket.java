@@ -29,11 +29,13 @@ import toystore.settings.SecuritySettings;
 import toystore.settings.Topology;
 
 /**
- * The Unix socket at which a front end serves a proxy of its host without TLS. Any local user could
- * take a loopback port while the store is down, and read the tokens that the proxy passes on.
+ * The Unix socket at which a front end serves, without TLS, a reverse proxy on the same host. A
+ * loopback port would not be safe: while the store is down, any local user could listen on that
+ * port and read the tokens that the proxy passes on.
  *
- * <p>The kernel tells the user of each connection, and only that of the proxy is served. The file's
- * permissions cannot do this, because a node may not give a file to another user or group.
+ * <p>The kernel reports the user who has opened each connection, and the front end serves only the
+ * user of the proxy. File permissions cannot enforce this, because a node is not allowed to change
+ * the owner or the Unix group of the socket file to that of the proxy.
  */
 public final class ProxySocket {
   private static final System.Logger LOG = System.getLogger(ProxySocket.class.getName());
@@ -59,15 +61,17 @@ public final class ProxySocket {
   }
 
   /**
-   * Makes sure that the socket can be created, and deletes one that a killed node has left.
+   * Checks that the socket can be created, and deletes a stale socket file that a killed node has
+   * left.
    *
    * @throws ConfigException if the directory is unsuitable
-   * @throws StartRefusedException if another process listens there
+   * @throws StartRefusedException if another process listens at the socket
    */
   public void prepare() {
     try {
       Path directory = security.socketDirectory().create();
-      // Helidon would only log why it cannot listen.
+      // Check this here, because Helidon would only log the reason why it cannot listen, and not
+      // throw an exception.
       directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
       deleteLeftover();
     } catch (IOException e) {
@@ -97,7 +101,10 @@ public final class ProxySocket {
         "the socket " + file + " is in use; give each store its own security.proxy-sockets");
   }
 
-  /** Lets the proxy reach the socket, which was created with the umask of this process. */
+  /**
+   * Makes the socket file readable and writable for all users, so that the proxy can connect. The
+   * file was created with the umask of this process.
+   */
   public void open() {
     try {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
@@ -106,7 +113,10 @@ public final class ProxySocket {
     }
   }
 
-  /** The options of a listener that closes the connections of other users without reading them. */
+  /**
+   * Returns the socket options for the listener. With these options, the listener closes each
+   * connection of a user other than the proxy's, without reading from it.
+   */
   public SocketOptions options() {
     return new AcceptHook(SocketOptions.create(), this::requireProxy);
   }
@@ -132,7 +142,11 @@ public final class ProxySocket {
     }
   }
 
-  /** A user who has a name does not show its id, but equals the user that this id stands for. */
+  /**
+   * Returns whether the setting {@code security.proxy-user} is the numeric id of this user. The
+   * principal of a user with a name does not reveal the id, so this method looks up the principal
+   * for the setting and compares the two principals.
+   */
   private boolean isProxyById(UserPrincipal user) {
     try {
       return user.equals(

@@ -20,13 +20,13 @@ import toystore.internal.text.FailureText;
 import toystore.node.overload.PacedEngine;
 
 /**
- * The TLS of a listener to which thousands of clients connect at once. A handshake in Conscrypt
- * needs a sixth of the time that the JDK needs before its code is compiled. Only servers can use
- * it.
+ * The TLS context of a listener to which thousands of clients connect at once. It uses Conscrypt,
+ * in which a handshake takes a sixth of the time that the JDK's TLS needs before the JVM has
+ * compiled its code. This context works only for the server side of a connection.
  *
  * <p>If Conscrypt cannot be loaded, the front end logs a warning and uses the JDK's TLS. A client
- * can resume a session at the same front end for at most ten minutes, whatever lifetime its ticket
- * names.
+ * can resume a TLS session at the same front end for at most ten minutes, regardless of the
+ * lifetime that its session ticket states.
  */
 final class PublicTls extends SSLContextSpi {
   private static final System.Logger LOG = System.getLogger(PublicTls.class.getName());
@@ -40,7 +40,9 @@ final class PublicTls extends SSLContextSpi {
   private long createdNanos;
 
   /**
-   * @param provider null for the JDK's TLS
+   * Creates the TLS context for a certificate.
+   *
+   * @param provider Conscrypt, or null for the JDK's TLS
    * @param clock a monotonic clock in nanoseconds
    */
   PublicTls(ProcessCertificate certificate, @Nullable Provider provider, LongSupplier clock) {
@@ -51,7 +53,7 @@ final class PublicTls extends SSLContextSpi {
     this.createdNanos = clock.getAsLong();
   }
 
-  /** Returns null if the native library cannot be loaded. */
+  /** Returns the Conscrypt provider, or null if its native library cannot be loaded. */
   static @Nullable Provider nativeProvider() {
     try {
       return Conscrypt.newProvider();
@@ -69,8 +71,10 @@ final class PublicTls extends SSLContextSpi {
   }
 
   /**
-   * Conscrypt accepts a ticket for days, also from a client whose certificate has expired. Another
-   * context has other keys for its tickets.
+   * Returns the underlying context, and first replaces it if it is older than the lifetime of a
+   * session. Conscrypt accepts a session ticket for days, even from a client whose certificate has
+   * expired. A new context encrypts its session tickets with new secrets, and so rejects all
+   * earlier session tickets.
    */
   private synchronized SSLContext current() {
     if (clock.getAsLong() - createdNanos >= SESSION_NANOS) {

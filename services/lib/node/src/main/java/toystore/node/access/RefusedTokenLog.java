@@ -6,8 +6,9 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Tells the operator about refused tokens, without letting strangers fill the log. A line has
- * neither the token, which may be a mistyped valid one, nor the path, which may have the code of a
+ * Logs requests whose access token was refused. The number of lines per minute is limited, so that
+ * strangers cannot fill the node's log file. A line never contains the token, which may be a valid
+ * token with a typing error. It never contains the path either, which may include the code of a
  * ticket. Thread-safe.
  */
 final class RefusedTokenLog {
@@ -31,8 +32,11 @@ final class RefusedTokenLog {
   }
 
   /**
+   * Logs one refusal, or only counts it if the limit for this minute is reached.
+   *
    * @param why what is wrong with the token
-   * @param forwardedFor the header X-Forwarded-For, to whose end a proxy adds its client
+   * @param forwardedFor the header X-Forwarded-For, to which a proxy appends the address of its
+   *     client
    */
   synchronized void refused(String why, String peer, String forwardedFor) {
     long now = clock.getAsLong();

@@ -26,14 +26,16 @@ import toystore.runtime.authority.TokenFile;
 import toystore.runtime.cluster.LoggedTokens;
 
 /**
- * The access tokens that a front end accepts: those of its host's file before the takeover, and
- * then those of the order log (docs/internals/design/node.md#tokens).
+ * The access tokens that a front end accepts. In a new store, each front end uses the token file of
+ * its host. The order leader then writes the tokens of all these files to its Raft log, which is
+ * called the <em>takeover</em>. From then on, each front end uses the tokens of the Raft log, for
+ * which it polls the order leader (docs/internals/design/node.md#tokens).
  */
 public final class TokenRegistry {
   private static final System.Logger LOG = System.getLogger(TokenRegistry.class.getName());
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** The time of change of a file that does not exist. */
+  /** The modification time that stands for a file that does not exist. */
   private static final FileTime ABSENT = FileTime.fromMillis(0);
 
   private final TokenFile file;
@@ -52,7 +54,7 @@ public final class TokenRegistry {
   private final Set<UUID> delivered = new HashSet<>();
   private List<FileTime> changeTimes = List.of();
 
-  /** Why the files could last not be read, or empty if they could. */
+  /** The reason why the last read of the token files failed, or an empty string if it succeeded. */
   private String problem = "";
 
   public TokenRegistry(TokenFile file, Ticker clock) {
@@ -68,9 +70,10 @@ public final class TokenRegistry {
   }
 
   /**
-   * Returns whether the tokens are current within this time. Hundreds of requests can wait here,
-   * and if they polled, they would take the CPU time that the renewal needs. They take no lock,
-   * because the renewal would queue behind them for it.
+   * Waits at most the given time until {@link #isCurrent} is true, and returns whether it is.
+   * Hundreds of requests can wait here for the next answer of the order leader. They wait on a
+   * latch, because polling would take the CPU time that is needed to get that answer. They take no
+   * lock, because {@link #accept} would have to queue behind them for it.
    */
   boolean awaitCurrent(Duration time) throws InterruptedException {
     Deadline deadline = Deadline.in(time);
@@ -91,7 +94,10 @@ public final class TokenRegistry {
     return byHash.get(AccessToken.hash(secret));
   }
 
-  /** The next question for the order leader. */
+  /**
+   * Builds the next poll, with which this front end asks the order leader for the valid tokens. The
+   * poll also carries the changes of tokens on this host that the leader has not received yet.
+   */
   public synchronized TokenMessages.Poll poll(String frontEnd) {
     useChangedFiles();
     return new TokenMessages.Poll(
@@ -99,7 +105,8 @@ public final class TokenRegistry {
   }
 
   /**
-   * Follows the order leader.
+   * Applies the order leader's answer to a poll, and renews the period in which the tokens are
+   * current.
    *
    * @param sentNanos when the poll was sent
    */
@@ -127,7 +134,10 @@ public final class TokenRegistry {
   }
 
   /**
-   * A revocation on this host counts at once. A new token waits for the log, which knows its id.
+   * Rebuilds the map of accepted tokens. After the takeover, a revocation in this host's files
+   * takes effect at once, even before it is in the Raft log. A new token in these files is accepted
+   * only when the order leader reports it. The Raft log remembers the id of each change, so a
+   * repeated change cannot bring back a token that was revoked later.
    */
   private void publish() {
     Map<String, AccessToken> tokens = new HashMap<>();
@@ -141,7 +151,10 @@ public final class TokenRegistry {
     byHash = Map.copyOf(tokens);
   }
 
-  /** Other requests wait for the check, because the tokens may be absent or long outdated. */
+  /**
+   * Checks the token files for changes if a check is due. Other requests block until the check is
+   * complete, because the tokens in memory may be missing or long outdated.
+   */
   private synchronized void check() {
     if (clock.read() - nextCheck >= 0) {
       useChangedFiles();
@@ -159,11 +172,13 @@ public final class TokenRegistry {
         changeTimes = times;
         problem = "";
       } catch (FileSystemException e) {
-        // For example, a file belongs to root. The next check reads it again, because a new owner
-        // does not change the modification time.
+        // For example, a file belongs to root. The next check tries to read the file again, even if
+        // its modification time is the same, because a change of the owner does not update that
+        // time.
         warn("the changed access tokens are not used: " + e);
       } catch (IOException e) {
-        // A revoked token must not stay valid because another line is damaged.
+        // A file is damaged, so drop all tokens that came from it. Otherwise, a revoked token would
+        // stay valid only because another line of the file is damaged.
         warn("the access tokens in this host's files are not used: " + e.getMessage());
         ofFile = List.of();
         changeTimes = times;

@@ -11,7 +11,7 @@ import toystore.internal.http.ShortProduct;
 
 /**
  * The products that a front end has cached during one session with the catalog, and the lease of
- * this session.
+ * this session. A session is an unbroken series of leases.
  */
 final class CacheContents {
   final UUID id;

@@ -14,11 +14,12 @@ import toystore.internal.id.Uuids;
 import toystore.internal.message.CacheLeaseMessages;
 
 /**
- * The catalog's side of the leases of product caches (Gray &amp; Cheriton 1989). From the first
- * lease of a session on, the catalog sends that session every invalidation. A session whose lease
- * has expired has ended; its front end begins another session with an empty cache and a new id. The
- * catalog never accepts the id of an ended session again. If its answer that the session has ended
- * is lost, the front end repeats the request and gets the same answer.
+ * The catalog's side of the leases of product caches (Gray &amp; Cheriton 1989). A <em>session</em>
+ * is one front end's unbroken series of leases. From the first lease of a session on, the catalog
+ * sends that session every invalidation. A session whose lease has expired has ended; its front end
+ * begins another session with an empty cache and a new id. The catalog never accepts the id of an
+ * ended session again. If the catalog's answer that the session has ended is lost, the front end
+ * repeats the request and gets the same answer.
  *
  * <p>This class makes decisions and sends nothing. docs/internals/design/cache.md has the
  * invariants.
@@ -28,11 +29,13 @@ import toystore.internal.message.CacheLeaseMessages;
  * <ol>
  *   <li>After each third of the lease time, the front end reads its clock and asks for a lease.
  *   <li>The catalog confirms that it leads ({@code ConfirmedLeadership}), and grants the lease. If
- *       it does not know the session, it answers not continued.
- *   <li>For the front end, the lease runs from the time of step 1, less {@code
- *       cache.drift-allowance}. After not continued, it drops its cache and begins another session.
- *   <li>The catalog extends no lease of a session that has left an invalidation unanswered for a
- *       quarter of the lease time.
+ *       the session has ended or began at another catalog process, the answer has {@code continued
+ *       = false}.
+ *   <li>For the front end, the lease begins at the time that it read in step 1, and is shortened by
+ *       {@code cache.drift-allowance}. After an answer with {@code continued = false}, the front
+ *       end drops its cache and begins another session.
+ *   <li>The catalog does not extend the lease of a session that has left an invalidation unanswered
+ *       for a quarter of the lease time.
  *   <li>A front end that stops drops its cache and returns its lease.
  * </ol>
  */
@@ -107,7 +110,7 @@ public class CacheSessions {
     return lease;
   }
 
-  /** From now on, sessions can begin, and all sessions receive each invalidation. */
+  /** Allows sessions to begin. Each session then receives every invalidation. */
   public synchronized void open() {
     open = true;
   }
@@ -138,8 +141,8 @@ public class CacheSessions {
    * extend a lease, even before it learns that it is deposed: its successor waits for one lease
    * only, counted from the time at which the successor began to lead.
    *
-   * @param confirmationAge how long before the arrival of the request the confirmation began, at
-   *     most
+   * @param confirmationAge an upper bound of the time between the beginning of that confirmation
+   *     and the arrival of the request. The granted lease is shorter by this time
    */
   public synchronized CacheLeaseMessages.Grant renew(
       CacheLeaseMessages.Renewal renewal, Duration confirmationAge) {

@@ -21,26 +21,29 @@ import toystore.runtime.call.NodeCaller;
 import toystore.settings.BatchSettings;
 
 /**
- * Publishes changes of products (promise P5). While a change becomes durable, all caches receive an
- * invalidation. When the change is durable and all caches have removed the product, the change is
- * published: readers see it, and the purchase that caused it is answered.
+ * Publishes changes of products so that product reads stay linearizable although front ends cache
+ * them (promise P5 in docs/internals/correctness.md). While a change becomes durable, all caches
+ * receive an invalidation. When the change is durable and all caches have removed the product, the
+ * change is published: readers see it, and the purchase that caused it is answered.
  *
- * <p>Changes that are announced during an invalidation round form the next round and share one
- * message. docs/internals/design/cache.md has the invariants.
+ * <p>An invalidation round sends one message to each session, that is, to each front end's cache
+ * that has a lease. Changes that are announced during a round form the next round and share its
+ * messages. docs/internals/design/cache.md has the invariants.
  *
  * <p>The steps of a change:
  *
  * <ol>
  *   <li>The catalog announces the products that a command will probably change, and submits the
- *       command.
- *   <li>While the log commits, the catalog sends an invalidation to each session, until it gets an
- *       answer or the lease expires. It skips products that no cache has read since their last
- *       invalidation.
- *   <li>When both are complete, the change is published.
- *   <li>If the command is refused or its outcome is unknown, the change ends unpublished. If it is
- *       applied later, the catalog invalidates and publishes before the first answer that mentions
- *       it.
- *   <li>A release names no product, so its invalidation follows the commit.
+ *       command to the Raft log.
+ *   <li>While the command is being committed, the catalog sends an invalidation to each session. It
+ *       retries until the session answers or its lease expires. It skips products that no cache has
+ *       read since their last invalidation.
+ *   <li>When the commit and the invalidation are both complete, the change is published.
+ *   <li>If the command is refused or its outcome is unknown, the change ends unpublished. If the
+ *       command is applied later, the catalog invalidates the caches and publishes the change
+ *       before it sends the first answer that mentions the change.
+ *   <li>The command that releases a hold does not list its products, so they cannot be announced.
+ *       They are invalidated after the commit.
  * </ol>
  */
 public final class ChangePublisher implements AutoCloseable {
@@ -77,8 +80,8 @@ public final class ChangePublisher implements AutoCloseable {
     /**
      * Sends the invalidations (step 2), unless no cache can contain the products. If a round is in
      * progress, the next round sends them; otherwise this thread sends them at once. Call this
-     * once, after the change was submitted to the log, so that the round and the commit run at the
-     * same time.
+     * once, after the change was submitted to the Raft log, so that the round and the commit run at
+     * the same time.
      */
     public void invalidate() {
       if (change.stage() == PendingChange.Stage.INVALIDATED) {
@@ -170,17 +173,18 @@ public final class ChangePublisher implements AutoCloseable {
   }
 
   /**
-   * Publishes this state at once. Call this only while no lease is valid, so that no cache can show
-   * an older state. Everything that was published before came from the same log, so the newer of
-   * two versions is the right one.
+   * Publishes these products without an invalidation. Call this only while no lease is valid, so
+   * that no cache can show an older state. If a product is already published, the higher version is
+   * kept. That is correct, because both versions come from the same Raft log.
    */
   public void publishAtOnce(Collection<ShortProduct.Versioned> products) {
     published.publish(products);
   }
 
   /**
-   * Keeps a connection to each cache open; call this every few seconds. At an opening, a new one
-   * would wait behind the buyers, for longer than the lease.
+   * Keeps the connection to each front end with a cache open; call this every few seconds. When a
+   * sale opens, a new connection would queue behind those of the buyers for longer than a lease
+   * lasts.
    */
   public void keepConnections() {
     sender.keepConnections();

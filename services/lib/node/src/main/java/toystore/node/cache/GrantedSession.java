@@ -1,6 +1,9 @@
 package toystore.node.cache;
 
-/** One session in the catalog: its lease, and the invalidations that it has not acknowledged. */
+/**
+ * The catalog's record of one session, which is a front end's unbroken series of leases. It
+ * contains the current lease, and counts the invalidations that the front end has not acknowledged.
+ */
 final class GrantedSession {
   final String url;
   long expiresNanos;

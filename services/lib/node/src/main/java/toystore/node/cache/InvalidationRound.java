@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * One invalidation of all caches for a batch of changes: the names of the changed products, and the
- * sessions that still have to respond.
+ * sessions that still have to respond. A session is one front end's unbroken series of leases.
  */
 class InvalidationRound {
   final Map<UUID, CacheSessions.Recipient> awaited = new LinkedHashMap<>();

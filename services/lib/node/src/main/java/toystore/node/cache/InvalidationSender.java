@@ -19,7 +19,10 @@ import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
 import toystore.runtime.cluster.NodeCalls;
 
-/** Sends the invalidations of a round to front ends, and repeats each invalidation that failed. */
+/**
+ * Sends the invalidations of a round to the sessions, and retries each invalidation that failed. A
+ * session is one front end's unbroken series of leases on its cache.
+ */
 record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
   private static final System.Logger LOG = System.getLogger(InvalidationSender.class.getName());
   private static final long RETRY_MS = 20;
@@ -57,7 +60,10 @@ record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
     round.complete();
   }
 
-  /** Sends each session an invalidation of nothing, whose answer does not matter. */
+  /**
+   * Sends an empty invalidation to each session, only to keep the connection to its front end open.
+   * The responses are ignored.
+   */
   void keepConnections() {
     for (CacheSessions.Recipient recipient : sessions.recipients()) {
       var _ = send(recipient, List.of());

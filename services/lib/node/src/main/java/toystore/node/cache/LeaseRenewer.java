@@ -11,11 +11,18 @@ import toystore.internal.message.CacheLeaseMessages;
 import toystore.internal.time.Deadline;
 import toystore.node.rpc.LeaderClient;
 
-/** Renews the lease of a product cache after each third of the lease time (lease steps 1 and 3). */
+/**
+ * Renews the lease of a product cache after each third of the lease time. The numbers of lease
+ * steps in this class refer to the list in {@link CacheSessions}; a renewal consists of steps 1 and
+ * 3.
+ */
 public final class LeaseRenewer implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeaseRenewer.class.getName());
 
-  /** Short, because the catalog may be stopping too. */
+  /**
+   * How long a front end that stops tries to return its lease. The time is short, because the
+   * catalog may be stopping too.
+   */
   private static final Duration RETURN_TIME = Duration.ofMillis(200);
 
   private final ProductCache cache;
@@ -24,7 +31,10 @@ public final class LeaseRenewer implements AutoCloseable {
   private final Duration lease;
   private final PeriodicTask timer = PeriodicTask.named("lease");
 
-  /** The time counts from the request, as the lease does. A slow answer leaves no gap then. */
+  /**
+   * When the next renewal is due. The interval is measured from the time at which the last request
+   * was sent, as the lease is. A slow answer therefore causes no gap between two leases.
+   */
   private Deadline nextRenewal = Deadline.in(Duration.ZERO);
 
   /**
@@ -32,7 +42,7 @@ public final class LeaseRenewer implements AutoCloseable {
    */
   private boolean hasSession;
 
-  /** Whether the lease was valid when the thread of the timer last looked. */
+  /** Whether the lease was valid when the thread of the timer last checked it. */
   private boolean hadLease;
 
   /**
@@ -62,11 +72,13 @@ public final class LeaseRenewer implements AutoCloseable {
       // The cache reads the clock before the first attempt. If the call is repeated, the lease ends
       // earlier here than necessary, but never too late.
       ProductCache.PendingRenewal renewal = cache.beginRenewal(url);
-      // A call that ends without an answer also ends its connection. During a rush, the next one
-      // would need a handshake. So the call waits as long as the answer can be of use.
+      // The call waits for a whole lease time, after which the answer would be useless. A shorter
+      // timeout would close the connection, and the next call would need a new handshake, which is
+      // slow under peak load.
       CacheLeaseMessages.Grant grant =
           catalog.ask(CatalogCalls.RENEW_LEASE.with(renewal.message()), Deadline.in(lease));
-      // The grant would hide that the lease has expired in the meantime.
+      // Check for a lost lease before the grant is processed. Afterwards, the new lease would hide
+      // that the old one has expired during the call.
       countLoss();
       boolean continues = cache.processGrant(renewal, grant);
       if (hasSession && !continues) {

@@ -5,17 +5,21 @@ import java.util.Set;
 import toystore.internal.http.ShortProduct;
 
 /**
- * A change of products that is not published yet. The catalog announces a change before it proposes
- * the change to the log. From the announcement until the end of the change, caches must not store
- * the affected products. All caches remove these products while the log makes the change durable.
- * Then the catalog publishes the change, and the change ends. If the command is refused or its
- * outcome is unknown, the change ends without being published.
+ * A change of products that is not published yet, so that readers still see the old state. The
+ * catalog announces a change before it proposes the change to the Raft log. From the announcement
+ * until the end of the change, caches must not store the affected products. All caches remove these
+ * products while the Raft log makes the change durable. Then the catalog publishes the change, and
+ * the change ends. If the command is refused or its outcome is unknown, the change ends without
+ * being published.
  */
 class PendingChange {
   /** The progress of a change. */
   enum Stage {
     ANNOUNCED,
-    /** No cache contains the products. A change of products that nobody has read begins here. */
+    /**
+     * No cache contains the products. A change begins in this stage if no front end has read its
+     * products since their last invalidation.
+     */
     INVALIDATED,
     ENDED
   }

@@ -17,9 +17,10 @@ import toystore.node.metrics.Meters;
 import toystore.settings.CacheSettings;
 
 /**
- * A bounded cache of products that never shows a stale state. The cache belongs to a session with
- * the catalog and answers only while the lease of the session is valid. Without a valid lease the
- * cache counts as empty. The catalog sends an invalidation before it publishes a change.
+ * A bounded cache of products that never shows a stale state. The cache belongs to a session, which
+ * is an unbroken series of leases from the catalog. It answers only while the lease of the session
+ * is valid. Without a valid lease the cache counts as empty. The catalog sends an invalidation
+ * before it publishes a change, that is, before it lets readers see the change.
  *
  * <p>This class makes decisions and sends nothing. {@link CacheSessions} lists the steps of a
  * lease, and docs/internals/design/cache.md has the invariants.
@@ -27,11 +28,12 @@ import toystore.settings.CacheSettings;
  * <p>The steps of a read:
  *
  * <ol>
- *   <li>The front end reads the cache entry first and the clock second. If the lease is valid then,
- *       it was also valid for the entry.
+ *   <li>The front end reads the cache entry first and the clock second. If the lease is valid at
+ *       that time, it was also valid when the entry was read.
  *   <li>On a miss, the front end asks the catalog for the published state.
- *   <li>It caches a cacheable answer only if its lease has been valid since before the miss, and no
- *       invalidation of the product has arrived meanwhile.
+ *   <li>The front end caches the answer only if the catalog has marked it as cacheable, the lease
+ *       has been valid since before the miss, and no invalidation of the product has arrived
+ *       meanwhile.
  * </ol>
  */
 public class ProductCache {

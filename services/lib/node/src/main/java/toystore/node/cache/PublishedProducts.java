@@ -12,7 +12,11 @@ import toystore.internal.http.ShortProduct;
 import toystore.internal.message.ProductReadRequest;
 import toystore.internal.text.Spelling;
 
-/** The products that readers see, their pending changes, and which of them caches may contain. */
+/**
+ * The published state of each product, which is the state that the catalog shows to readers. This
+ * class also tracks which products have pending changes, and which products the caches of front
+ * ends may contain.
+ */
 class PublishedProducts {
   /**
    * If there are more products than this, the answer for an unknown name suggests no similar name.
@@ -66,8 +70,8 @@ class PublishedProducts {
   ProductReadRequest.Answer read(String name) {
     boolean cacheable;
     ShortProduct.Versioned product;
-    // No change may begin or end between these steps. Otherwise, the front end could cache an old
-    // state, and would receive no invalidation for it.
+    // No change may begin or end between the check, the read and the update of perhapsCached.
+    // Otherwise, the front end could cache an old state, and would receive no invalidation for it.
     synchronized (this) {
       cacheable = cacheable(name);
       product = published.get(name);

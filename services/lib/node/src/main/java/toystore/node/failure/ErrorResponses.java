@@ -20,7 +20,10 @@ import toystore.protocol.api.Refusal;
 public final class ErrorResponses {
   private static final System.Logger LOG = System.getLogger(ErrorResponses.class.getName());
 
-  /** The beginning of an {@link ApiProblem.Body}. */
+  /**
+   * The first bytes of an {@link ApiProblem.Body} in JSON. They distinguish this format from that
+   * of RFC 9457.
+   */
   private static final byte[] PLAIN = "{\"error\":".getBytes(StandardCharsets.UTF_8);
 
   private ErrorResponses() {}
@@ -29,7 +32,7 @@ public final class ErrorResponses {
    * Returns the response for a failed request. The details of an unexpected exception are logged
    * but not sent to the client. Other failures with status 503 are logged with the level DEBUG.
    *
-   * @param request describes the request in the log
+   * @param request supplies a description of the request for the node's log file
    */
   public static ApiProblem problem(Throwable error, Supplier<String> request) {
     ApiProblem problem = convert(error, request);
@@ -39,19 +42,27 @@ public final class ErrorResponses {
     return problem;
   }
 
-  /** A path without the id of a checkout or the code of a ticket, which a reader could use. */
+  /**
+   * Returns a path in which the id of a checkout or the code of a ticket is replaced with a
+   * placeholder. Anyone who reads the node's log file could otherwise use that checkout or ticket.
+   */
   public static String forLog(String path) {
     return path.replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "{id}")
         .replaceFirst("^" + ApiPaths.TICKETS + "/.*", ApiPaths.TICKETS + "/{code}");
   }
 
-  /** Adds an error's {@link Refusal} or its further fields to a body of either format. */
+  /**
+   * Inserts the details of an error into its encoded JSON body, and returns the new body. The
+   * details are the error's {@link Refusal} if it has one, and otherwise its additional fields. The
+   * body can be an {@link ApiProblem.Body} or have the format of RFC 9457.
+   */
   public static byte[] withRefusal(byte[] body, @Nullable Throwable error) {
     if (!(error instanceof ApiException known)
         || (known.refusal() == null && known.fields().isEmpty())) {
       return body;
     }
-    // Both formats end with the object "error". That of RFC 9457 has the fields outside it too.
+    // In both formats, the last field of the body is the object "error", and the details go into
+    // that object. The format of RFC 9457 gets a second copy of them at its top level.
     byte[] object = Json.toJson(requireNonNullElse(known.refusal(), known.fields()));
     int copies = Arrays.equals(body, 0, PLAIN.length, PLAIN, 0, PLAIN.length) ? 1 : 2;
     ByteArrayOutputStream out = new ByteArrayOutputStream(body.length + copies * object.length);
@@ -79,8 +90,9 @@ public final class ErrorResponses {
   }
 
   /**
-   * Helidon interrupts the requests that outlast a stop. It can also interrupt one that arrives
-   * just when it closes an idle connection. Clients would give up after status 500.
+   * Returns whether an interrupt caused this error. Helidon interrupts the requests that still run
+   * at the end of a stop. It can also interrupt a request that arrives just when it closes an idle
+   * connection. These requests get status 503, because clients would not retry after status 500.
    */
   private static boolean isInterrupt(@Nullable Throwable error) {
     return switch (error) {

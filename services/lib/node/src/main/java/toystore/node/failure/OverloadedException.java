@@ -22,7 +22,10 @@ public final class OverloadedException extends RuntimeException {
     this.retryAfterSeconds = retryAfterSeconds;
   }
 
-  /** Tells each client of a crowd another time, so that they do not all return at once. */
+  /**
+   * Creates an exception for a request that is refused along with many others. The time for {@code
+   * Retry-After} is random, so that the refused clients do not all retry at once.
+   */
   public static OverloadedException byCrowd(String message) {
     return new OverloadedException(
         message, 1 + ThreadLocalRandom.current().nextInt(MAX_RETRY_SECONDS));

@@ -6,9 +6,11 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unlinks the buffers that a reader has consumed. In Helidon 4.5, each one refers to the next. If
- * one has reached the old generation, all later bytes of the connection follow it there, and only a
- * full collection frees them. Only the thread that reads may use this object.
+ * Unlinks the buffers that a Helidon {@code DataReader} has consumed, so that a young collection
+ * can free them. In Helidon 4.5, each buffer refers to the next buffer. Once one buffer has been
+ * promoted to the old generation, it keeps all later buffers of the connection alive. They are then
+ * promoted too, and only a full collection frees them. Only the thread that reads from the
+ * connection may use this object.
  */
 public final class ConsumedBuffers {
   private static final VarHandle HEAD = field(DataReader.class, "head");
@@ -26,8 +28,9 @@ public final class ConsumedBuffers {
   }
 
   /**
-   * Always pass the same reader, whose source must give no empty buffer. What it reads from now on
-   * stays in the heap until the next call.
+   * Unlinks the buffers that the reader has consumed since the last call. Buffers that it consumes
+   * after this call stay in the heap until the next call. Always pass the same reader. The source
+   * of that reader must never supply an empty buffer.
    */
   public void unlink(DataReader reader) {
     Object head = HEAD.get(reader);

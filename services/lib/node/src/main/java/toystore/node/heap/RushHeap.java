@@ -7,9 +7,11 @@ import toystore.node.overload.Entrance;
 import toystore.runtime.heap.HeapGrowthLimit;
 
 /**
- * Gives the serial collector a large young generation for a rush. In a small one, the requests of
- * thousands of connections outlive every collection. Only a full collection resizes it, so that
- * happens at the beginning, while it is short. Not thread-safe.
+ * Gives the serial garbage collector a large young generation during a rush, which is a sudden peak
+ * of new sales. With a small young generation, the requests of thousands of connections survive
+ * every young collection. Only a full collection resizes the young generation. This class therefore
+ * runs a full collection at the beginning of the rush, when that collection is still quick. Not
+ * thread-safe.
  */
 public final class RushHeap {
   /** The heap shrinks after this number of checks without a rush. */
@@ -26,7 +28,10 @@ public final class RushHeap {
     this.shrink = shrink;
   }
 
-  /** Starts a limit that keeps the heap small, except during a rush at this entrance. */
+  /**
+   * Starts a limit that keeps the heap small, except while the given {@link Entrance} reports a
+   * rush.
+   */
   public static HeapGrowthLimit limitWith(Entrance entrance) {
     boolean serial = HeapGrowthLimit.hasSerialCollector();
     RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
@@ -35,7 +40,10 @@ public final class RushHeap {
     return limit;
   }
 
-  /** Resizes the heap if that is due, and returns whether it is large. */
+  /**
+   * Enlarges the heap if a rush has begun, or shrinks it after {@link #QUIET_CHECKS} checks without
+   * a rush. Returns whether the heap is enlarged now.
+   */
   boolean check() {
     if (rush.getAsBoolean()) {
       if (checksLeft == 0) {
@@ -48,7 +56,10 @@ public final class RushHeap {
     return checksLeft > 0;
   }
 
-  /** Collects once with the aim of a heap that is almost empty. */
+  /**
+   * Enlarges the heap. Runs one full collection with options that make the JVM keep 97% of the heap
+   * free, and then restores the options.
+   */
   static void grow() {
     HotSpotDiagnosticMXBean jvm =
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);

@@ -1,4 +1,7 @@
-/** Enlarges the heap of a node for a rush, and frees the buffers of its connections. */
+/**
+ * Enlarges the heap of a node during a peak of sales, and frees the consumed buffers of its
+ * connections.
+ */
 @NullMarked
 package toystore.node.heap;
 

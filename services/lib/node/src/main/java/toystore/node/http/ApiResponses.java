@@ -35,7 +35,11 @@ public final class ApiResponses {
     sendJson(request, response, new Data<>(data));
   }
 
-  /** Like {@link #sendData}, for data with which clients that do not read could fill the heap. */
+  /**
+   * Sends a response like {@link #sendData}, but reserves its memory in {@link
+   * MemoryBudget#SENDING} while it is sent. Use this for large data. Otherwise, clients that never
+   * read their responses could fill the heap.
+   */
   public static void sendLargeData(ServerRequest request, ServerResponse response, Object data) {
     sendLarge(request, response, Json.toJson(new Data<>(data)));
   }
@@ -63,16 +67,20 @@ public final class ApiResponses {
     send(request, response, 200, JSON, json);
   }
 
-  /** Like {@link #sendLarge}, with a tag of the content for conditional requests. */
+  /**
+   * Sends a response like {@link #sendLarge}, and adds an {@code ETag} that is computed from the
+   * body, for conditional requests.
+   */
   public static void sendTagged(ServerRequest request, ServerResponse response, byte[] json) {
     response.header(HeaderNames.ETAG, ContentTag.of(json));
     sendLarge(request, response, json);
   }
 
   /**
-   * Sends a list that is too long to be encoded at once, as the field {@code data}. The caller
-   * reserves the memory of the list, and sets the tag. The list is encoded twice, first to learn
-   * its length, because HTTP/1.0 has no chunks.
+   * Streams a list that is too long to be encoded in memory, as the field {@code data}. The caller
+   * must reserve the memory for the list and set the {@code ETag}. The list is encoded twice. The
+   * first pass only computes {@code Content-Length}, which is needed because HTTP/1.0 has no
+   * chunked encoding.
    */
   public static <T> void sendList(
       ServerRequest request, ServerResponse response, List<T> items, Function<T, ?> view)
@@ -109,7 +117,8 @@ public final class ApiResponses {
     byte[] body =
         ErrorResponses.withRefusal(
             ErrorFormat.encode(problem, error, request.headers(), response.headers()), error);
-    // A refusal can name each line of a basket. Any other error is about as long as its request.
+    // Only the refusal of a sale needs a reservation, because it can list every line of a basket.
+    // Any other error is about as long as its request.
     int reserved = error instanceof ApiException e && e.refusal() != null ? body.length : 0;
     if (!MemoryBudget.SENDING.tryReserve(reserved)) {
       sendProblem(request, response, new ApiProblem(503, NO_MEMORY));
@@ -146,7 +155,8 @@ public final class ApiResponses {
       ServerRequest request, ServerResponse response, int status, byte[] body) {
     response.status(Status.create(status));
     if (status == Status.GONE_410.code()) {
-      // Chromium would keep this answer for ever, but a retired name can return.
+      // Chromium would cache status 410 for ever, but the name of a retired product can come into
+      // use again.
       response.header(HeaderNames.CACHE_CONTROL, "no-store");
     }
     closeIfCrowded(response);

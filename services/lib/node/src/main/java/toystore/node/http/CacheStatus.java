@@ -5,11 +5,17 @@ import io.helidon.http.HeaderValues;
 import io.helidon.http.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** What the product cache has done for a request, as the header of RFC 9211 tells it. */
+/**
+ * How the product cache has handled a request, as reported in the header {@code Cache-Status} (RFC
+ * 9211).
+ */
 public enum CacheStatus {
   HIT("hit", "cache hit"),
   MISS("fwd=uri-miss", "cache miss"),
-  /** The cache is off, or does not keep this view. */
+  /**
+   * The cache is off, or the request asks for a view of the product that is never cached, such as
+   * the full view.
+   */
   BYPASS("fwd=bypass", "cache not used"),
   /** The catalog is down, and {@code cache.serve-stale} allows the last known state. */
   STALE("hit; detail=stale", "stale cache hit");

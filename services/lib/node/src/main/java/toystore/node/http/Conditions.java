@@ -46,7 +46,10 @@ final class Conditions {
     return method.equals(Method.GET) || method.equals(Method.HEAD);
   }
 
-  /** Whether a list of tags contains the tag. No tag of the store contains a comma. */
+  /**
+   * Returns whether the list of entity tags in the given header contains this tag or {@code *}. It
+   * is safe to split the list at commas, because no entity tag of the store contains a comma.
+   */
   private static boolean matches(
       ServerRequest request, HeaderName name, @Nullable String tag, boolean weak) {
     return ListField.elements(request.headers(), name)

@@ -30,8 +30,9 @@ final class ErrorFormat {
   private ErrorFormat() {}
 
   /**
-   * Adds the id of a request to the headers of its response if the client has chosen an id. Other
-   * successful requests need no id, because the log does not mention them.
+   * Echoes the id of a request in the headers of its response if the client has sent an id. A
+   * successful request without an id gets none, because no entry in the node's log file refers to
+   * that id.
    */
   static void repeatId(Headers request, ServerResponseHeaders response) {
     if (request.contains(ID)) {

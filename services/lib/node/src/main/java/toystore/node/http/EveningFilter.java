@@ -5,11 +5,13 @@ import toystore.internal.http.ApiException;
 import toystore.internal.stored.catalog.SaleTimes;
 
 /**
- * The parameters that select pools and products by their evenings.
+ * The query parameters that filter a list of pools or products by their evenings.
  *
- * @param dated whether a row must belong to an evening, or must not
- * @param fromMs the earliest beginning, in milliseconds since 1970
- * @param beforeMs the first beginning that is too late
+ * @param dated true selects only the rows that belong to an evening, false only the other rows, and
+ *     null all rows
+ * @param fromMs the evening must begin at or after this time, in milliseconds since 1970; null for
+ *     no bound
+ * @param beforeMs the evening must begin before this time; null for no bound
  */
 public record EveningFilter(
     @Nullable Boolean dated, @Nullable Long fromMs, @Nullable Long beforeMs) {
@@ -37,7 +39,8 @@ public record EveningFilter(
     if (text == null || text.equals(SaleTimes.NONE)) {
       return null;
     }
-    // In a query, the generated Python client writes the offset without its colon.
+    // Also accept a time zone offset without a colon, such as +0100. The generated Python client
+    // writes this form in a query.
     return SaleTimes.parse(name, text.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"));
   }
 

@@ -22,16 +22,19 @@ import toystore.node.rpc.CallContext;
 import toystore.node.rpc.CallServer;
 
 /**
- * Passes the HTTP requests for one method and path to the {@link CallServer}. Usually they are all
- * for one {@link Call}. Further calls at that path have a fixed query, such as {@code
- * ?view=stored}.
+ * Passes the HTTP requests for one method and path to the {@link CallServer}. Usually only one
+ * {@link Call} is declared for a method and path. If there are several, a fixed query in their
+ * declarations distinguishes them, such as {@code ?view=stored}.
  */
 final class HttpCalls implements Handler {
   private static final int MAX_BODY_BYTES = 1 << 18;
 
   private final CallServer server;
 
-  /** The calls with a fixed query come first. */
+  /**
+   * The calls at this path, in the order in which they are tried. Calls with a fixed query come
+   * first, because a call without a fixed query matches every request.
+   */
   private final Deque<CallServer.Served<?, ?>> calls = new ArrayDeque<>();
 
   HttpCalls(CallServer server) {

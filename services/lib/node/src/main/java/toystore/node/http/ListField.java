@@ -19,8 +19,8 @@ public final class ListField {
   }
 
   /**
-   * Whether a list such as {@code Accept: text/html, application/json;q=0.5} contains an element by
-   * its name, with a weight above 0.
+   * Returns whether a header such as {@code Accept: text/html, application/json;q=0.5} lists the
+   * given element with a weight ({@code q}) above 0.
    */
   public static boolean names(Headers headers, HeaderName name, String element) {
     return headers.contains(name)

@@ -47,8 +47,9 @@ public final class ListenerAddresses {
 
   /**
    * Refuses a node that the nodes on other hosts could not reach, because the name of its host
-   * belongs to a loopback address. Debian maps the own name of each host to 127.0.1.1. A node with
-   * the host {@code localhost} or a loopback address in the settings is accepted.
+   * resolves to a loopback address. For example, Debian maps a host's own name to 127.0.1.1. A node
+   * is accepted if the settings explicitly give its host as {@code localhost} or as a loopback
+   * address.
    *
    * @param address the address of the node's host
    * @throws StartRefusedException if the other hosts could not reach the node
@@ -76,7 +77,10 @@ public final class ListenerAddresses {
             + " in /etc/hosts of this host");
   }
 
-  /** A host whose address is unknown counts as another host. */
+  /**
+   * Returns whether a host name resolves to a loopback address. A name that cannot be resolved is
+   * assumed to belong to another computer.
+   */
   private static boolean isLoopback(String host) {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();

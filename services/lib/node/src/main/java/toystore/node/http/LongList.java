@@ -12,9 +12,10 @@ import toystore.internal.codec.JacksonCalls;
 import toystore.internal.codec.Json;
 
 /**
- * The body {@code {"data":[…]}}, encoded one item after the other.
+ * The JSON body {@code {"data":[…]}}, which is encoded one item at a time, so that the whole text
+ * is never in memory.
  *
- * @param view makes what an item shows
+ * @param view converts an item to the object that is written as JSON
  */
 record LongList<T>(List<T> items, Function<T, ?> view) {
   private static final int ITEMS_PER_TURN = 1_000;
@@ -39,12 +40,13 @@ record LongList<T>(List<T> items, Function<T, ?> view) {
     return count.bytes;
   }
 
-  /** Leaves the stream open. */
+  /** Writes the body to the stream, and leaves the stream open. */
   void writeTo(OutputStream target) throws IOException {
     JacksonCalls.run(() -> write(target));
   }
 
-  @SuppressWarnings("ThreadPriorityCheck") // the JVM never preempts a virtual thread
+  // yields, because the JVM never preempts a virtual thread
+  @SuppressWarnings("ThreadPriorityCheck")
   private void write(OutputStream target) {
     ObjectWriter writer =
         Json.mapper()

@@ -47,8 +47,8 @@ import toystore.node.rpc.StampGuard;
  * an unknown path has status 404. If the path is known but has no handler for the method, the
  * status is 405.
  *
- * <p>Each route requires a permission ({@link Access}). Without another value, it is {@link
- * Access#OPERATE}, so that no new route is open to clients by mistake.
+ * <p>Each route requires a permission ({@link Access}). The default is {@link Access#OPERATE}, so
+ * that no new route is open to clients by mistake.
  */
 public final class NodeRoutes {
   private static final HeaderName LEADER = HeaderNames.create(ApiPaths.LEADER);
@@ -73,7 +73,10 @@ public final class NodeRoutes {
   private @Nullable RealRequests realRequests;
   private @Nullable NodeRoutes observeRoutes;
 
-  /** Observes the requests of all routes, after the client has shown its permission. */
+  /**
+   * Wraps the handlers of all routes. The wrapper sees a request only after the request has passed
+   * the check of its permission.
+   */
   @FunctionalInterface
   public interface Observer {
     /**
@@ -88,10 +91,16 @@ public final class NodeRoutes {
     this.observer = observer;
   }
 
-  /** Answers some failed requests in another way than with their error. */
+  /**
+   * A hook that can answer a failed request with its own response instead of the standard error
+   * response.
+   */
   @FunctionalInterface
   public interface ErrorAnswer {
-    /** Returns whether it has sent the response. */
+    /**
+     * Returns true if this method has sent a response, or false if the standard error response must
+     * be sent.
+     */
     boolean send(ServerRequest request, ServerResponse response, ApiProblem problem);
   }
 
@@ -106,24 +115,36 @@ public final class NodeRoutes {
     return this;
   }
 
-  /** Logs each answered request, also one that a limit or a missing permission refuses. */
+  /**
+   * Logs each answered request, including requests that are refused because of a limit or a missing
+   * permission.
+   */
   public NodeRoutes logTo(RequestLog log) {
     requestLog = log;
     return this;
   }
 
-  /** Lets new sales wait at this entrance. */
+  /**
+   * Sets the {@link Entrance}, which limits how many new purchases and checkouts this listener
+   * processes at a time.
+   */
   public NodeRoutes enterBy(Entrance sales) {
     entrance = sales;
     return this;
   }
 
-  /** Lets a rehearsal know of the requests to which it must yield. */
+  /**
+   * Sets the filter that tracks the requests of this listener. A rehearsal, which is a simulated
+   * sale that warms up the JVM, pauses while real requests are served.
+   */
   public void noteIn(RealRequests requests) {
     realRequests = requests;
   }
 
-  /** The routes of the node's other listener, which is not meant for buyers. */
+  /**
+   * Returns the routes of the node's observe listener, which serves health and metrics and is not
+   * meant for buyers.
+   */
   public NodeRoutes onObservePort() {
     if (observeRoutes == null) {
       observeRoutes = new NodeRoutes();
@@ -131,7 +152,10 @@ public final class NodeRoutes {
     return observeRoutes;
   }
 
-  /** Lets the error for this unknown path say where the path is served. */
+  /**
+   * Registers a path that another listener serves. The 404 response for this path then tells the
+   * client where to find it.
+   */
   void pointTo(String path, String place) {
     misplaced.put(path, path + " is on " + place);
   }
@@ -177,7 +201,8 @@ public final class NodeRoutes {
   }
 
   /**
-   * Answers a call of other nodes or of toyctl, in the way and for the callers that it declares.
+   * Registers the handler for a call from other nodes or from toyctl. The declaration of the call
+   * determines its transport, its listener and the roles that may make it.
    */
   public <Q, A> NodeRoutes serve(Call<Q, A> call, CallHandler<Q, A> handler) {
     var served = new CallServer.Served<>(call, handler);
@@ -220,7 +245,7 @@ public final class NodeRoutes {
    * which they were added to this object, so add frequently used routes first.
    *
    * @param control decides which clients may use a route
-   * @param metrics measures the requests of each route; null if nobody needs to know them
+   * @param metrics measures the requests of each route; null if no metrics are wanted
    */
   void addTo(HttpRouting.Builder routing, AccessControl control, @Nullable HttpMetrics metrics) {
     routing.addFilter(new RequestFilter());
@@ -299,8 +324,10 @@ public final class NodeRoutes {
   }
 
   /**
-   * An interrupted change can still be on its way to a leader. Only after a lost answer do clients
-   * know this, and doubt a refusal from another front end.
+   * Wraps the handler of a write, so that an interrupt closes the connection without a response.
+   * The interrupted write can still be on its way to a leader. A client allows for this only when
+   * it gets no response. Only then does it treat the outcome as uncertain if another front end
+   * refuses its retry.
    */
   private static Handler unansweredIfInterrupted(Handler handler) {
     return (request, response) -> {
@@ -322,7 +349,10 @@ public final class NodeRoutes {
     };
   }
 
-  /** Lets go of all handlers, because Helidon 4.5 keeps the routes of a stopped server for ever. */
+  /**
+   * Drops the references to all handlers, so that the parts of a stopped node can be
+   * garbage-collected. Helidon 4.5 keeps the routes of a stopped server for ever.
+   */
   public void forgetHandlers() {
     Handler stopped =
         (_, _) -> {
@@ -349,7 +379,8 @@ public final class NodeRoutes {
       holdBack(Visit.current().refuse());
     }
     if (problem.code() == 401) {
-      // Each value is a line of its own. Chromium ignores a line with two challenges.
+      // Helidon writes each value as a header line of its own. This matters, because Chromium
+      // ignores a line with two challenges.
       response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"toystore\"", "Bearer");
     }
     if (errorAnswer.send(request, response, problem)) {
@@ -375,7 +406,10 @@ public final class NodeRoutes {
     }
   }
 
-  /** The encoded path contains no control characters, so it cannot begin a new line in the log. */
+  /**
+   * Describes a request for the node's log file. Uses the percent-encoded path, which contains no
+   * control characters and so cannot forge a new line in that file.
+   */
   private static String describe(ServerRequest request, String id) {
     HttpPrologue prologue = request.prologue();
     return prologue.method()

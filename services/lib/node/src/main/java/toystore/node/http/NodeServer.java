@@ -64,21 +64,30 @@ public final class NodeServer implements AutoCloseable {
    */
   private static final Duration MAX_IDLE = Duration.ofMinutes(2);
 
-  /** How long a client may be silent before its connection is closed for another one. */
+  /**
+   * When a front end has reached its limit of connections, it may close a connection whose client
+   * has been silent for this time, to make room for a new connection.
+   */
   private static final Duration PATIENCE_WHEN_FULL = Duration.ofSeconds(1);
 
   /**
-   * Beyond the backlog, a client tries again after seconds. Linux caps it at net.core.somaxconn.
+   * The length of the kernel's queue of connections that have not been accepted yet. It is large,
+   * because a client that finds the queue full retries only after seconds. Linux caps the length at
+   * net.core.somaxconn.
    */
   private static final int BACKLOG = 1 << 15;
 
-  /** Without this reference, the logger and its filter would be collected. */
+  /**
+   * Helidon's logger for listeners. Without this strong reference, the logger and the filter that
+   * is set below would be garbage-collected.
+   */
   private static final Logger LISTENER_LOG =
       Logger.getLogger("io.helidon.webserver.ServerListener");
 
   static {
-    // A listener that stops closes a connection that it has just accepted. The client sees the same
-    // as a moment later, but Helidon logs an error.
+    // Suppress a harmless error. Helidon logs it when a listener that is stopping closes a
+    // connection that it has just accepted. The client is no worse off than if it had connected
+    // slightly later.
     LISTENER_LOG.setFilter(entry -> !(entry.getThrown() instanceof RejectedExecutionException));
   }
 
@@ -181,7 +190,8 @@ public final class NodeServer implements AutoCloseable {
                 .bindAddress(proxy.address())
                 .backlog(BACKLOG)
                 .connectionOptions(proxy.options())
-                // This selector knows only HTTP, so no message of a node can arrive here.
+                // This selector handles only HTTP, so the messages between nodes cannot arrive at
+                // the proxy's socket.
                 .addConnectionSelector(new LimitedConnections(connections, maxPlain, http))
                 .build())
         .routing(PROXY, api);
@@ -190,7 +200,7 @@ public final class NodeServer implements AutoCloseable {
     return started;
   }
 
-  /** Begins to build a listener beside the API listener. */
+  /** Returns a builder for a listener other than the API listener. */
   private static ListenerConfig.Builder listener(
       String name, int maxConnections, Duration maxIdle) {
     return ListenerConfig.builder()
@@ -229,7 +239,10 @@ public final class NodeServer implements AutoCloseable {
     return started(server, config, node);
   }
 
-  /** Serves HTTP at a listener that has few clients. Idle connections make room for new ones. */
+  /**
+   * Returns the connection selector for an HTTP listener that has few clients. When the listener is
+   * full, it closes idle connections to make room for new connections.
+   */
   private static LimitedConnections fewConnections(StoreConfig config) {
     return new LimitedConnections(
         ConnectionLimit.OF_OBSERVE_LISTENER,

@@ -29,7 +29,10 @@ final class ObserveRoutes {
     this.status = status;
   }
 
-  /** Adds these routes to those that only this kind of node has. */
+  /**
+   * Adds the routes for metrics and health to the given routes, which are specific to the node's
+   * role, and returns them.
+   */
   static NodeRoutes of(
       NodeRoutes own, PrometheusMeterRegistry metrics, Supplier<NodeStatus> status) {
     ObserveRoutes routes = new ObserveRoutes(metrics.getPrometheusRegistry(), status);
@@ -38,9 +41,9 @@ final class ObserveRoutes {
   }
 
   /**
-   * Answers in OpenMetrics if the client accepts this format, as Prometheus does, and otherwise in
-   * the older text format, which clients that prefer Protocol Buffers read too. Only OpenMetrics
-   * contains exemplars.
+   * Sends the metrics in the OpenMetrics format if the client accepts it, as Prometheus does.
+   * Otherwise sends them in the older text format, which clients that prefer Protocol Buffers can
+   * also read. Only OpenMetrics contains exemplars.
    */
   private void metrics(ServerRequest request, ServerResponse response) throws IOException {
     String accept = String.join(",", request.headers().all(HeaderNames.ACCEPT, List::of));

@@ -30,7 +30,7 @@ public final class PortMonitor implements AutoCloseable {
    */
   private static final int MIN_REFUSALS = 2;
 
-  /** After a refusal, the next check comes sooner by this factor. */
+  /** After a refused connection, the interval until the next check is divided by this number. */
   private static final int SOONER = 5;
 
   private final Map<SocketAddress, Integer> refusals = new HashMap<>();
@@ -96,7 +96,8 @@ public final class PortMonitor implements AutoCloseable {
   /** Whether a connection was refused, which shows that nothing listens at the address. */
   private boolean refused(SocketAddress address) {
     if (address instanceof UnixDomainSocketAddress unix) {
-      // Helidon deletes the file of a listener that it closes, and without it nobody can connect.
+      // For a Unix socket, check only that its file exists. Helidon deletes the file when it closes
+      // the listener, and nobody can connect without the file.
       return Files.notExists(unix.getPath());
     }
     try (SocketChannel socket = reserve == null ? SocketChannel.open() : reserve) {

@@ -15,19 +15,29 @@ import toystore.internal.http.ApiPaths;
 import toystore.settings.Role;
 
 /**
- * Notices the requests to which a rehearsal yields (docs/internals/design/opening.md). Those who
- * only watch a store never stop asking, so they do not count. Thread-safe.
+ * Tracks whether a node is serving real requests, so that a rehearsal can pause for them. A
+ * rehearsal is a simulated sale that warms up the JVM (docs/internals/design/opening.md). Requests
+ * for the status of the store are ignored, because monitoring tools send them all the time.
+ * Thread-safe.
  *
- * <p>A page that polls products once a second takes a third of the rehearsal's time, and buyers who
- * poll all the time end the rehearsal.
+ * <p>For example, a web page that polls products once a second makes the rehearsal pause for a
+ * third of its time. Buyers who poll without a break cause one long pause, which ends the
+ * rehearsal.
  */
 public final class RealRequests implements Filter {
-  /** Longer than the interval at which a rehearsal asks, so that it misses no request. */
+  /**
+   * How long {@link #arePresent} stays true after a request has ended. This is longer than the
+   * interval at which a rehearsal checks, so that the rehearsal misses no request.
+   */
   static final Duration AFTERMATH = Duration.ofMillis(250);
 
   static final Set<String> OF_WATCHERS = Set.of(ApiPaths.STATUS, ApiPaths.CLUSTER);
 
-  /** What backups, archives and comparisons read. The other reads of a replica come from nodes. */
+  /**
+   * The paths of a replica that are read to make backups and archives and to compare data. These
+   * are the only reads that are tracked at a replica, because all other reads come from other
+   * nodes.
+   */
   private static final Set<String> OF_OPERATORS =
       Set.of(
           OrderCalls.LOG.path(),
@@ -58,7 +68,8 @@ public final class RealRequests implements Filter {
     if (!counts(method, path)) {
       answer.run();
     } else if (path.startsWith(ApiPaths.STREAMS)) {
-      // A stream stays open for hours, and then costs next to nothing.
+      // Track only the beginning of a stream. A stream stays open for hours, and costs almost
+      // nothing once it has begun.
       touch();
       answer.run();
     } else {

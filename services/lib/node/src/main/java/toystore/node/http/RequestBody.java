@@ -38,7 +38,8 @@ public final class RequestBody {
       // Nothing closes the stream, because close() would wait for further bytes of a body that is
       // too long. Helidon discards these bytes after the response.
       InputStream in = request.content().inputStream();
-      // The stream allocates as many bytes as it is asked for.
+      // Ask for at most one byte more than the declared length, because the stream allocates as
+      // many bytes as it is asked for.
       byte[] bytes = in.readNBytes((int) Math.min(MemoryBudget.SHORT_BYTES, length + 1));
       if (bytes.length == MemoryBudget.SHORT_BYTES) {
         bytes = withRest(bytes, in, (int) length, maxBytes);
@@ -98,7 +99,10 @@ public final class RequestBody {
     return bytes;
   }
 
-  /** Compares the content type as text, because Helidon's parser accepts invalid types. */
+  /**
+   * Returns whether the content type of the request is JSON. Compares the header as text, because
+   * Helidon's parser accepts invalid types.
+   */
   private static boolean declaresJson(ServerRequest request) {
     String type = request.headers().value(HeaderNames.CONTENT_TYPE).orElse("");
     int parameters = type.indexOf(';');

@@ -10,7 +10,7 @@ import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
 
 /**
- * Does what concerns the requests of every path: repeats the id of a request, and follows rules of
+ * The filter for all paths. It echoes the id of a request in the response, and implements rules of
  * the HTTP standard that Helidon 4.5 ignores.
  */
 final class RequestFilter implements Filter {
@@ -27,7 +27,8 @@ final class RequestFilter implements Filter {
     } else {
       chain.proceed();
     }
-    // Otherwise Helidon would keep the connection open and wait for another request.
+    // End the connection after a response with "Connection: close". Helidon would keep it open and
+    // wait for another request.
     if (response.headers().contains(HeaderNames.CONNECTION)
         && response.headers().containsToken(HeaderValues.CONNECTION_CLOSE)) {
       throw new CloseConnectionException("Connection: close");

@@ -17,9 +17,10 @@ import toystore.node.requestlog.RequestLog;
 /**
  * Logs each answered request, such as {@code GET /products/Tux 200 in 0.4 ms, cache hit}.
  *
- * <p>A client can put a secret anywhere into its request, also by mistake. So a line has the
- * route's template instead of the path. It names a product, a pool or an order only after a
- * success, which shows that the store has one of that name.
+ * <p>A client can put a secret anywhere into its request, even by mistake. So a line shows the
+ * template of the route instead of the path. The name of a product or pool, or the number of an
+ * order, is filled in only if the request has succeeded. The success shows that the value
+ * identifies something in the store, and so is not a secret.
  */
 final class RequestLines implements Filter {
   private static final Pattern PUBLIC_PARAMETER = Pattern.compile("\\{(name|number|unit)}");
@@ -46,7 +47,8 @@ final class RequestLines implements Filter {
 
   @Override
   public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
-    // Nodes, toyctl and the console poll these paths, which would bury the requests of clients.
+    // Do not log requests for the status. Nodes, toyctl and the console poll these paths, and their
+    // lines would far outnumber those of clients.
     if (!RealRequests.OF_WATCHERS.contains(request.prologue().uriPath().rawPath())) {
       long begun = System.nanoTime();
       response.whenSent(() -> log.write(() -> line(request, response, System.nanoTime() - begun)));

@@ -96,7 +96,10 @@ public final class RequestParameters {
     return "full".equals(text(request, "view"));
   }
 
-  /** Refuses a request with any other query parameter. */
+  /**
+   * Refuses a request with status 400 if it has a query parameter that is not among the given
+   * names.
+   */
   public static void allowOnly(ServerRequest request, String... names) {
     List<String> known = List.of(names);
     for (String name : request.query().names()) {
@@ -109,7 +112,10 @@ public final class RequestParameters {
     }
   }
 
-  /** Parses the query parameter {@code orders}: different order numbers, separated by commas. */
+  /**
+   * Parses the query parameter {@code orders}, a comma-separated list of order numbers, and removes
+   * duplicates.
+   */
   public static List<Long> orderNumbers(ServerRequest request) {
     String list = text(request, "orders");
     List<String> numbers = list == null ? List.of() : List.of(list.split(",", -1));

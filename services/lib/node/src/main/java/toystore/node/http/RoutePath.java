@@ -37,7 +37,10 @@ final class RoutePath implements PathMatcher {
 
   private final List<Parameter> parameters;
 
-  /** Whether the route has all paths that begin with {@link #fixed}. */
+  /**
+   * Whether the route ends with a star, and so matches all longer paths that begin with {@link
+   * #fixed}.
+   */
   private final boolean folder;
 
   /** Creates a matcher for a path in the notation of Helidon. */
@@ -47,7 +50,7 @@ final class RoutePath implements PathMatcher {
     this.fixed =
         folder
             ? path.substring(0, path.length() - 1)
-            // A request's path is compared without the slash at its end.
+            // The root becomes "", because match() ignores a trailing slash.
             : path.equals("/") ? "" : brace < 0 ? path : path.substring(0, brace);
     this.parameters =
         PARAMETER.matcher(path).results().map(m -> new Parameter(m.group(1), m.group(2))).toList();
@@ -78,8 +81,9 @@ final class RoutePath implements PathMatcher {
   }
 
   /**
-   * The values of the first {@code count} parameters in the first {@code end} characters of a path,
-   * or null if these do not match the route.
+   * Matches the first {@code end} characters of a path against the route, up to and including its
+   * first {@code count} parameters. Returns the values of these parameters, or null if the path
+   * does not match.
    */
   private @Nullable Map<String, String> values(String raw, int end, int count) {
     if (count == 0) {
@@ -114,7 +118,8 @@ final class RoutePath implements PathMatcher {
   }
 
   private static String decode(String segment) {
-    // Only in a query does a plus sign stand for a blank.
+    // Escape plus signs, because URLDecoder would turn them into spaces. That rule applies only to
+    // a query, not to a path.
     return segment.indexOf('%') < 0
         ? segment
         : URLDecoder.decode(segment.replace("+", "%2B"), UTF_8);

@@ -8,9 +8,9 @@ public final class BatchSizes {
   private BatchSizes() {}
 
   /**
-   * The summary of one kind of batches.
+   * Registers the distribution summary for the sizes of one kind of batch, and returns it.
    *
-   * @param hop what is sent in batches, for example {@code purchases}
+   * @param hop the kind of item that is sent in these batches, for example {@code purchases}
    */
   public static DistributionSummary of(MeterRegistry registry, String hop) {
     return DistributionSummary.builder("toystore.batch.size")

@@ -7,7 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import toystore.db.log.ForwardingLog;
 import toystore.db.log.ReplicatedLog;
 
-/** Measures how long the log needs to commit and apply a command of this member. */
+/**
+ * Measures how long the Raft log needs to commit and apply a command that this member has
+ * submitted.
+ */
 public record MeasuredLog(ReplicatedLog log, Timer commitTime) implements ForwardingLog {
   @Override
   public CompletableFuture<Applied> submit(byte[] command, long term) {

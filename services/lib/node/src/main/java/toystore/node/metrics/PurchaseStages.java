@@ -5,22 +5,28 @@ import io.micrometer.core.instrument.Timer;
 
 /**
  * Measures the stages of a purchase, for each batch of purchases. Each node measures the stages
- * that it takes part in. The order log measures its own stage, {@code
+ * that it takes part in. The commit in the Raft log of the orders has a separate metric, {@code
  * toystore_raft_commit_seconds}.
  */
 public record PurchaseStages(MeterRegistry registry) {
 
-  /** The wait at the front end, from the arrival of the first purchase until it is sent. */
+  /**
+   * Returns the timer for the wait at the front end, from the arrival of a batch's first purchase
+   * until the batch is sent.
+   */
   public Timer queue() {
     return stage("queue");
   }
 
-  /** The call of the front end to the order leader, which contains the stages below. */
+  /**
+   * Returns the timer for the call from the front end to the order leader. This call includes the
+   * stage {@link #hold} and the commit.
+   */
   public Timer leader() {
     return stage("leader");
   }
 
-  /** The call of the order leader to the catalog, which reserves stock. */
+  /** Returns the timer for the call in which the order leader asks the catalog to hold stock. */
   public Timer hold() {
     return stage("hold");
   }

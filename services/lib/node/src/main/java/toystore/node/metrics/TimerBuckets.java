@@ -6,13 +6,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** The upper bounds of a timer's buckets. Micrometer's own choice has 70 buckets for each timer. */
+/**
+ * The upper bounds of a timer's histogram buckets. They are chosen here, because Micrometer's
+ * default would create 70 buckets for each timer.
+ */
 public record TimerBuckets(List<Duration> bounds) {
   /** For requests of clients. */
   public static final TimerBuckets REQUEST =
       ofMillis(0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000);
 
-  /** For each step of a checkout. The alert for slow ones needs the bound of one second. */
+  /**
+   * For each step of a checkout. The alert for slow checkouts depends on the bucket that ends at
+   * one second.
+   */
   public static final TimerBuckets CHECKOUT = ofMillis(5, 20, 100, 500, 1_000, 2_000, 10_000);
 
   /** For each route of a listener, with few buckets because there are many routes. */

@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Lets a task see each new connection of a listener. The options of a socket are the only code of
- * ours that Helidon runs on the thread that accepts.
+ * Runs a task for each new connection of a listener. The hook has the form of socket options,
+ * because {@link #configureSocket} is the only application code that Helidon runs on the thread
+ * that accepts connections.
  *
- * @param task if it throws an exception, Helidon closes the connection
+ * @param task receives each accepted connection; if it throws an exception, Helidon closes the
+ *     connection
  */
 public record AcceptHook(SocketOptions options, Consumer<SocketChannel> task)
     implements SocketOptions {

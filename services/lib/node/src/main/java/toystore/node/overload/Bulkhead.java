@@ -8,29 +8,38 @@ import toystore.internal.time.Deadline;
 import toystore.node.failure.OverloadedException;
 
 /**
- * Limits the number of costly requests that run at once, and lets the others take turns ({@link
- * FairQueue}). Without a limit, they could exhaust the memory of a node or the connections to its
- * H2 file. And the JVM never preempts a virtual thread, so a cheap request would wait for all that
- * have arrived before it. Do not read from a client or write to it during a turn, because a slow
- * client would delay others.
+ * Limits the number of costly requests that run at once. Each running request has a slot, and the
+ * other requests wait for a slot in a {@link FairQueue}. Without a limit, costly requests could
+ * exhaust the memory of a node or the connections to its H2 file. Also, the JVM never preempts a
+ * virtual thread, so a cheap request would wait for all costly requests that have arrived before
+ * it. Do not read from a client or write to it while holding a slot, because a slow client would
+ * delay other requests.
  */
 public final class Bulkhead {
-  /** Work on no more bytes than this takes less than a millisecond. */
+  /**
+   * The largest cost, in bytes, of work that runs without a slot. Work of this size takes less than
+   * a millisecond.
+   */
   public static final int CHEAP_BYTES = 16 << 10;
 
-  /** Shorter than the time after which a front end tries the next replica. */
+  /**
+   * How long work of an unknown cost waits for a slot. This is shorter than the time after which a
+   * front end tries the next replica.
+   */
   private static final Duration SHORT_WAIT = Duration.ofMillis(500);
 
   private static final Cost UNKNOWN = new Cost("", CHEAP_BYTES);
 
   private final String requests;
 
-  // Guarded by this. The limit of a node's connections bounds the queue.
+  // Guarded by this. The queue needs no limit of its own, because the number of a node's
+  // connections is limited.
   private final FairQueue<CompletableFuture<Boolean>> waiting = new FairQueue<>(Integer.MAX_VALUE);
   private int free;
 
   /**
-   * Leaves half of the cores to other requests.
+   * Creates a bulkhead with one slot for every two cores, which leaves half of the cores to other
+   * requests.
    *
    * @param requests the plural noun for these requests in error messages
    */
@@ -44,18 +53,18 @@ public final class Bulkhead {
   }
 
   /**
-   * Does work of an unknown cost, in the order of arrival.
+   * Waits for a slot in the order of arrival, and then runs work whose cost is unknown.
    *
-   * @throws OverloadedException if the turn does not come within 500 ms
+   * @throws OverloadedException if the work gets no slot within 500 ms
    */
   public <T> T run(Callable<T> work) throws Exception {
     return inTurn(UNKNOWN, Deadline.in(SHORT_WAIT), " at a time", work);
   }
 
   /**
-   * Does cheap work at once, and other work in its turn.
+   * Runs cheap work at once. Any other work first waits for a slot.
    *
-   * @throws OverloadedException if the turn does not come before the deadline
+   * @throws OverloadedException if the work gets no slot before the deadline
    */
   public <T> T run(Cost cost, Deadline deadline, Callable<T> work) throws Exception {
     return cost.bytes() <= CHEAP_BYTES ? work.call() : inTurn(cost, deadline, " wait", work);
@@ -82,7 +91,10 @@ public final class Bulkhead {
     startNext();
   }
 
-  /** A turn can have begun just after its wait has ended. */
+  /**
+   * Releases the slot if it was granted, and otherwise cancels the wait for it. A slot can have
+   * been granted just after the wait for it timed out, so the state of the future decides.
+   */
   private synchronized void leave(CompletableFuture<Boolean> turn) {
     if (!turn.complete(false)) {
       free++;

@@ -8,15 +8,22 @@ import java.lang.management.ManagementFactory;
  * could exhaust the heap of the node.
  */
 public final class ConnectionLimit {
-  /** The maximum number of connections to the observe listener, which has few clients. */
+  /**
+   * The maximum number of connections to the listener for health and metrics, which has few
+   * clients.
+   */
   public static final int OF_OBSERVE_LISTENER = 64;
 
-  /** A busy connection needs up to 30 kB of heap. The limit assumes twice as much. */
+  /**
+   * The heap, in bytes, that is planned for each unencrypted connection. This is twice the 30 kB
+   * that a busy connection needs at most.
+   */
   private static final long HEAP_PER_CONNECTION = 60 << 10;
 
   /**
-   * Helidon 4.5 also allocates buffers of 83 kB for each encrypted connection, even before the
-   * client has sent a byte.
+   * The heap, in bytes, that is planned for each encrypted connection. Helidon 4.5 allocates
+   * additional buffers of 83 kB for each of these connections, even before the client has sent a
+   * byte.
    */
   private static final long HEAP_PER_ENCRYPTED_CONNECTION = 240 << 10;
 

@@ -1,9 +1,10 @@
 package toystore.node.overload;
 
 /**
- * What a request costs, for a {@link FairQueue}.
+ * The cost of a request, by which a {@link FairQueue} schedules it.
  *
- * @param subject what the request concerns, such as the id of a checkout
+ * @param subject the thing that the request concerns, such as the id of a checkout. The queue
+ *     serves different subjects round-robin
  * @param bytes about how many bytes the request makes a node read or write
  */
 public record Cost(Object subject, int bytes) {

@@ -1,11 +1,17 @@
 package toystore.node.overload;
 
-/** A connection that can stop waiting for its client. */
+/**
+ * A connection that another thread can close while the connection is blocked waiting for its
+ * client.
+ */
 public interface EndableWait {
-  /** Ends the connection if it waits for its client, now or later. Returns at once. */
+  /**
+   * Closes the connection if it is waiting for its client now, or else as soon as it next waits.
+   * Does not block.
+   */
   void endWait();
 
-  /** Whether another node sends its messages on this connection. */
+  /** Returns whether this connection carries the messages of another node instead of HTTP. */
   default boolean carriesMessages() {
     return false;
   }

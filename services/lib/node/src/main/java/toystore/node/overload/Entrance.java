@@ -11,20 +11,24 @@ import java.util.function.LongSupplier;
 import toystore.internal.time.Deadline;
 
 /**
- * Lets a bounded number of new checkouts be in progress. The others wait in the order of their
- * arrival, before anything is parsed, so that they cost neither time nor memory. All other requests
- * pass, and so never wait behind more than the checkouts in progress.
+ * Limits the number of new sales (purchases and checkouts) that are in progress at once. Each of
+ * these sales has a slot. Further sales wait for a slot in the order of their arrival. They wait
+ * before they are parsed, so that they cost neither CPU time nor memory. All other requests bypass
+ * the entrance, and so never wait behind more sales than there are slots.
  *
- * <p>A request that is refused after its wait is still parsed. So a new JVM sells nothing for a
- * moment when thousands of waits end together.
+ * <p>A sale whose wait times out is still parsed before it is refused. When thousands of waits time
+ * out together, a JVM that has only just started therefore briefly sells nothing.
  */
 public final class Entrance {
-  /** For a listener that sells nothing. */
+  /** An entrance that lets every request pass, for a listener that sells nothing. */
   public static final Entrance NONE = new Entrance(Set.of(), 1, Duration.ZERO, System::nanoTime);
 
   private static final long RATE_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Long enough for a poll of the status to see a short rush. */
+  /**
+   * How long {@link #isBusy} stays true after a sale has found at least half of the slots taken.
+   * This is long enough for a poll of the node's status to notice a short peak.
+   */
   private static final long BUSY_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final Set<String> paths;
@@ -40,12 +44,16 @@ public final class Entrance {
   private long busyUntil;
   private Runnable rushBegins = () -> {};
 
-  /** How many can wait and still get a place in time, at the pace of the last second. */
+  /**
+   * The longest queue in which the last sale would still get a slot in time, at the rate at which
+   * sales were admitted in the last second.
+   */
   private long room;
 
   /**
-   * Whether a wait in this line has been in vain. Until then the pace predicts nothing, because a
-   * new JVM gets several times faster, and refusals would only take its time.
+   * Whether a wait has timed out since the queue was last empty. Only then are new sales refused
+   * without waiting. Before that, the measured rate is a poor prediction, because a JVM that has
+   * just started soon gets several times faster. Early refusals would only cost it CPU time.
    */
   private boolean tooLong;
 
@@ -53,9 +61,11 @@ public final class Entrance {
   private long admittedSince;
 
   /**
-   * @param paths a POST to one of these begins a checkout
-   * @param places the number of checkouts in progress
-   * @param patience the longest wait for a place
+   * Creates an entrance with all slots free.
+   *
+   * @param paths the paths at which a POST begins a sale
+   * @param places the maximum number of sales in progress
+   * @param patience the longest wait for a slot
    * @param clock a monotonic clock in nanoseconds
    */
   public Entrance(Set<String> paths, int places, Duration patience, LongSupplier clock) {
@@ -66,7 +76,10 @@ public final class Entrance {
     this.busyUntil = clock.getAsLong();
   }
 
-  /** The task must not block. */
+  /**
+   * Sets the task that runs when a rush begins, that is, when {@link #isBusy} becomes true. The
+   * task must not block.
+   */
   public synchronized void whenRushBegins(Runnable task) {
     rushBegins = task;
   }
@@ -76,7 +89,8 @@ public final class Entrance {
   }
 
   /**
-   * Waits for a place, and returns false if none comes in time. After true, call {@link #leave}.
+   * Waits for a slot, and returns false if no slot becomes free in time. If the result is true, the
+   * caller must call {@link #leave} later.
    */
   boolean enter() throws InterruptedException {
     CompletableFuture<Boolean> place = ask();
@@ -92,7 +106,10 @@ public final class Entrance {
     }
   }
 
-  /** The answer is false at once if the line has proved too long, and still is. */
+  /**
+   * Requests a slot. The future completes with true when the slot is granted. It is false at once
+   * if an earlier wait has timed out and the queue is still too long.
+   */
   synchronized CompletableFuture<Boolean> ask() {
     long now = clock.getAsLong();
 
@@ -115,7 +132,8 @@ public final class Entrance {
       rateSince = now;
       admittedSince = 0;
     }
-    // A pause of a second, as in an election, is no reason to refuse a short line.
+    // Never refuse while the queue is shorter than the number of slots. A stall of a second, as in
+    // an election, lowers the measured rate, but is no reason to refuse sales if few are waiting.
     if (tooLong && waiting.size() >= Math.max(room, places)) {
       refusals++;
       return CompletableFuture.completedFuture(false);
@@ -125,7 +143,10 @@ public final class Entrance {
     return place;
   }
 
-  /** Returns whether the place has come just after the wait had ended. */
+  /**
+   * Removes a request from the queue after its wait has ended. Returns true if the request was
+   * granted a slot just before it could be removed; the caller then holds that slot.
+   */
   @SuppressWarnings("CollectionUndefinedEquality") // each wait has a future of its own
   synchronized boolean withdraw(CompletableFuture<Boolean> place) {
     boolean waited = waiting.remove(place);
@@ -134,7 +155,7 @@ public final class Entrance {
     return !waited;
   }
 
-  /** Gives a place to the checkout that has waited longest. */
+  /** Releases a slot, and passes it to the sale that has waited longest, if any. */
   void leave() {
     CompletableFuture<Boolean> next;
     synchronized (this) {
@@ -148,17 +169,20 @@ public final class Entrance {
     next.complete(true);
   }
 
-  /** Whether checkouts wait, or half of the places were taken in the last seconds. */
+  /**
+   * Returns whether there is a rush: sales are waiting, or at least half of the slots were taken at
+   * some time in the last three seconds.
+   */
   public synchronized boolean isBusy() {
     return !waiting.isEmpty() || clock.getAsLong() - busyUntil < 0;
   }
 
-  /** The number of checkouts that wait for a place. */
+  /** Returns the number of sales that wait for a slot. */
   public synchronized int waiting() {
     return waiting.size();
   }
 
-  /** The number of checkouts that got no place. */
+  /** Returns the number of sales that were refused because they got no slot. */
   public synchronized long refusals() {
     return refusals;
   }

@@ -17,13 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue in which a crowd of large items delays a small one by about one of them, and no item
- * starves. Items of about the same size form a class. All classes that have items are served the
- * same number of bytes (self-clocked fair queueing; Golestani 1994). Within a class, the subjects
- * take turns. Not thread-safe.
+ * A queue that is fair between small and large items. However many large items wait, a small item
+ * waits for only about one of them, and no item starves. Items of about the same size form a size
+ * class. All size classes that have items are served the same number of bytes (self-clocked fair
+ * queueing; Golestani 1994). Within a size class, the subjects of the items (see {@link Cost}) are
+ * served round-robin. Not thread-safe.
  */
 public final class FairQueue<T> {
-  /** The largest item of each class. */
+  /** The largest cost, in bytes, of an item in each size class. */
   private static final int[] MAX_BYTES = {
     1 << 10, 4 << 10, 16 << 10, 64 << 10, 256 << 10, Integer.MAX_VALUE
   };
@@ -34,7 +35,9 @@ public final class FairQueue<T> {
     final SequencedMap<Object, Queue<Waiting<T>>> bySubject = new LinkedHashMap<>();
     int size;
 
-    /** The bytes up to which this class has been served. */
+    /**
+     * The virtual time of this size class. It advances by the bytes of each item that is served.
+     */
     long served;
 
     Waiting<T> first() {
@@ -62,20 +65,29 @@ public final class FairQueue<T> {
   private final int maxPerClass;
   private int size;
 
-  /** The most bytes up to which any class has been served. An idle class saves no credit. */
+  /**
+   * The highest virtual time of any size class. A size class that was empty restarts at this time,
+   * so it gains no credit for having been idle.
+   */
   private long served;
 
   private @Nullable SizeClass<T> lastServed;
 
-  /** The class of an item that was next and did not fit. No later item may pass it. */
+  /**
+   * The size class whose first item was next but did not fit the caller's batch, or null. That item
+   * is served before any other item.
+   */
   private @Nullable SizeClass<T> reserved;
 
-  /** Each class has a limit of its own, so that large items leave room for small ones. */
+  /**
+   * Creates an empty queue. The limit on the number of items applies to each size class separately,
+   * so that large items leave room for small items.
+   */
   public FairQueue(int maxPerClass) {
     this.maxPerClass = maxPerClass;
   }
 
-  /** Adds an item, unless its class is full. */
+  /** Adds an item and returns true, or returns false if the item's size class is full. */
   public boolean offer(T item, Cost cost) {
     int index = 0;
     while (cost.bytes() > MAX_BYTES[index]) {
@@ -99,7 +111,9 @@ public final class FairQueue<T> {
     return size;
   }
 
-  /** The item whose turn it is. The queue must not be empty. */
+  /**
+   * Returns the item that will be served next, without removing it. The queue must not be empty.
+   */
   public T element() {
     return next().first().item();
   }
@@ -119,13 +133,14 @@ public final class FairQueue<T> {
   }
 
   /**
-   * Removes the wanted item whose turn it is. An item that does not fit stays next, unless its
-   * class has just been served. Otherwise a trickle of small items would keep it out of every
-   * batch.
+   * Removes and returns the next item that is still wanted. If that item does not fit the caller's
+   * batch, it keeps its position at the head of the queue, unless its size class was the last to be
+   * served. Otherwise, a trickle of small items would keep a large item out of every batch.
    *
-   * @param dropped receives the unwanted items before it, which use up no turn
-   * @param fits whether the caller takes an item of this many bytes
-   * @return null if there is no such item, or if it does not fit
+   * @param dropped receives the unwanted items before the result. They are removed too, but are not
+   *     charged to their size class or subject
+   * @param fits whether the caller can take an item of this many bytes
+   * @return null if there is no wanted item, or if the next wanted item does not fit
    */
   public @Nullable T poll(Predicate<T> wanted, Consumer<T> dropped, IntPredicate fits) {
     while (size > 0) {
@@ -150,11 +165,15 @@ public final class FairQueue<T> {
     return null;
   }
 
-  /** Sorts the subjects of each class by their first items. No item passes one of its subject. */
+  /**
+   * Sorts the subjects of each size class by their first items. Items with the same subject keep
+   * their order.
+   */
   public void reorder(Comparator<? super T> order) {
     Comparator<Waiting<T>> byItem = Comparator.comparing(Waiting::item, order);
     for (SizeClass<T> own : classes) {
-      // Items without a subject have nothing to do with each other.
+      // Items without a subject share one queue but are unrelated, so they may be sorted
+      // individually.
       own.bySubject.computeIfPresent(
           Cost.NONE.subject(),
           (_, items) -> new ArrayDeque<>(items.stream().sorted(byItem).toList()));

@@ -3,18 +3,24 @@ package toystore.node.overload;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Remembers the sizes of large things. When it is full, it forgets all, and learns them again. */
+/**
+ * A bounded cache of the sizes of large objects, such as journal records, for estimating the cost
+ * of a request. When the cache is full, it drops all entries, and later calls fill it again.
+ */
 public final class KnownSizes<K> {
   private static final int MAX_KEYS = 10_000;
 
   private final Map<K, Integer> sizes = new ConcurrentHashMap<>();
 
-  /** The size in bytes, or 0 if the thing is small or unknown. */
+  /** Returns the recorded size in bytes, or 0 if the object is small or its size is unknown. */
   public int of(K key) {
     return sizes.getOrDefault(key, 0);
   }
 
-  /** Notes an exact size. Small things are too many to remember. */
+  /**
+   * Records a measured size. For a small object, removes the entry instead, because there are too
+   * many small objects to remember.
+   */
   public void measured(K key, int bytes) {
     if (bytes > MemoryBudget.SHORT_BYTES) {
       assume(key, bytes);
@@ -23,7 +29,7 @@ public final class KnownSizes<K> {
     }
   }
 
-  /** Notes a guess, however small. */
+  /** Records an estimated size. Unlike {@link #measured}, this method also records a small size. */
   public void assume(K key, int bytes) {
     if (sizes.size() >= MAX_KEYS) {
       sizes.clear();

@@ -19,17 +19,23 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class LimitedConnections implements ServerConnectionSelector {
   /**
-   * The number of connections above the limit that Helidon may accept. Each of them waits for a
-   * moment until another connection has ended.
+   * The number of connections above the limit that Helidon may accept. Each of them waits briefly
+   * until another connection has ended.
    */
   public static final int MARGIN = 32;
 
   private static final Duration PAUSE = Duration.ofMillis(50);
 
-  /** A node that had to connect again would wait behind the crowd, so it may stay idle longer. */
+  /**
+   * The factor by which a connection from another node may stay idle longer than that of a client
+   * before it is closed. A node that had to reconnect would queue behind all waiting clients.
+   */
   private static final int PATIENCE_WITH_NODES = 30;
 
-  /** The room of the listeners that share a limit. Each connection takes a share of it. */
+  /**
+   * The total capacity of the listeners that share a limit, as an arbitrary large number. Each open
+   * connection uses its weight, which is this number divided by the limit of its listener.
+   */
   private static final long ROOM = 1L << 50;
 
   private final long share;
@@ -43,7 +49,8 @@ public final class LimitedConnections implements ServerConnectionSelector {
   /**
    * Creates a limit for one listener.
    *
-   * @param patience a connection is not closed for a shorter wait, such as that in a handshake
+   * @param patience how long a connection must have waited for its client before it may be closed
+   *     to make room. This protects short waits, such as those in a handshake
    * @param selector handles the connections, which must be instances of {@link EndableWait}
    */
   public LimitedConnections(
@@ -58,9 +65,11 @@ public final class LimitedConnections implements ServerConnectionSelector {
   }
 
   /**
-   * Creates a limit for a second listener, whose connections use the same heap and files.
+   * Creates a limit for a second listener. Both listeners share one capacity, because their
+   * connections use the same heap and the same file descriptors.
    *
-   * @param limit the number of its connections while the first listener has none
+   * @param limit the maximum number of connections of the second listener while the first listener
+   *     has no connections
    */
   public LimitedConnections(
       LimitedConnections first, int limit, ServerConnectionSelector selector) {
@@ -94,11 +103,14 @@ public final class LimitedConnections implements ServerConnectionSelector {
   }
 
   /**
-   * Closes connections until a new one has room, and waits while all are busy. Two new connections
-   * can choose the same victim, so one attempt is not enough.
+   * Closes idle connections until there is room for a new connection. Waits if no connection has
+   * been idle for long enough. One attempt is not enough, because two new connections can choose
+   * the same connection to close.
    */
   private void makeRoom() throws InterruptedException {
-    // Any free room will do. Otherwise cheap connections would always take it before a costly one.
+    // Admit the connection as soon as any capacity is free, even less than its weight. Otherwise,
+    // connections with a low weight would always take the freed capacity before a connection with a
+    // high weight fits.
     while (taken.get() >= ROOM) {
       if (!closeLongestWait()) {
         newcomers.incrementAndGet();
@@ -111,7 +123,10 @@ public final class LimitedConnections implements ServerConnectionSelector {
     }
   }
 
-  /** Returns false if no connection has waited for its client for longer than it may. */
+  /**
+   * Closes the connection that has exceeded its permitted wait for its client by the most. Returns
+   * false if no connection has exceeded it.
+   */
   private boolean closeLongestWait() {
     LimitedConnection longest = null;
     long most = 0;
@@ -162,7 +177,9 @@ public final class LimitedConnections implements ServerConnectionSelector {
       }
     }
 
-    /** Returns false if it has already done so. */
+    /**
+     * Releases the capacity that this connection uses. Returns false if it was already released.
+     */
     boolean giveUpRoom() {
       boolean wasOpen = open.remove(this);
       if (wasOpen) {

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import toystore.internal.time.Deadline;
 
-/** Lets the requests of one route take turns if their bodies are long. */
+/**
+ * Limits how many requests of one route process a long body at once. The other requests with long
+ * bodies wait in a {@link Bulkhead}.
+ */
 public final class LongBodies {
   private final Bulkhead turns = new Bulkhead("long bodies");
   private final Duration maxWait;
@@ -14,10 +17,11 @@ public final class LongBodies {
   }
 
   /**
-   * Works on a body that has been received. Throws like {@link Bulkhead#run}, also if there is no
-   * memory in which the body can wait.
+   * Runs work on a body that has been received, and first waits for the bulkhead if the work is
+   * costly. Throws {@code OverloadedException} if that wait times out, or if the {@link
+   * MemoryBudget} has no room to keep the body meanwhile.
    *
-   * @param weight how many times the work costs more than parsing the body
+   * @param weight the cost of the work, as a multiple of the cost of parsing the body
    */
   public <T> T inTurn(byte[] body, int weight, Callable<T> work) throws Exception {
     return MemoryBudget.RECEIVING.during(

@@ -15,7 +15,10 @@ public final class MemoryBudget {
    */
   public static final int SHORT_BYTES = 4 << 10;
 
-  /** Longer data leaves a quarter of the budget to the rest. */
+  /**
+   * A reservation of more than this number of bytes may fill the budget only up to three quarters.
+   * The last quarter stays available for shorter data.
+   */
   private static final int MEDIUM_BYTES = 64 << 10;
 
   private static final int HEAP_PART = 16;
@@ -24,8 +27,9 @@ public final class MemoryBudget {
   public static final MemoryBudget RECEIVING = new MemoryBudget();
 
   /**
-   * For messages of nodes. It is {@link #RECEIVING}, unless replicas share the heap with a front
-   * end, whose slow clients must not keep messages from them.
+   * For messages from other nodes. Usually this is the same budget as {@link #RECEIVING}. If
+   * replicas run in one process with a front end, it is a separate budget, so that slow clients of
+   * the front end cannot use up the memory for the replicas' messages.
    */
   public static final MemoryBudget MESSAGES =
       ofMessages(Runtime.getRuntime().maxMemory() - HeapShare.ofClients());
@@ -58,8 +62,10 @@ public final class MemoryBudget {
   }
 
   /**
-   * What to reserve for data that is in memory already. A page of the widest products exceeds the
-   * budget of a small heap, and could never be sent. Two such reservations do not fit together.
+   * Returns the number of bytes to reserve for data that is already in memory: its length, but at
+   * most half of the budget. Without this cap, a page of the largest possible products would exceed
+   * the budget of a small heap, and could never be sent. Only one reservation of half of the budget
+   * fits at a time.
    */
   public int capped(int bytes) {
     return (int) Math.min(bytes, maxBytes / 2);
@@ -76,9 +82,9 @@ public final class MemoryBudget {
   }
 
   /**
-   * Reserves memory until some work has ended.
+   * Reserves memory, runs the work, and then releases the memory.
    *
-   * @throws OverloadedException with this message if too little memory is free
+   * @throws OverloadedException with {@code refusal} as its message if too little memory is free
    */
   public <T> T during(int bytes, String refusal, Callable<T> work) throws Exception {
     if (!tryReserve(bytes)) {

@@ -10,16 +10,20 @@ import java.util.function.LongSupplier;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
- * Accepts new connections slowly while many threads wait for a core, so that the connections that
- * have begun go first. The others wait in the kernel, where they cost nothing.
+ * Slows down the accepting of new connections while many virtual threads wait for a core, so that
+ * the established connections are served first. The new connections wait in the kernel's backlog,
+ * where they cost the node nothing.
  *
- * <p>While more than 64 threads wait, about 1,000 connections pass in a second.
+ * <p>While more than 64 threads wait, about 1,000 connections are accepted per second.
  */
 public record PacedAccepts(LongSupplier waitingThreads, LongConsumer pause)
     implements Consumer<SocketChannel> {
   private static final int MANY_THREADS = 64;
 
-  /** However busy the node is, it accepts about 1,000 connections in a second. */
+  /**
+   * The pause for each new connection while many threads wait. However busy the node is, it thus
+   * still accepts about 1,000 connections per second.
+   */
   private static final long PAUSE_NANOS = 800_000;
 
   public static SocketOptions of(SocketOptions options) {

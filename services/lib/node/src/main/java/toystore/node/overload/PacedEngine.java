@@ -19,13 +19,16 @@ import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's side of a TLS connection, whose expensive first step waits for its turn. Otherwise
- * the handshakes of a crowd would all come before the first request. No turn waits for a client.
- *
- * <p>There is one thread for these steps for every two cores.
+ * The server's side of a TLS connection. The expensive first step of the handshake runs on a small
+ * thread pool, which has one thread for every two cores. Otherwise, when many clients connect at
+ * once, all their handshakes would run before the first request is served. A thread of the pool
+ * only computes, and never waits for a client.
  */
 public final class PacedEngine extends SSLEngine {
-  /** The other half of the cores stays free for the connections that have begun. */
+  /**
+   * The thread pool for the first step of handshakes. It uses half of the cores, so that the other
+   * half stays free for established connections.
+   */
   public static final ExecutorService HANDSHAKES =
       Executors.newFixedThreadPool(
           Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
@@ -35,13 +38,19 @@ public final class PacedEngine extends SSLEngine {
               .name("handshakes")
               .factory());
 
-  /** The cheapest first. The JDK would also let a client choose groups that cost 100 times more. */
+  /**
+   * The named groups that the JDK's TLS may use for the key exchange, with the cheapest first. By
+   * default, the JDK would also let a client choose named groups that cost 100 times as much.
+   */
   private static final String[] GROUPS = {"x25519", "secp256r1", "secp384r1"};
 
   private static final int HEADER = 5;
   private static final byte HANDSHAKE = 22;
 
-  /** RFC 8446 §5.2. For a longer record, Helidon would copy its buffer once for each byte. */
+  /**
+   * The maximum length of a TLS record (RFC 8446 §5.2). A longer record is refused, because Helidon
+   * would copy its buffer once for each further byte.
+   */
   private static final int MAX_RECORD = HEADER + (1 << 14) + 256;
 
   private static final int FIRST_BYTES = 4 << 10;
@@ -70,7 +79,10 @@ public final class PacedEngine extends SSLEngine {
     return result;
   }
 
-  /** Whether a whole unencrypted record of the handshake is next. In TLS 1.3, that is a hello. */
+  /**
+   * Returns whether the buffer begins with a complete, unencrypted handshake record. In TLS 1.3,
+   * that record is a ClientHello.
+   */
   private static boolean hasHello(ByteBuffer from) {
     int at = from.position();
     return from.remaining() > HEADER
@@ -78,7 +90,11 @@ public final class PacedEngine extends SSLEngine {
         && from.remaining() >= HEADER + Short.toUnsignedInt(from.getShort(at + 3));
   }
 
-  /** Conscrypt computes while it reads, and the JDK in tasks afterwards. */
+  /**
+   * Runs the read of a ClientHello and its delegated tasks on the thread pool, and waits for the
+   * result. Both are needed there: Conscrypt does the expensive computation during the read, and
+   * the JDK's TLS does it in the delegated tasks.
+   */
   private SSLEngineResult inTurn(Callable<SSLEngineResult> reading) throws SSLException {
     FutureTask<SSLEngineResult> turn =
         new FutureTask<>(() -> {
@@ -107,18 +123,24 @@ public final class PacedEngine extends SSLEngine {
         wrote || length == 0 ? engine.wrap(from, offset, length, to) : wrapFirst(from[offset], to);
     if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW
         && to.remaining() >= engine.getSession().getPacketBufferSize()) {
-      // Helidon would try again for ever, with hardly more room.
+      // The output does not fit although the buffer has the full size of a packet. Fail, because
+      // Helidon would retry for ever, each time with only slightly more room.
       throw new SSLException("the session tickets are too long");
     }
     if (result.getStatus() == SSLEngineResult.Status.CLOSED && Conscrypt.isConscrypt(engine)) {
-      // Helidon never does this, and the native memory would wait for a finalizer.
+      // Helidon never closes the inbound side. Without this call, only a finalizer would free
+      // Conscrypt's native memory.
       engine.closeInbound();
     }
     wrote |= result.bytesConsumed() > 0;
     return result;
   }
 
-  /** Conscrypt sends its session tickets with the first data, and both must fit into one buffer. */
+  /**
+   * Encrypts the first application data of the connection, but at most {@link #FIRST_BYTES}.
+   * Conscrypt sends its TLS session tickets together with the first data, and both must fit into
+   * one buffer.
+   */
   private SSLEngineResult wrapFirst(ByteBuffer from, ByteBuffer to) throws SSLException {
     int limit = from.limit();
     try {
@@ -128,7 +150,10 @@ public final class PacedEngine extends SSLEngine {
     }
   }
 
-  /** Conscrypt keeps its own groups, which are all cheap and include a post-quantum one. */
+  /**
+   * Sets the parameters, and restricts the JDK's TLS to {@link #GROUPS}. Conscrypt keeps its
+   * default named groups, which are all cheap and include a post-quantum key exchange.
+   */
   @Override
   public void setSSLParameters(SSLParameters parameters) {
     if (!Conscrypt.isConscrypt(engine)) {

@@ -84,8 +84,10 @@ final class CheckedConnectionContext implements ConnectionContext {
   }
 
   /**
-   * Also true at the proxy's socket. Routes take a request that is not secure as the sign of a
-   * store without certificates, in which every client has all rights.
+   * Returns true for an encrypted connection, and also for a connection at the Unix socket of the
+   * reverse proxy. The routes assume that an insecure request means a store without certificates,
+   * in which every client has all permissions. The clients of the proxy must not get these
+   * permissions.
    */
   @Override
   public boolean isSecure() {

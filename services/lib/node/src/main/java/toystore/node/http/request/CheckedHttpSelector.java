@@ -11,9 +11,10 @@ import toystore.node.overload.ClientConnections;
 import toystore.settings.StoreConfig;
 
 /**
- * Lets Helidon serve the HTTP connections of a listener, after a check of each request. By itself,
- * Helidon 4.5 refuses HTTP/1.0, chunk extensions and trailer fields, and ignores the case of
- * methods. After {@code Expect: 100-continue}, it treats an unread body as the next request.
+ * Lets Helidon serve the HTTP connections of a listener, but first checks and normalises each
+ * request. Without this step, Helidon 4.5 refuses HTTP/1.0, chunk extensions and trailer fields,
+ * and ignores the letter case of methods. After {@code Expect: 100-continue}, it also treats an
+ * unread body as the next request.
  */
 public final class CheckedHttpSelector implements ServerConnectionSelector {
   private final KnownHosts hosts;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What the header fields of a request say about its body, its connection and its host. Of the other
- * fields, this class checks only the form.
+ * Parses the header fields that determine the length of a request's body, the reuse of its
+ * connection, and its host. For all other fields, this class checks only the syntax.
  */
 final class HeaderFields {
   private static final int MAX_DIGITS = 18;
@@ -21,7 +21,10 @@ final class HeaderFields {
 
   private final KnownHosts known;
 
-  /** The hosts that the clients of proxies have asked for, as far as the proxies say. */
+  /**
+   * The host names that the original client has asked for, as proxies report them in {@code
+   * Forwarded} and {@code X-Forwarded-Host}.
+   */
   private final List<String> forwardedHosts = new ArrayList<>();
 
   private boolean isForwarded;
@@ -101,7 +104,10 @@ final class HeaderFields {
     }
   }
 
-  /** Checks, after the last field, that the store answers under the name that the client used. */
+  /**
+   * Checks that the store accepts the host name that the client has used (see {@link KnownHosts}).
+   * Call this after the last field was added.
+   */
   void checkHost() throws InvalidRequestException {
     known.check(host);
     if (isForwarded) {

@@ -5,14 +5,19 @@ import java.util.List;
 import toystore.settings.StoreConfig;
 
 /**
- * The names under which a listener without TLS answers. Whoever reaches such a listener may do
- * everything, so strangers must not reach it by accident.
+ * The host names that a listener without TLS accepts in requests. Every client of this listener has
+ * all permissions, so strangers must not reach it by accident, for example through a browser or a
+ * proxy.
  */
 final class KnownHosts {
   private final List<String> ownNames = new ArrayList<>(List.of("localhost"));
   private final List<String> listedNames;
 
-  /** With certificates, the handshake checks the name, and the proxy's socket needs tokens. */
+  /**
+   * Whether every host name is accepted, which is the case if the store has certificates. The TLS
+   * handshake then checks the name, and requests through the Unix socket of the reverse proxy need
+   * access tokens.
+   */
   private final boolean anyName;
 
   KnownHosts(StoreConfig config) {
@@ -23,9 +28,10 @@ final class KnownHosts {
   }
 
   /**
-   * Checks the field {@code Host}. A web page can point its own name at this computer (DNS
-   * rebinding), and the browser then lets it read the answers. It cannot do so with an address, or
-   * with a name of the operator's.
+   * Checks the field {@code Host}, to prevent DNS rebinding. In that attack, a web site makes its
+   * own name resolve to this computer, and the browser then lets the site's page read the store's
+   * answers. IP addresses and the names that the operator has configured are accepted, because the
+   * attack does not work with them.
    */
   void check(String host) throws InvalidRequestException {
     if (!anyName && !isAddress(host)) {
@@ -34,8 +40,9 @@ final class KnownHosts {
   }
 
   /**
-   * Checks the hosts for which proxies have forwarded a request. Only the names that the operator
-   * has listed count here, because a proxy's client can ask it for an address or for localhost.
+   * Checks the host names for which proxies have forwarded a request. Only the names in the setting
+   * {@code http.host-names} are accepted. IP addresses and localhost are not accepted by default,
+   * because any client of the proxy can put them into its request.
    */
   void checkForwarded(List<String> hosts) throws InvalidRequestException {
     for (String host : anyName ? List.<String>of() : hosts) {

@@ -8,9 +8,10 @@ import java.security.cert.Certificate;
 import java.util.Optional;
 
 /**
- * The client of a connection, whose certificates are looked up only for its first request. In TLS
- * 1.3, they cannot change afterwards. If a client has no certificate, each lookup throws and
- * catches an exception, and each request needs two lookups.
+ * The client of a connection, with a cache of its certificates. The certificates are looked up only
+ * once, because in TLS 1.3 they cannot change after the first request. The cache saves time: each
+ * request needs two lookups, and for a client without a certificate, each lookup throws and catches
+ * an exception.
  */
 final class RememberedPeer implements PeerInfo {
   private final PeerInfo peer;

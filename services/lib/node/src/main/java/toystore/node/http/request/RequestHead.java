@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * The head of a valid request.
  *
  * @param bodyLength the length of the body in bytes, or {@link #CHUNKED}
- * @param replacement the head that Helidon receives if it does not understand the original head;
- *     otherwise null
- * @param postedTo the path of a POST as the routing reads it, or null for another method
+ * @param replacement a rewritten head for Helidon, if Helidon would not understand the original
+ *     head; otherwise null
+ * @param postedTo the path of a POST, decoded and without a trailing slash; null for any other
+ *     method
  */
 record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable String postedTo) {
   /** The value of {@link #bodyLength} if the body is sent in chunks. */
@@ -21,11 +22,17 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
 
   private static final String VERSION = "HTTP/1.1";
 
-  /** Methods are case-sensitive (RFC 9110 §9.1), but Helidon ignores case. */
+  /**
+   * The methods that the server accepts. This class checks them, because methods are case-sensitive
+   * (RFC 9110 §9.1), but Helidon ignores case.
+   */
   private static final Set<String> METHODS =
       Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "TRACE", "PATCH");
 
-  /** The fields of an HTTP/1.0 request that HTTP/1.1 would interpret differently. */
+  /**
+   * The header fields that are removed when an HTTP/1.0 request is rewritten as HTTP/1.1, because
+   * the two versions interpret them differently.
+   */
   private static final Set<String> ONLY_IN_HTTP_1_1 =
       Set.of("connection", "keep-alive", "expect", "upgrade");
 
@@ -85,7 +92,10 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
         bodyLength, head.append("\r\n").toString().getBytes(ISO_8859_1), postedTo);
   }
 
-  /** Helidon finds a route also with escaped letters, and with a slash at the end. */
+  /**
+   * Normalises a path as the routing does, which also matches a path with percent-encoded letters
+   * or with a trailing slash.
+   */
   private static String asRouted(String path) {
     String decoded = UriEncoding.decodeUri(path);
     return decoded.endsWith("/") ? decoded.substring(0, decoded.length() - 1) : decoded;
@@ -99,7 +109,10 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
     return at;
   }
 
-  /** Minor versions above 1 are treated as version 1.1 (RFC 9110 §2.5). */
+  /**
+   * Returns whether the version is HTTP/1.0, and refuses any version other than 1.x. Minor versions
+   * above 1 are treated as version 1.1 (RFC 9110 §2.5).
+   */
   private static boolean isHttp10(String version) throws InvalidRequestException {
     if (version.equals(VERSION)) {
       return false;

@@ -28,7 +28,10 @@ import toystore.node.overload.Visit;
  * bytes might belong to the same request.
  */
 final class RequestSource implements Supplier<byte @Nullable []> {
-  /** Of this number of consecutive queries, one is not followed by a yield. */
+  /**
+   * The thread yields after each request without a body. It skips the yield once in this number of
+   * consecutive such requests; {@link #yieldAfterQuery} explains why.
+   */
   private static final int YIELD_CYCLE = 8;
 
   private static final int BYTES_PER_PAUSE = 32 << 10;
@@ -45,7 +48,10 @@ final class RequestSource implements Supplier<byte @Nullable []> {
 
   private @Nullable ChunkedBody chunks;
 
-  /** The length of the body, as far as it is known. */
+  /**
+   * The length of the current body: its declared length, or for a chunked body the number of bytes
+   * so far.
+   */
   private long bodyBytes;
 
   private boolean refused;
@@ -105,8 +111,10 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   }
 
   /**
-   * Lets other connections run between the parts of a long body, also of one that is discarded. A
-   * fast client never blocks this thread, and a yield would not do ({@link #yieldAfterQuery}).
+   * Returns the next part of the body. Pauses briefly between the parts of a long body, even if the
+   * body is being discarded, so that other connections can run. With a fast client, this thread
+   * would otherwise never block. A yield would not be enough, because the JDK prefers threads that
+   * have yielded (see {@link #yieldAfterQuery}).
    */
   private byte[] nextOfBody() throws InvalidRequestException {
     if (sincePause > BYTES_PER_PAUSE) {
@@ -165,12 +173,13 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   }
 
   /**
-   * Lets other connections run before this one reads its next query. By then, the query has usually
-   * arrived, which saves a failed read and a registration with the poller.
+   * Yields after a request without a body, so that other connections run before this connection
+   * reads its next request. By then, the next request has usually arrived, which saves a failed
+   * read and a registration with the JDK's poller.
    *
-   * <p>The JDK runs threads that have yielded until none is left, and only then turns to other
-   * threads. So a connection must sometimes read at once and block. Otherwise, busy connections
-   * could keep purchases waiting without limit.
+   * <p>The JDK runs the threads that have yielded until none is left, and only then runs other
+   * threads. So a connection must sometimes skip the yield, read at once and block. Otherwise, busy
+   * connections could keep purchases waiting without limit.
    */
   @SuppressWarnings("ThreadPriorityCheck") // only the speed depends on the scheduler
   private void yieldAfterQuery() {

@@ -66,14 +66,15 @@ final class ResponseWriter implements DataWriter {
   }
 
   /**
-   * Removes {@code Content-Length: 0} from a response that has no body although its resource has
-   * one. Helidon 4.5 adds this field. It must be absent or contain the length of the body that a
-   * GET request would receive (RFC 9110 §8.6).
+   * Processes the first bytes of a response. Releases the request's slot in the limit on concurrent
+   * sales, and removes {@code Content-Length: 0} from a response to HEAD or with status 304.
+   * Helidon 4.5 adds this field to these responses. But the field must be absent, or contain the
+   * length of the body that a GET request would receive (RFC 9110 §8.6).
    */
   private BufferData withoutUnknownLength(BufferData response) {
     String status = new String(new char[] {at(response, 9), at(response, 10), at(response, 11)});
     if (status.startsWith("1")) {
-      // An interim response, such as 100, precedes the response.
+      // This is an interim response, such as 100 Continue. The final response is still to come.
       Visit.current().beforeInterimResponse();
       return response;
     }
