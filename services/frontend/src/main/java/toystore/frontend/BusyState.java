@@ -8,17 +8,21 @@ import toystore.node.metrics.Meters;
 import toystore.node.overload.Entrance;
 
 /**
- * Says whether a front end is busy, for its status and its metrics. Sales that pile up because no
- * leader answers do not make it busy.
+ * Reports whether a front end is busy, for its status and its metrics. A front end is busy if it is
+ * ready and many new purchases and checkouts are in progress or waiting. Requests that pile up
+ * because no leader answers do not make it busy.
  *
- * @param ready whether the leaders answer
+ * @param entrance limits the number of new purchases and checkouts in progress, and queues the rest
+ * @param ready returns whether the catalog leader and the order leader answer
  */
 record BusyState(Entrance entrance, BooleanSupplier ready) {
   boolean isBusy() {
     return ready.getAsBoolean() && entrance.isBusy();
   }
 
-  /** The part of the status, or null if the front end is not busy. */
+  /**
+   * Returns the {@code busy} section of the node's status, or null if the front end is not busy.
+   */
   NodeDetails.@Nullable Busy describe() {
     return isBusy() ? new NodeDetails.Busy(entrance.waiting()) : null;
   }

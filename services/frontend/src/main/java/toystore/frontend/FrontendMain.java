@@ -52,13 +52,19 @@ public final class FrontendMain {
     tokens.guard(routes, node, leaders.caller());
     AddOns.find(RehearsalAddOn.class).start(node, leaders.caller(), status::isReady, routes);
     node.serving().serve(routes, status);
-    // Registered after the server, so that the streams end before the server stops.
+    // Registered after the server, because parts stop in reverse order. The event streams must end
+    // before the server stops.
     node.onStop("streams", pages);
-    // The lease must exist only while the server accepts invalidations.
+    // The cache's lease starts last, because it may exist only while the server accepts the
+    // catalog's cache invalidations.
     products.startLease(node, leaders.catalog());
   }
 
-  /** With more places, a store sells no more, and all other requests wait longer. */
+  /**
+   * Creates the {@link Entrance}, which limits the number of new purchases and checkouts that are
+   * in progress at once. A higher limit would not increase sales, and all other requests would wait
+   * longer.
+   */
   private static Entrance entrance(StoreConfig config) {
     return new Entrance(
         Set.of(ApiPaths.ORDERS, ApiPaths.CHECKOUTS),

@@ -31,13 +31,16 @@ import toystore.runtime.cluster.NodeCalls;
 import toystore.settings.StoreConfig;
 
 /**
- * The routes of a front end, each with the permission that it requires. The add-ons have tables of
- * their own, and {@code NodeServer} adds the routes that every node has: {@code /status}, {@code
- * /health} and {@code /metrics}.
+ * Lists the routes of a front end, each with the permission that it requires. The add-ons list
+ * their own routes, and {@code NodeServer} adds the routes that every node has: {@code /status},
+ * {@code /health} and {@code /metrics}.
  */
 record FrontendRoutes(Node node, Leaders leaders, NodeReaders readers, Products stock) {
 
-  /** Helidon tries the routes in this order, so the frequent ones come first. */
+  /**
+   * Returns the routes. Helidon tries them in this order, so the most frequently used routes come
+   * first.
+   */
   NodeRoutes routes(
       PurchaseSender sender,
       PurchaseMetrics metrics,

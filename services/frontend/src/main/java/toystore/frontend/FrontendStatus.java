@@ -11,7 +11,10 @@ import toystore.node.cache.ProductCache;
 import toystore.node.overload.Entrance;
 import toystore.node.rpc.LeaderClient;
 
-/** What a front end says about itself: whether it is ready or busy, its cache and its purchases. */
+/**
+ * Builds the status report of a front end: whether it is ready or busy, the state of its cache, and
+ * the totals of its successful purchases.
+ */
 record FrontendStatus(
     Node node,
     LeaderClient orders,

@@ -20,8 +20,8 @@ import toystore.node.http.ContentTag;
 import toystore.node.http.ListField;
 
 /**
- * Sends the description of the public API (OpenAPI 3.1), in YAML or in JSON. The first request
- * reads the file, so a front end whose description nobody reads does not pay for it.
+ * Serves the description of the public API (OpenAPI 3.1), in YAML or in JSON. The file is loaded on
+ * the first request, so it costs no time or memory if nobody asks for it.
  */
 final class OpenApiRoute implements Handler {
   private static final Header YAML =

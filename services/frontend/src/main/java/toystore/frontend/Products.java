@@ -13,9 +13,10 @@ import toystore.settings.CacheSettings;
 import toystore.settings.StoreConfig;
 
 /**
- * How a front end reads products: from its cache, or else from the catalog.
+ * The parts with which a front end reads products. A read uses the cache if possible, and otherwise
+ * asks the catalog.
  *
- * @param cache null if the settings switch it off
+ * @param cache null if the settings disable the cache
  */
 record Products(ProductReader reader, CatalogReader catalog, @Nullable ProductCache cache) {
   static Products start(Node node, LeaderClient leader) {
@@ -40,7 +41,10 @@ record Products(ProductReader reader, CatalogReader catalog, @Nullable ProductCa
         : new LastKnownProducts(cache, settings, Ticker.systemTicker(), node.metrics());
   }
 
-  /** The cache answers only while it has a lease from the catalog. */
+  /**
+   * Starts acquiring and renewing the cache's lease from the catalog, if the cache is enabled. The
+   * cache answers reads only while it has a valid lease.
+   */
   void startLease(Node node, LeaderClient leader) {
     if (cache != null) {
       StoreConfig config = node.config();

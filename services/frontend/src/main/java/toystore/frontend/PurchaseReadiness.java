@@ -18,12 +18,16 @@ final class PurchaseReadiness implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
   /**
-   * The renewals of the lease show that the catalog answers. In an idle store, the order leader has
-   * to be asked, which happens at every second check.
+   * The shortest time between two probes of the order leader, which makes every second check probe
+   * it. An idle front end has no other traffic with that leader. The catalog needs no such
+   * interval, because the renewals of the cache's lease already show that it answers.
    */
   private static final Duration ORDERS_INTERVAL = Duration.ofMillis(750);
 
-  /** A leader that is silent for a shorter time may only be slow, or this node may be. */
+  /**
+   * How long a probe waits for a leader's answer. A shorter silence may only mean that the leader
+   * or this front end is slow.
+   */
   private static final Duration PATIENCE = Duration.ofMillis(1_500);
 
   private static final Duration PATIENCE_IN_RUSH = Duration.ofSeconds(3);
@@ -57,7 +61,8 @@ final class PurchaseReadiness implements AutoCloseable {
   private void check() {
     boolean found = timer.call(this::leadersAnswer, false);
     if (found != ready) {
-      // toyctl requests the status when the log grows, so the status must change first.
+      // Change the status before logging the change, because toyctl requests the status as soon as
+      // the node's log file grows.
       ready = found;
       wasReady = true;
       LOG.log(
@@ -80,7 +85,7 @@ final class PurchaseReadiness implements AutoCloseable {
     return ready;
   }
 
-  /** The state in the status of the front end. */
+  /** Returns the value of the field {@code state} in the front end's status. */
   String state() {
     return ready() ? "ready" : wasReady ? NodeStatus.WAITING : "starting";
   }

@@ -64,7 +64,8 @@ final class RequestTracing implements NodeRoutes.Observer, AutoCloseable {
   }
 
   /**
-   * Trusts the authorities that the JDK trusts. The default of a node is to trust only its store.
+   * Creates an exporter that trusts the JDK's certificate authorities. This must be set explicitly,
+   * because a node by default trusts only the certificate authority of its own store.
    */
   private static OtlpHttpSpanExporter exporter(String endpoint) throws GeneralSecurityException {
     TrustManagerFactory trust =
@@ -92,7 +93,8 @@ final class RequestTracing implements NodeRoutes.Observer, AutoCloseable {
               .setAttribute("http.request.method", method)
               .setAttribute("http.route", route)
               .startSpan();
-      // Helidon also calls this listener after an error, whose response another handler sends.
+      // Helidon calls this listener even if the handler throws and an error handler sends the
+      // response.
       response.whenSent(() -> end(span, response));
       handler.handle(request, response);
     };
@@ -111,7 +113,7 @@ final class RequestTracing implements NodeRoutes.Observer, AutoCloseable {
     span.end();
   }
 
-  /** Sends the remaining spans, unless this takes more than two seconds. */
+  /** Sends the remaining spans, and waits at most two seconds for that. */
   @Override
   public void close() {
     provider.shutdown().join(CLOSE_SECONDS, TimeUnit.SECONDS);

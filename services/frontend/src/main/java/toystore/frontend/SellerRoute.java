@@ -8,7 +8,10 @@ import toystore.node.http.RequestParameters;
 import toystore.protocol.api.Seller;
 import toystore.settings.StoreConfig;
 
-/** Tells pages and shops how to show money and times. */
+/**
+ * Returns the store's currency and time zone, so that web pages and shops can format prices and
+ * times.
+ */
 record SellerRoute(StoreConfig config) implements Handler {
   @Override
   public void handle(ServerRequest request, ServerResponse response) {

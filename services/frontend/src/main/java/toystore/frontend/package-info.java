@@ -1,4 +1,6 @@
-/** The front end, which serves the public API: its parts list and the table of its routes. */
+/**
+ * The front end, which serves the public API. This package starts its parts and lists its routes.
+ */
 @NullMarked
 package toystore.frontend;
 

@@ -23,7 +23,7 @@ import toystore.protocol.api.Restore;
 import toystore.runtime.cluster.ClusterReader;
 import toystore.runtime.cluster.ClusterState;
 
-/** Reads what the streams and {@code GET /cluster} show from the other nodes. */
+/** Reads the data for the event streams and for {@code GET /cluster} from the other nodes. */
 record StoreReader(
     ClusterReader nodes,
     OrderReader orders,
@@ -33,7 +33,10 @@ record StoreReader(
     Duration timeout,
     AtomicReference<Deadline> monitoredUntil)
     implements StreamSources {
-  /** Longer than the usual times between two scrapes of Prometheus. */
+  /**
+   * How long the store is considered monitored after a scrape of the metrics. This is longer than
+   * the usual scrape intervals of Prometheus.
+   */
   private static final Duration MONITORED_FOR = Duration.ofMinutes(2);
 
   StoreReader(
@@ -53,7 +56,11 @@ record StoreReader(
         new AtomicReference<>(Deadline.in(Duration.ZERO)));
   }
 
-  /** The last verdict as 1 or 0, or NaN before the first one. */
+  /**
+   * Returns the value of the gauge {@code toystore.can.buy}: 1 if people could buy when the state
+   * of the cluster was last read, 0 if not, and NaN before the first read. Also records that the
+   * metrics have been scraped.
+   */
   double canBuy() {
     monitoredUntil.set(Deadline.in(MONITORED_FOR));
     ClusterState state = nodes.latest();

@@ -25,7 +25,9 @@ import toystore.pages.stream.EventStreams;
 import toystore.pages.stream.ReopenedStreams;
 import toystore.settings.StoreConfig;
 
-/** Starts the streams of a front end, and lists the routes of the pages and the streams. */
+/**
+ * Starts the event streams of a front end, and lists the routes of the web pages and the streams.
+ */
 public final class WebAddOn implements PagesAddOn {
   @Override
   public Pages start(Node node, Leaders leaders, NodeReaders readers, SalesAddOn.Sales sales) {
@@ -55,7 +57,10 @@ public final class WebAddOn implements PagesAddOn {
         streams, new PageRoutes(config.currency(), config.zone(), WebAddOn::isStaff));
   }
 
-  /** A store without certificates identifies nobody, so it has no staff. */
+  /**
+   * Returns whether the client of the current request is authenticated and may sell. A store
+   * without certificates authenticates no clients, so there the result is always false.
+   */
   private static boolean isStaff() {
     IdentifiedClient client = IdentifiedClient.current();
     return client != null && client.access().contains(SELL);

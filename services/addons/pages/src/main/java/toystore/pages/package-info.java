@@ -1,4 +1,4 @@
-/** Puts the pages and the streams of a front end together. */
+/** The add-on that adds the web pages and the event streams to a front end. */
 @NullMarked
 package toystore.pages;
 

@@ -1,19 +1,25 @@
 package toystore.rehearsal;
 
 /**
- * Why a rehearsal must not run now.
+ * A reason why a rehearsal (a simulated sale that warms up the JVMs) must not run now.
  *
- * @param reason can follow the word "because"
+ * @param reason a clause that completes a message ending in "because"
  */
 record Objection(Kind kind, String reason) {
   static final Objection SLOW_MACHINE = new Objection(Kind.SLOW, "the machine is busy or slow");
 
   enum Kind {
-    /** The rehearsal pauses, and then goes on as before. */
+    /**
+     * A node is occupied with other work, such as real requests. The rehearsal pauses, and then
+     * continues as before.
+     */
     OCCUPIED,
-    /** It pauses, and then goes on with fewer buyers. */
+    /**
+     * The machine or a node is slow. The rehearsal pauses, and then continues with fewer simulated
+     * buyers.
+     */
     SLOW,
-    /** It ends, because no pause would help. */
+    /** The rehearsal ends, because a pause would not help. */
     FINAL
   }
 

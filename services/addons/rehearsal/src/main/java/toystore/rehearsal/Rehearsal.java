@@ -35,20 +35,30 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 
 /**
- * Rehearses a sale in the idle time before its opening, or when an operator asks
- * (docs/internals/design/opening.md). One thread waits for an occasion, takes the turn among the
- * front ends, and then watches over a {@link ThrowawaySale}.
+ * Runs rehearsals on a front end. A rehearsal is a simulated sale against temporary copies of the
+ * nodes, which run inside the real nodes' processes. It makes the JVMs compile the code for sales
+ * before real buyers come (docs/internals/design/opening.md).
+ *
+ * <p>One thread waits until the store is idle shortly before a sale opens, or until an operator
+ * asks for a rehearsal. It makes sure that no other front end is rehearsing, and then starts and
+ * supervises a {@link ThrowawaySale}.
  */
 public final class Rehearsal implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(3);
   private static final Duration SHORTEST = Duration.ofSeconds(20);
 
-  /** In this time before the opening, the copies stop and the compilers finish. */
+  /**
+   * The time between the end of a rehearsal and the opening of the sale. In this time, the
+   * temporary copies of the nodes stop and the JIT compilers finish their work.
+   */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration LONGEST_WITH_PAUSES = Understudy.LONGEST.minus(INTERVAL);
 
-  /** Above the ports that Linux gives to outgoing connections. The manual names this range. */
+  /**
+   * The start of the range from which a rehearsal picks its base port. It lies above the ephemeral
+   * ports that Linux uses for outgoing connections. The manual documents this range.
+   */
   private static final int FIRST_PORT_BASE = 61_000;
 
   private static final int PORT_BASES = 4_000;
@@ -63,11 +73,17 @@ public final class Rehearsal implements AutoCloseable {
   private final PeriodicTask checks = PeriodicTask.interruptible("rehearsal");
   private final Thread thread;
 
-  /** Set before the last question to the others, so that of two front ends one sees the other. */
+  /**
+   * Whether this front end claims the right to rehearse, which only one front end may do at a time.
+   * It is set before the final check of the other front ends. So if two front ends claim at once,
+   * at least one of them sees the other's claim and backs off.
+   */
   private volatile boolean hasTurn;
 
   /**
-   * @param ready whether people can buy
+   * Creates an instance whose thread does not run yet.
+   *
+   * @param ready returns whether the front end can serve purchases
    */
   public Rehearsal(Node node, Understudy understudy, NodeCaller caller, BooleanSupplier ready) {
     this.node = node;
@@ -82,7 +98,7 @@ public final class Rehearsal implements AutoCloseable {
     this.thread = Daemons.platform("rehearsal", this::run);
   }
 
-  /** Adds the routes and metrics, and begins to wait for an occasion. */
+  /** Adds the routes and metrics, and starts the thread that runs a rehearsal when one is due. */
   public Rehearsal start(NodeRoutes routes) {
     routes
         .serve(NodeCalls.CHECK_REHEARSAL, this::answer)
@@ -126,7 +142,7 @@ public final class Rehearsal implements AutoCloseable {
 
   private void run() throws InterruptedException {
     while (true) {
-      // Two front ends that have both stood back must not meet again.
+      // Add jitter, so that two front ends that have both backed off do not collide again.
       long pause = POLL.toMillis() - ThreadLocalRandom.current().nextLong(500);
       var _ = demands.tryAcquire(pause, TimeUnit.MILLISECONDS);
       checks.run(this::attemptIfDue);
@@ -146,7 +162,10 @@ public final class Rehearsal implements AutoCloseable {
     return time != null && time.compareTo(SHORTEST) >= 0;
   }
 
-  /** The time until a near opening: zero if there is none, and null without an answer. */
+  /**
+   * Asks the catalog for the time until the next sale opens. Returns zero if no sale opens soon,
+   * and null if the catalog does not answer.
+   */
   private @Nullable Duration askCatalog(Call<Call.Nothing, Long> call) {
     try {
       return Duration.ofMillis(catalog.ask(call.with(NOTHING), Deadline.in(POLL)));
@@ -182,7 +201,10 @@ public final class Rehearsal implements AutoCloseable {
     }
   }
 
-  /** Returns why the rehearsal has not begun, or null. */
+  /**
+   * Runs one rehearsal to its end, and returns null. Returns an objection instead if the catalog
+   * does not answer or the time of the next opening rules a rehearsal out.
+   */
   private @Nullable Objection rehearse(StoreConfig config, RehearsalWatch watch, int portBase)
       throws InterruptedException {
     Duration demanded = agenda.demanded();
@@ -213,7 +235,7 @@ public final class Rehearsal implements AutoCloseable {
       Objection objection = null;
       while (agenda.report(run.after(objection, sale))) {
         objection = watch.next();
-        // The opening may be moved.
+        // Ask the catalog again periodically, because the sale's opening time can be changed.
         if (objection == null && nextQuestion.passed()) {
           Duration time = askCatalog(CatalogCalls.NEXT_OPENING_AT_ANY_LOAD);
           objection = time == null ? null : judge(time, demanded == null, POLL);
@@ -234,9 +256,11 @@ public final class Rehearsal implements AutoCloseable {
   }
 
   /**
-   * The time that this front end may take. It leaves equal shares to those that still wait.
+   * Returns the longest time, including pauses, that this front end may rehearse. The time until
+   * the opening is divided equally between this front end and the front ends that have yet to
+   * rehearse.
    *
-   * @param opening zero if none is near
+   * @param opening the time until the next sale opens, or zero if no sale opens soon
    */
   static Duration available(Duration opening, int waitingFrontEnds) {
     if (opening.isZero()) {

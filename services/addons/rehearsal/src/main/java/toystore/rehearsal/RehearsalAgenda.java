@@ -9,19 +9,27 @@ import toystore.internal.message.RehearsalState;
 import toystore.internal.message.RehearsalState.Phase;
 
 /**
- * Knows whether a front end should rehearse, for an operator or for an opening, and how far it is.
- * Its messages are events of the store. Thread-safe.
+ * Tracks whether a front end should run a rehearsal (a simulated sale that warms up the JVMs), and
+ * the progress of the current rehearsal. A rehearsal is either requested by an operator or started
+ * automatically before a sale opens. The messages that this class logs appear among the store's
+ * events. Thread-safe.
  */
 final class RehearsalAgenda {
   private static final System.Logger LOG = System.getLogger(RehearsalAgenda.class.getName());
 
-  /** How long an operator waits for a calm store. */
+  /**
+   * How long a rehearsal that an operator has requested waits for the store to become idle before
+   * it is given up.
+   */
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
   static final Duration AFTER_FAILURE = Duration.ofSeconds(20);
   static final int OWN_ATTEMPTS = 3;
 
-  /** Each rehearsal leaves a thread of Helidon behind in each node. */
+  /**
+   * The largest number of rehearsals until the front end restarts. There is a limit because each
+   * rehearsal leaks one thread of Helidon in each node.
+   */
   static final int ALL_ATTEMPTS = 20;
 
   private static final String STOPPED = "an operator has stopped it";
@@ -41,7 +49,9 @@ final class RehearsalAgenda {
   private long requests;
 
   /**
-   * @param automatic whether the front end rehearses before an opening without being asked
+   * Creates an agenda.
+   *
+   * @param automatic whether the front end rehearses before a sale opens without being asked
    * @param clock a monotonic clock in nanoseconds
    */
   RehearsalAgenda(String node, boolean automatic, LongSupplier clock) {
@@ -56,27 +66,33 @@ final class RehearsalAgenda {
     return state;
   }
 
-  /** The successful requests of all rehearsals. */
+  /** Returns the number of successful requests of all rehearsals. */
   synchronized long requests() {
     return requests;
   }
 
-  /** Whether the front end has yet to rehearse before an opening. */
+  /** Returns whether the front end still intends to rehearse automatically before a sale opens. */
   synchronized boolean isAutomatic() {
     return automatic;
   }
 
-  /** Whether a near opening would be a reason to begin now. */
+  /** Returns whether an automatic rehearsal may begin now, provided that a sale opens soon. */
   synchronized boolean isDue() {
     return automatic && clock.getAsLong() - notBefore >= 0;
   }
 
-  /** The length that an operator has asked for, or null. */
+  /**
+   * Returns the length of the rehearsal that an operator has requested, or null if there is no such
+   * request.
+   */
   synchronized @Nullable Duration demanded() {
     return demanded;
   }
 
-  /** A rehearsal that runs already fulfils the demand. */
+  /**
+   * Records an operator's request for a rehearsal. Does nothing if a rehearsal is already running
+   * or paused, because that rehearsal satisfies the request.
+   */
   synchronized void demand(Duration length) {
     if (state.phase().hasCopies()) {
       return;
@@ -91,7 +107,10 @@ final class RehearsalAgenda {
     state = RehearsalState.of(node, Phase.WAITING, null);
   }
 
-  /** Ends what is under way. The front end then does not begin again by itself. */
+  /**
+   * Ends the rehearsal that is waiting, running or paused, if there is one. In that case, the front
+   * end starts no further automatic rehearsals.
+   */
   synchronized void stop() {
     automatic &= !state.phase().isUnderWay();
     if (state.phase().hasCopies()) {
@@ -101,14 +120,20 @@ final class RehearsalAgenda {
     }
   }
 
-  /** Notes that no opening is near, or that the store sells. */
+  /**
+   * Records that there is no reason for an automatic rehearsal now, because no sale opens soon or
+   * the store is busy selling.
+   */
   synchronized void noOccasion() {
     if (demanded == null && state.phase() == Phase.WAITING) {
       state = RehearsalState.of(node, Phase.NONE, null);
     }
   }
 
-  /** Notes that a rehearsal could not begin. */
+  /**
+   * Records that a rehearsal could not begin. An operator's request is given up if the objection is
+   * final or the request has waited for {@link #PATIENCE}.
+   */
   synchronized void postpone(Objection objection) {
     if (demanded != null
         && (objection.kind() == Objection.Kind.FINAL
@@ -123,13 +148,16 @@ final class RehearsalAgenda {
     }
   }
 
-  /** Notes that this front end can never rehearse. */
+  /** Records that this front end can never rehearse. */
   synchronized void cancel(String reason) {
     automatic = false;
     end(RehearsalState.of(node, Phase.GIVEN_UP, reason));
   }
 
-  /** Returns false if an operator has called the rehearsal off in the meantime. */
+  /**
+   * Records that a rehearsal begins, and returns true. Returns false instead if an operator has
+   * stopped the rehearsal in the meantime.
+   */
   synchronized boolean begin(Duration length, int portBase) {
     if (demanded == null && !automatic) {
       return false;
@@ -147,11 +175,12 @@ final class RehearsalAgenda {
     return true;
   }
 
-  /** Notes how far the rehearsal is, and returns whether it goes on. */
+  /** Records the progress of the rehearsal, and returns whether it should continue. */
   synchronized boolean report(RehearsalState now) {
     requests += now.requests() - state.requests();
     if (!now.phase().hasCopies()) {
-      // Compiled code stays, so one whole rehearsal is enough. A short one for an operator is not.
+      // The JVM keeps its compiled code, so after one complete rehearsal no automatic rehearsal is
+      // needed. A shortened rehearsal that an operator has requested is not enough.
       boolean whole = demanded == null || demanded.equals(RehearsalState.LONGEST);
       automatic &= !(now.phase() == Phase.FINISHED && whole) && ownAttempts < OWN_ATTEMPTS;
       end(now);
@@ -159,7 +188,8 @@ final class RehearsalAgenda {
       end(new RehearsalState(node, Phase.GIVEN_UP, STOPPED, now.requests(), now.seconds()));
     } else {
       state = now;
-      // A page that polls would fill the log with pauses.
+      // Log only the first pause. Each real request pauses the rehearsal, so a web page that polls
+      // would otherwise fill the node's log file.
       if (now.phase() == Phase.PAUSED && !hasPaused) {
         hasPaused = true;
         LOG.log(Level.INFO, now.sentence());

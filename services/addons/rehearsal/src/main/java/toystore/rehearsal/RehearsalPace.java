@@ -5,14 +5,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from one check of the store after the other how many buyers of a rehearsal may buy. One
- * thread reports the checks, and any thread may ask {@link #allows}.
+ * Decides how many simulated buyers of a rehearsal may send requests. The decision rests on
+ * periodic checks of whether the rehearsal disturbs the real store. One thread reports the checks,
+ * and any thread may call {@link #allows}.
  */
 final class RehearsalPace {
-  /** More would delay the real node's lease and its answers to other nodes. */
+  /**
+   * The largest number of simulated buyers. More buyers would delay the real node's lease renewals
+   * and its answers to other nodes.
+   */
   static final int BUYERS = 32;
 
-  /** The buyers also stop if the next check is late, because something is slow then. */
+  /**
+   * How long the buyers may send requests after a check without an objection. If the next check
+   * takes longer to come, the machine is slow, so the buyers stop.
+   */
   static final Duration PERMIT = Duration.ofMillis(300);
 
   private final LongSupplier clock;
@@ -23,6 +30,8 @@ final class RehearsalPace {
   private long playedNanos;
 
   /**
+   * Creates an instance that allows no buyer until the first check.
+   *
    * @param clock a monotonic clock in nanoseconds
    */
   RehearsalPace(LongSupplier clock) {
@@ -32,7 +41,11 @@ final class RehearsalPace {
     this.permittedUntil = checkedAt;
   }
 
-  /** Like the window of TCP, the crowd grows by one and shrinks by half. */
+  /**
+   * Records the result of a check. Without an objection, one more buyer is allowed. Any objection
+   * pauses all buyers, and an objection of the kind {@code SLOW} also halves their number, as in
+   * TCP's congestion control.
+   */
   void checked(@Nullable Objection objection) {
     long now = clock.getAsLong();
     playedNanos += Math.clamp(permittedUntil - checkedAt, 0, now - checkedAt);
@@ -49,17 +62,20 @@ final class RehearsalPace {
     }
   }
 
-  /** Whether the buyer with this number, from 0, may send a request now. */
+  /** Returns whether the buyer with this zero-based index may send a request now. */
   boolean allows(int buyer) {
     return buyer < buyers && clock.getAsLong() - permittedUntil < 0;
   }
 
-  /** The time without the pauses. */
+  /** Returns how long the rehearsal has run, excluding pauses. */
   Duration played() {
     return Duration.ofNanos(playedNanos);
   }
 
-  /** The length of the present pause at the last check. */
+  /**
+   * Returns how long the current pause had lasted at the last check, or zero if the rehearsal was
+   * not paused.
+   */
   Duration paused() {
     return Duration.ofNanos(checkedAt - clearAt);
   }

@@ -6,19 +6,32 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.message.RehearsalState;
 import toystore.internal.message.RehearsalState.Phase;
 
-/** Decides after each check of the store whether one rehearsal runs, pauses or ends. */
+/**
+ * Decides whether one rehearsal continues, pauses or ends, after each check of whether it disturbs
+ * the real store. A rehearsal is a simulated sale against temporary copies of the nodes, which
+ * warms up their JVMs.
+ */
 final class RehearsalRun {
-  /** An idle copy still takes heap and a little time, but a new start takes seconds of both. */
+  /**
+   * The longest pause, after which the rehearsal is given up. During a pause, the idle copies still
+   * use heap and a little CPU time. They are kept for this long because starting them again takes
+   * seconds, and heap too.
+   */
   static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
-  /** Bounds the files and the heap of the copies on a fast machine, where it is soon enough. */
+  /**
+   * The number of successful requests after which a rehearsal ends. This many requests are enough
+   * to warm up the code. On a fast machine, the limit bounds the files and the heap of the copies.
+   */
   static final long MOST_REQUESTS = 100_000;
 
-  /** The throwaway store with its buyers. */
+  /**
+   * The simulated sale: the temporary copies of the nodes, and the buyers that send them requests.
+   */
   interface Sale extends AutoCloseable {
     long requests();
 
-    /** Why the sale has ended by itself, or null. */
+    /** Returns the reason why the sale has failed, or null if it has not failed. */
     @Nullable String failure();
 
     @Override
@@ -34,8 +47,10 @@ final class RehearsalRun {
   private String lastReason = "";
 
   /**
-   * @param length the wanted time without pauses
-   * @param available the longest time with them
+   * Creates a run that begins now.
+   *
+   * @param length the desired duration, excluding pauses
+   * @param available the longest duration, including pauses
    * @param clock a monotonic clock in nanoseconds
    */
   RehearsalRun(String node, Duration length, Duration available, LongSupplier clock) {
@@ -47,7 +62,10 @@ final class RehearsalRun {
     this.pace = new RehearsalPace(clock);
   }
 
-  /** Any thread may ask. */
+  /**
+   * Returns whether the buyer with this zero-based index may send a request now. Any thread may
+   * call this method.
+   */
   boolean allows(int buyer) {
     return pace.allows(buyer);
   }

@@ -7,7 +7,10 @@ import toystore.node.Understudy;
 import toystore.node.http.NodeRoutes;
 import toystore.runtime.call.NodeCaller;
 
-/** Starts the {@link Rehearsal} of a front end, unless the front end is itself a copy for one. */
+/**
+ * Starts the {@link Rehearsal} of a front end, which warms up the JVMs with a simulated sale. A
+ * rehearsal runs a temporary copy of the front end, and in that copy this class does nothing.
+ */
 public final class RehearsalStarter implements RehearsalAddOn {
   @Override
   public void start(Node node, NodeCaller caller, BooleanSupplier ready, NodeRoutes routes) {

@@ -22,28 +22,38 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * Finds out whether a rehearsal would disturb the store. It asks the replicas of this host, whose
- * processes it uses, and all front ends, where the requests of all buyers arrive. Not thread-safe.
+ * Checks whether a rehearsal (a simulated sale that warms up the JVMs) would disturb the real
+ * store. It asks the replicas on this host, because the rehearsal runs in their processes. It also
+ * asks all front ends, because the requests of real buyers arrive there. Not thread-safe.
  */
 final class RehearsalWatch {
   static final Duration INTERVAL = Duration.ofMillis(100);
 
   /**
-   * A machine is too slow if nodes extend their timeouts by this much. That takes eight threads for
-   * each core, or several long delays, which a rehearsal alone does not cause.
+   * The threshold at which the machine is too slow for a rehearsal. It is compared with the extra
+   * time that {@link Patience} adds to timeouts on an overloaded machine. Reaching it takes eight
+   * runnable threads per core or several long delays, and a rehearsal alone causes neither.
    */
   static final Duration SLOW = Duration.ofMillis(1_200);
 
-  /** A first answer needs a handshake. */
+  /**
+   * How long another node may take to answer a check. It allows for the handshake that the first
+   * request needs.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** A store is calm if so many checks find no objection before as many find one. */
+  /**
+   * The number of checks without an objection that are needed before a rehearsal begins. If this
+   * many checks find an objection first, the rehearsal is postponed.
+   */
   private static final int CHECKS_FOR_CALM = 10;
 
   /**
-   * What the front end knows without asking.
+   * The inputs of a check that come from this front end itself, without a call to another node.
    *
-   * @param ready whether people can buy
+   * @param answer computes this front end's own answer to a check
+   * @param ready returns whether the front end can serve purchases
+   * @param patience tracks how overloaded this machine is
    */
   record Own(
       Node node,
@@ -74,12 +84,15 @@ final class RehearsalWatch {
     return node.host().equals(own.node().host());
   }
 
-  /** The number of other front ends that have yet to rehearse. */
+  /** Returns the number of other front ends that have yet to rehearse. */
   int waitingFrontEnds() {
     return waiting.size();
   }
 
-  /** Watches for a second or two. Returns null if the store was mostly free, and is so now. */
+  /**
+   * Checks the store repeatedly for one to two seconds. Returns null if most checks, including the
+   * last check, found no objection. Otherwise returns the last objection.
+   */
   @Nullable Objection lookForCalm() throws InterruptedException {
     for (int clear = 0, objections = 0; clear < CHECKS_FOR_CALM; ) {
       Objection objection = next();
@@ -92,7 +105,10 @@ final class RehearsalWatch {
     return null;
   }
 
-  /** Checks after a short sleep, whose lateness tells of the machine. */
+  /**
+   * Sleeps for {@link #INTERVAL}, and then checks the store. If the thread wakes up late, the delay
+   * is recorded as a sign that the machine is overloaded.
+   */
   @Nullable Objection next() throws InterruptedException {
     long due = System.nanoTime() + INTERVAL.toNanos();
     Thread.sleep(INTERVAL);
@@ -100,7 +116,10 @@ final class RehearsalWatch {
     return now();
   }
 
-  /** Returns null if a rehearsal may run. A busy front end spares the others its questions. */
+  /**
+   * Checks the store once. Returns an objection, or null if a rehearsal may run. The other nodes
+   * are asked only if this front end has no objection itself.
+   */
   @Nullable Objection now() throws InterruptedException {
     if (!own.ready().getAsBoolean()) {
       return new Objection(Objection.Kind.SLOW, "the store is not ready");
@@ -118,7 +137,8 @@ final class RehearsalWatch {
       long asked = System.nanoTime();
       CompletableFuture<RehearsalCheck.Answer> reply =
           caller.askLater(config.url(node), NodeCalls.CHECK_REHEARSAL.with(check), TIMEOUT);
-      // The answer of another host may be late because of the network.
+      // Use the response time as a measure of this machine's load, but only for a node on this
+      // host. The answer from another host may be slow because of the network.
       if (isOnThisHost(node) && answered.contains(node)) {
         reply.thenRun(() -> own.patience().observeDelay(System.nanoTime() - asked));
       }
@@ -145,7 +165,8 @@ final class RehearsalWatch {
       if (!(e.getCause() instanceof RefusedCallException)
           && node.role() == Role.FRONTEND
           && !answered.contains(node)) {
-        // A stopped front end serves nobody, and must not keep the others from rehearsing.
+        // This front end has never answered, so it is assumed to be stopped. It serves no buyers,
+        // and must not prevent the rehearsal.
         others.remove(node);
         return null;
       }

@@ -23,15 +23,20 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * Starts an {@link Understudy} in this front end and in each replica of its host, and lets a {@link
- * Crowd} buy from them until it is closed. Each step waits for permission.
+ * Runs the simulated sale of a rehearsal, which warms up the JVMs. It starts a temporary copy of
+ * the node ({@link Understudy}) in this front end and in each replica on the same host. A {@link
+ * Crowd} of simulated buyers then buys from these copies until the sale is closed. Each step waits
+ * while the rehearsal is paused.
  */
 final class ThrowawaySale implements RehearsalRun.Sale {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration BUYERS_PAUSE = Duration.ofMillis(5);
   private static final Duration PERMISSION_POLL = Duration.ofMillis(50);
 
-  /** The start of a copy cannot pause, so few of them should be under way when buyers come. */
+  /**
+   * The delay between starting two copies. A copy cannot be paused while it starts, so few copies
+   * should be starting at once in case real buyers arrive.
+   */
   private static final Duration BETWEEN_STARTS = Duration.ofMillis(300);
 
   private final StoreConfig stage;
@@ -46,8 +51,11 @@ final class ThrowawaySale implements RehearsalRun.Sale {
   private volatile boolean closed;
 
   /**
+   * Starts the sale on a new thread.
+   *
    * @param real the settings of the real store
-   * @param permitted whether the buyer with a number may send a request now
+   * @param cue the message that tells a node to start its copy
+   * @param permitted returns whether the buyer with the given index may send a request now
    */
   ThrowawaySale(
       StoreConfig real,
@@ -74,7 +82,8 @@ final class ThrowawaySale implements RehearsalRun.Sale {
     } catch (InterruptedException _) {
       // The sale was closed.
     } finally {
-      // Only this thread sends cues, so that no start can follow its end.
+      // Tell all nodes to stop their copies. Only this thread sends the start and stop messages, so
+      // no start can be sent after the stop.
       var _ = understudy.follow(cue.end());
       for (String replica : replicas) {
         var _ = caller.askLater(replica, NodeCalls.CUE_REHEARSAL.with(cue.end()), TIMEOUT);
@@ -114,7 +123,10 @@ final class ThrowawaySale implements RehearsalRun.Sale {
     return !closed;
   }
 
-  /** Otherwise a copy might call a program that is no copy. */
+  /**
+   * Throws if a port of the copies is already in use. Otherwise a copy might send requests to an
+   * unrelated program that listens on that port.
+   */
   private void requireFreePorts() throws IOException {
     for (Topology.Node each : stage.nodes()) {
       for (int port :
@@ -135,12 +147,13 @@ final class ThrowawaySale implements RehearsalRun.Sale {
     return failure;
   }
 
-  /** The copies stop and delete their files in the background. */
+  /** Ends the sale. The copies then stop and delete their files in the background. */
   @Override
   public void close() {
     closed = true;
     try {
-      // An interrupt could cut a cue short, or the creation of a file.
+      // Interrupt the thread only if it does not end by itself, because an interrupt could abort a
+      // start or stop message, or the creation of a file.
       if (!thread.join(TIMEOUT)) {
         thread.interrupt();
       }

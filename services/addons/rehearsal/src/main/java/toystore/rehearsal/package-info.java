@@ -1,4 +1,7 @@
-/** Decides when a front end rehearses a sale, and keeps the rehearsal out of the store's way. */
+/**
+ * Decides when a front end runs a rehearsal (a simulated sale that warms up the JVMs), and keeps
+ * the rehearsal from disturbing the real store.
+ */
 @NullMarked
 package toystore.rehearsal;
 

@@ -7,13 +7,13 @@ import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 
 /**
- * What a front end needs of {@code services/addons/pages}: the web pages, the streams and {@code
- * GET /cluster}.
+ * The interface through which a front end starts the add-on {@code services/addons/pages}. That
+ * add-on serves the web pages, the event streams and {@code GET /cluster}.
  */
 public interface PagesAddOn {
   Pages start(Node node, Leaders leaders, NodeReaders readers, SalesAddOn.Sales sales);
 
-  /** The add-on in one front end. */
+  /** The running add-on of one front end. */
   interface Pages extends PagedStreams, AutoCloseable {
     void addTo(NodeRoutes routes);
 

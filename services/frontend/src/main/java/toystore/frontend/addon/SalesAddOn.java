@@ -11,19 +11,22 @@ import toystore.node.Node;
 import toystore.node.http.NodeRoutes;
 
 /**
- * What a front end needs of {@code services/addons/sales}: checkouts, tickets, call-offs, reports
- * and the feed.
+ * The interface through which a front end starts the add-on {@code services/addons/sales}. That
+ * add-on serves checkouts, tickets, call-offs, reports and the feed.
  */
 public interface SalesAddOn {
   Sales start(Node node, Leaders leaders, NodeReaders readers, UnknownProducts products);
 
-  /** The add-on in one front end. */
+  /** The running add-on of one front end. */
   interface Sales {
     CustomerPurchases withCustomer();
 
     BasketErrors errors();
 
-    /** The successful steps of checkouts, for the state of the cluster. */
+    /**
+     * Returns the number and the total duration of the successful requests that created or
+     * confirmed a checkout. {@code GET /cluster} reports these figures.
+     */
     NodeDetails.Purchases successful();
 
     void addTo(NodeRoutes routes, PagedStreams streams);

@@ -1,4 +1,4 @@
-/** What a front end needs of its add-ons. */
+/** The interfaces through which a front end starts and uses its add-ons. */
 @NullMarked
 package toystore.frontend.addon;
 

@@ -17,20 +17,29 @@ import toystore.internal.text.Spelling;
 import toystore.node.http.RequestBody;
 import toystore.node.http.RequestParameters;
 
-/** The fields of a JSON object in a request. Each method refuses a wrong value with status 400. */
+/**
+ * Reads and validates the fields of a JSON object in a request body. Each method rejects an invalid
+ * value with status 400.
+ */
 public record BodyFields(JsonNode object) {
-  /** Reads a body with no other fields than these. An empty body is an empty object. */
+  /**
+   * Receives and parses a request body, which may contain only the fields in {@code known}. An
+   * empty body is treated as an empty object.
+   */
   public static BodyFields read(ServerRequest request, int maxBytes, String... known) {
     return parse(receive(request, maxBytes), known);
   }
 
-  /** The first step of {@link #read}, which waits for the client. */
+  /**
+   * Receives the bytes of a body, and blocks until the client has sent them. This is the first step
+   * of {@link #read}.
+   */
   public static byte[] receive(ServerRequest request, int maxBytes) {
     RequestParameters.allowOnly(request);
     return RequestBody.readJsonOrNothing(request, maxBytes);
   }
 
-  /** The second step of {@link #read}. */
+  /** Parses the bytes that {@link #receive} returned. This is the second step of {@link #read}. */
   public static BodyFields parse(byte[] bytes, String... known) {
     return bytes.length == 0
         ? new BodyFields(JsonNodeFactory.instance.objectNode())
@@ -55,9 +64,11 @@ public record BodyFields(JsonNode object) {
   }
 
   /**
-   * The error for an unknown field.
+   * Returns the error for an unknown field. The error suggests a known field with a similar name,
+   * if there is one.
    *
-   * @param message gets the name of the field, shortened and without control characters
+   * @param message builds the error message from the field's name, which it receives shortened and
+   *     without control characters
    */
   public static ApiException unknown(
       String field, List<String> known, Function<String, String> message) {
@@ -67,7 +78,10 @@ public record BodyFields(JsonNode object) {
         new ApiProblem(400, message.apply(shown), shown, Spelling.nearest(shown, known)));
   }
 
-  /** Whether an optional field has a value. Many programs write null for none. */
+  /**
+   * Returns whether an optional field has a value. A JSON null is treated as absent, because many
+   * clients send null for a missing value.
+   */
   public boolean has(String field) {
     return object.hasNonNull(field);
   }
@@ -84,7 +98,10 @@ public record BodyFields(JsonNode object) {
     return has(field) ? InputLimits.checkText(field, text(field), maxLength) : null;
   }
 
-  /** The label in the optional field {@code paid_by}. */
+  /**
+   * Returns the payment method in the optional field {@code paid_by}, such as "cash", in its
+   * canonical spelling. Returns null if the field is absent.
+   */
   public @Nullable String paidBy() {
     String typed = optionalText("paid_by", PaidBy.MAX_LENGTH);
     String label = typed == null ? null : PaidBy.canonical(typed);
@@ -99,7 +116,11 @@ public record BodyFields(JsonNode object) {
     return label;
   }
 
-  /** The cents that go back by card, beside the rest under {@link #paidBy}. Null for none. */
+  /**
+   * Returns the optional field {@code by_card} in cents, or null if it is absent or zero. This is
+   * the part of a refund that the buyer gets by card. The buyer gets the rest by the payment method
+   * in {@link #paidBy}.
+   */
   public @Nullable Long byCard() {
     if (has("by_card") && !has("paid_by")) {
       throw ApiException.badRequest(
@@ -120,7 +141,10 @@ public record BodyFields(JsonNode object) {
     return node.longValue();
   }
 
-  /** The units that a purchase, a line or a cancellation has in its field {@code quantity}. */
+  /**
+   * Returns the field {@code quantity}: the number of units of a purchase, a basket line or a
+   * cancellation.
+   */
   public int quantity() {
     return (int) number("quantity", 1, InputLimits.MAX_QUANTITY);
   }
@@ -132,12 +156,15 @@ public record BodyFields(JsonNode object) {
     return object.path(field).decimalValue();
   }
 
-  /** A sum of money. No step expands a number such as 1e999999999 before it is refused. */
+  /**
+   * Returns a non-negative amount of money in cents. The range is checked before the conversion, so
+   * a number such as 1e999999999 is rejected without being expanded into its digits.
+   */
   public long cents(String field) {
     return cents(field, false);
   }
 
-  /** Like {@link #cents(String)}, for a sum that may be negative. */
+  /** Like {@link #cents(String)}, but also accepts a negative amount if {@code signed} is true. */
   public long cents(String field, boolean signed) {
     BigDecimal sum = decimal(field);
     BigDecimal most = BigDecimal.valueOf(Long.MAX_VALUE, 2);
@@ -158,7 +185,7 @@ public record BodyFields(JsonNode object) {
     return object.path(field).booleanValue();
   }
 
-  /** Whether an optional flag is true. */
+  /** Returns whether an optional flag is present and true. */
   public boolean isSet(String field) {
     return has(field) && flag(field);
   }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Lets the pages of other sites read the products and pools (CORS). It allows only reads without
- * credentials, so a page never reads with the password that its visitor has entered for the store.
+ * Lets web pages of other sites read the products and pools (CORS). It allows only reads without
+ * credentials, so such a page cannot use a password that its visitor has entered for the store.
  *
- * @param origins the value of the setting {@code http.cors-origins}
+ * @param origins the allowed origins, from the setting {@code http.cors-origins}
  */
 public record CrossOriginReads(List<String> origins) implements Filter {
   private static final Pattern PATHS =
@@ -25,14 +25,16 @@ public record CrossOriginReads(List<String> origins) implements Filter {
   @Override
   public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
     if (PATHS.matcher(request.prologue().uriPath().rawPath()).matches()) {
-      // An error discards the headers that were set before it, and a page must see a 404 too.
+      // Add the CORS headers just before sending. An error response discards headers that were set
+      // earlier, and the page must be able to read errors such as 404 too.
       response.beforeSend(() -> allow(request, response));
     }
     chain.proceed();
   }
 
   private void allow(RoutingRequest request, RoutingResponse response) {
-    // Also without an origin, or a cache would give this response to a listed site.
+    // Set "Vary: Origin" even if the request has no Origin header. Otherwise a cache could serve
+    // this response, which lacks the CORS headers, to an allowed site.
     response.header(
         HeaderNames.VARY,
         response
@@ -46,7 +48,7 @@ public record CrossOriginReads(List<String> origins) implements Filter {
     }
     response.header(HeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin);
     if (request.prologue().method().equals(Method.OPTIONS)) {
-      // A browser asks in this way before it sends one of these headers.
+      // This is a preflight request, which a browser sends before it uses a header in SENDABLE.
       response.header(HeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, SENDABLE);
       response.header(HeaderNames.ACCESS_CONTROL_MAX_AGE, "600");
     } else {

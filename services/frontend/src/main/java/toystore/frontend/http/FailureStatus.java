@@ -5,7 +5,10 @@ import io.helidon.webserver.CloseConnectionException;
 import java.io.UncheckedIOException;
 import toystore.internal.http.ApiException;
 
-/** The status under which the metrics count a request that has failed. */
+/**
+ * Maps the exception of a failed request to the HTTP status under which the metrics count the
+ * request.
+ */
 public final class FailureStatus {
   private FailureStatus() {}
 
@@ -13,7 +16,7 @@ public final class FailureStatus {
     return switch (error) {
       case ApiException known -> known.status();
       case HttpException known -> known.status().code();
-      // A client that breaks its connection must not raise an alert.
+      // A broken client connection is counted as a client error, so that it raises no alert.
       case CloseConnectionException _, UncheckedIOException _ -> 400;
       default -> 503;
     };

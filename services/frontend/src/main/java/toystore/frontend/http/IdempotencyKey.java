@@ -15,7 +15,10 @@ import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.KeyIds;
 import toystore.node.access.IdentifiedClient;
 
-/** The header field with which a client makes it safe to repeat a request. */
+/**
+ * Reads the header {@code Idempotency-Key}, with which a client makes a request safe to repeat, and
+ * derives the request's id from it.
+ */
 public final class IdempotencyKey {
   private static final HeaderName KEY = HeaderNames.create(ApiPaths.IDEMPOTENCY_KEY);
   private static final Header REPLAYED =
@@ -27,7 +30,10 @@ public final class IdempotencyKey {
     return request.headers().contains(KEY);
   }
 
-  /** The id of a request, which depends on its key alone. Without a key, the id is new. */
+  /**
+   * Returns the id of a request, derived from its key alone. A request without a key gets a fresh
+   * id.
+   */
   public static UUID id(ServerRequest request) {
     if (!isIn(request)) {
       return Uuids.fresh();
@@ -40,9 +46,12 @@ public final class IdempotencyKey {
   }
 
   /**
-   * The id of a request whose key belongs to one client and one path. Without a key, it is new.
+   * Returns the id of a request, derived from its key, the client's name and {@code target}. The
+   * same key thus gives different ids for different clients or resources. A request without a key
+   * gets a fresh id.
    *
-   * @param target stands for the path, however the client has spelled it
+   * @param target identifies the resource. It must not depend on how the client has spelled the
+   *     path
    */
   public static UUID id(ServerRequest request, String target) {
     UUID id = id(request);
@@ -55,7 +64,10 @@ public final class IdempotencyKey {
     return id(request, target);
   }
 
-  /** Refuses a request without a key, because a repetition could not be told from a new one. */
+  /**
+   * Rejects a request without a key with status 400, because the store could not distinguish a
+   * retry from a new request.
+   */
   public static void require(ServerRequest request) {
     if (!isIn(request)) {
       throw ApiException.badRequest(
@@ -64,17 +76,21 @@ public final class IdempotencyKey {
     }
   }
 
-  /** The owner of the key of the request that this thread answers. */
+  /**
+   * Returns the name of the client whose request this thread serves, which is the owner of the
+   * request's key. All unidentified clients share the name {@link KeyIds#ANONYMOUS}.
+   */
   public static String owner() {
     IdentifiedClient client = IdentifiedClient.current();
     return client == null ? KeyIds.ANONYMOUS : client.name();
   }
 
   /**
-   * Tells the client if it has sent this request before, and returns whether it has. Without a key,
-   * only this front end can have repeated the request, which the response does not report.
+   * Adds a header that marks the response as a replay if the client has sent this request before,
+   * and returns whether it added the header. A request without a key is never marked: if the leader
+   * has seen its id before, the cause was an internal retry of this front end.
    *
-   * @param replayed whether the leader has seen the id before
+   * @param replayed whether the leader has seen the request's id before
    */
   public static boolean reportReplay(
       ServerRequest request, ServerResponse response, boolean replayed) {

@@ -9,11 +9,14 @@ import toystore.internal.http.InputLimits;
 import toystore.node.access.AccessControl;
 import toystore.node.http.RequestParameters;
 
-/** How much of each order a client asks for, and may see. */
+/**
+ * The level of detail in which orders are returned. It depends on the view that the client asks for
+ * and on the client's permissions.
+ */
 public enum OrderView {
   PLAIN,
   FULL,
-  /** The full view with the checkout, the customer and the reference. */
+  /** The full view plus each order's checkout, customer and reference. */
   WITH_BUYERS;
 
   public static OrderView of(ServerRequest request) {
@@ -23,24 +26,29 @@ public enum OrderView {
     return AccessControl.maySell(request) ? WITH_BUYERS : FULL;
   }
 
-  /** The read of one order in this view. A full order has its cancelled units. */
+  /**
+   * Builds the call that reads one order in this view. The full views include the order's cancelled
+   * units.
+   */
   public CallRequest<?, ? extends Encoded<?>> order(long number) {
     var one = new OrderCalls.OneOrder(number, this == WITH_BUYERS, this != PLAIN);
     return this == PLAIN ? OrderCalls.ORDER.with(one) : OrderCalls.FULL_ORDER.with(one);
   }
 
   /**
-   * The read of a page of orders in this view.
+   * Builds the call that reads a page of orders in this view.
    *
-   * @param after null to begin with the first order that is not archived
-   * @param withCancelled whether a full order has its cancelled units, which an event has not
+   * @param after the number of the last order before the page, or null to begin with the first
+   *     order that is not archived
+   * @param withCancelled whether the full views include each order's cancelled units. Event streams
+   *     pass false
    */
   public CallRequest<?, ? extends Encoded<?>> page(
       @Nullable Long after, int limit, boolean withCancelled) {
     return range(after, limit, 0, withCancelled);
   }
 
-  /** Like {@link #page}, for so many of the newest orders. */
+  /** Like {@link #page}, but reads the newest {@code count} orders. */
   public CallRequest<?, ? extends Encoded<?>> newest(int count, boolean withCancelled) {
     return range(null, InputLimits.DEFAULT_LIMIT, count, withCancelled);
   }

@@ -7,23 +7,32 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
 
-/** Serves streams whose clients each read their own pages of events. */
+/**
+ * Serves event streams for which the front end reads pages of events separately for each client.
+ */
 public interface PagedStreams {
   /**
-   * Returns a route that streams the events of a source. The client names both it and the place.
+   * Returns a route that streams the events of a {@link Source}. The client's request determines
+   * both the source and the cursor at which the stream begins.
    */
   Handler paged(Function<ServerRequest, Source> sources, int pageSize);
 
-  /** Reads the events after a place, where null is the beginning and "now" the end. */
+  /**
+   * Reads the events after a cursor. The cursor null means the beginning, and "now" means the
+   * current end.
+   */
   @FunctionalInterface
   interface Source {
-    /** Throws an {@link ApiException} with status 410 if the place is archived. */
+    /**
+     * Reads one page. Throws an {@link ApiException} with status 410 if the events after the cursor
+     * are archived.
+     */
     Page read(@Nullable String after, int limit) throws Exception;
   }
 
-  /** Events, and the place after them. */
+  /** A page of events, and the cursor from which to read the next page. */
   record Page(List<Event> events, String next) {}
 
-  /** An event whose id is a place at which a client can resume. */
+  /** An event. Its id is a cursor from which a client can resume the stream. */
   record Event(String id, String name, Object data) {}
 }

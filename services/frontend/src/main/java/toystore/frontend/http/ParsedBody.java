@@ -16,18 +16,23 @@ import toystore.internal.http.ApiException;
 import toystore.protocol.api.Basket;
 
 /**
- * A request's JSON up to its first fault. Each route decides whether it reports that fault before
- * or after the wrong values that precede it.
+ * The JSON body of a request, parsed up to its first fault, such as a syntax error. Parsing does
+ * not throw, so that each route can decide which to report first: the fault, or an invalid value in
+ * the part before the fault.
  *
- * @param tree a missing node if no value precedes the fault
+ * @param tree the part of the body before the fault; a missing node if that part contains no value
+ * @param fault null if the body has no fault
  */
 public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
-  /** More than any basket has. A tree of many small values needs 50 times their bytes. */
+  /**
+   * The default limit on the JSON tokens of a body, which is more than any basket has. The limit
+   * bounds memory: a tree of many small values takes 50 times as many bytes as its JSON text.
+   */
   private static final int MAX_TOKENS = 20_000;
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  /** Why a body is not one JSON value. */
+  /** The reasons why a body cannot be parsed as a single JSON value. */
   public enum Fault {
     SYNTAX("the body is not valid JSON"),
     REPEATED_FIELD("a field is given more than once"),
@@ -96,7 +101,10 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
     return null;
   }
 
-  /** An object or a list is still empty. A number whose exponent has no int is a missing node. */
+  /**
+   * Returns a node for the current token. An object or array is returned empty, and the caller
+   * fills it. A number whose exponent does not fit into an int yields a missing node.
+   */
   private static JsonNode value(JsonParser json) {
     try {
       return switch (json.currentToken()) {
@@ -113,7 +121,10 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
     }
   }
 
-  /** The fields of a body that is one JSON object with no other fields than these. */
+  /**
+   * Returns the fields of the body. Rejects the body with status 400 unless it is a single JSON
+   * object that contains only fields in {@code known}.
+   */
   public BodyFields fields(String... known) {
     if (fault != null) {
       throw (fault == Fault.SECOND_VALUE ? Fault.SYNTAX : fault).error();

@@ -9,13 +9,16 @@ import toystore.internal.http.ApiPaths;
 import toystore.internal.id.OrderProof;
 import toystore.node.http.RequestParameters;
 
-/** The header field with which a client says which order it means by the number in the path. */
+/**
+ * Reads the header {@code Order-Proof}. After a restore, the order number in a request's path can
+ * belong to a different order. The proof identifies the order that the client means.
+ */
 public final class ProofHeader {
   public static final HeaderName NAME = HeaderNames.create(ApiPaths.ORDER_PROOF);
 
   private ProofHeader() {}
 
-  /** The proof of a request to an order, or null if it has none. */
+  /** Returns the proof for the order in the request's path, or null if the request has no proof. */
   public static @Nullable OrderProof of(ServerRequest request) {
     List<String> given = request.headers().all(NAME, List::of);
     return given.isEmpty()

@@ -8,7 +8,10 @@ import io.micrometer.core.instrument.Timer;
 import toystore.internal.http.ApiException;
 import toystore.node.metrics.TimerBuckets;
 
-/** Measures the queries for products and orders by their outcome. */
+/**
+ * Records the duration of queries for products, pools and orders, labelled by the kind of query and
+ * its outcome.
+ */
 public record ReadMetrics(MeterRegistry registry) {
   public Handler measured(String kind, Handler handler) {
     Timer ok = timer(kind, "ok");

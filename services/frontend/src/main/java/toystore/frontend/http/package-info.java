@@ -1,4 +1,7 @@
-/** What the routes of all features share: bodies, keys, views, links and metrics of reads. */
+/**
+ * Helpers that the routes of all features share: request bodies, idempotency keys, views of orders,
+ * links, and the metrics of reads.
+ */
 @NullMarked
 package toystore.frontend.http;
 

@@ -2,20 +2,24 @@ package toystore.frontend.leader;
 
 import toystore.internal.http.ApiException;
 
-/** What one attempt has found out about a request. */
+/** The outcome of one attempt to send a request to a leader. */
 public sealed interface Attempt<A> {
-  /** The final answer of the leader. It also decides all earlier attempts. */
+  /**
+   * The leader has given its final answer. This answer also holds for all earlier attempts of the
+   * request.
+   */
   record Decided<A>(A answer) implements Attempt<A> {}
 
-  /** Like {@link Decided}, if the answer is an error. */
+  /** Like {@link Decided}, but the leader's final answer is an error. */
   record Rejected<A>(ApiException error) implements Attempt<A> {}
 
   /** The attempt may or may not have had an effect. */
   record Undecided<A>(String why) implements Attempt<A> {}
 
   /**
-   * A node has refused to look at this attempt, and will probably refuse the next one too. This
-   * says nothing about an earlier leader that the same message may have reached.
+   * A node has refused to process this attempt, and will probably refuse the next attempt too. The
+   * request may still have had an effect, because the same message may have reached an earlier
+   * leader.
    */
   record Refused<A>(String why) implements Attempt<A> {}
 }

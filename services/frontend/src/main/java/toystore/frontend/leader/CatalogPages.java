@@ -23,9 +23,10 @@ import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
 
 /**
- * Reads what no cache keeps from the catalog leader, with a bounded number of calls at a time.
- * Equal queries that wait at the same time share one call. None joins a call in flight, whose
- * answer could be too old.
+ * Reads uncached data from the catalog leader, such as pages of products or pools, with a bounded
+ * number of concurrent calls. Equal queries that wait at the same time share one call. A query
+ * never joins a call that is already in flight, because that call's answer could be older than the
+ * query.
  */
 public final class CatalogPages implements AutoCloseable {
   private static final int LANES = 2;
@@ -33,7 +34,10 @@ public final class CatalogPages implements AutoCloseable {
   /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
   private static final int MAX_PAGES = 16;
 
-  /** A query for no more rows than this never waits behind longer pages. */
+  /**
+   * The largest number of rows of a short page. Short pages have their own queue, so they never
+   * wait behind longer pages.
+   */
   private static final int SHORT_PAGE = 100;
 
   private final LeaderClient catalog;
@@ -52,11 +56,14 @@ public final class CatalogPages implements AutoCloseable {
         new Batcher<>(
             "single-reads", MAX_PAGES, maxQueued, LANES, reads -> fetchEach(reads, reply -> reply));
     this.shortPages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
-    // With one lane, the catalog keeps a core for other requests.
+    // Only one thread fetches long pages, so that the catalog has a core left for other requests.
     this.longPages = new Batcher<>("long-pages", MAX_PAGES, maxQueued, 1, this::fetchPages);
   }
 
-  /** Returns the body of a read that is no page, or throws the error of the catalog. */
+  /**
+   * Returns the response body of a read that is not paged, such as that of a single pool. Throws
+   * the catalog's error if the read fails.
+   */
   public byte[] one(CallRequest<?, ? extends Encoded<?>> read)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(timeout);
@@ -75,7 +82,7 @@ public final class CatalogPages implements AutoCloseable {
       ListFilter filter)
       throws IOException, InterruptedException {
     var request = call.with(filter.listing(after, limit));
-    // A filter can make the catalog read all rows.
+    // A filtered query is treated as long, because a filter can make the catalog scan all rows.
     boolean isLong = limit > SHORT_PAGE || !filter.equals(ListFilter.NONE);
     ListingPage page =
         await((isLong ? longPages : shortPages).submit(request), Deadline.in(timeout));
@@ -111,7 +118,7 @@ public final class CatalogPages implements AutoCloseable {
     return fetchEach(requests, ListingPage::of);
   }
 
-  /** Makes one call after the other. Equal requests share one. */
+  /** Sends the requests to the catalog one after the other. Equal requests share one call. */
   private <T> List<T> fetchEach(
       List<CallRequest<?, ?>> requests, OrderReader.Conversion<NodeReply, T> reading)
       throws IOException {

@@ -16,9 +16,10 @@ import toystore.node.rpc.DeadlineItem;
 import toystore.settings.BatchSettings;
 
 /**
- * Sends requests to a leader in batches, and repeats each until it is decided or its deadline has
- * passed. Once an attempt may have had an effect, the client gets the leader's answer or learns
- * that the outcome is unknown. It is never told that the request had no effect.
+ * Sends requests to a leader in batches, and retries each request until the leader has decided it
+ * or its deadline has passed. Once an attempt may have had an effect, the client gets either the
+ * leader's answer or an error that says that the outcome is unknown. The front end never tells that
+ * client that the request had no effect.
  *
  * @param <R> a request that the leader executes at most once, however often it arrives
  * @param <A> the final answer to a request
@@ -31,9 +32,13 @@ public final class Forwarder<R, A> implements AutoCloseable {
   private final KeyOrder order = new KeyOrder();
 
   /**
+   * Creates a forwarder.
+   *
    * @param lanes the largest number of batches in flight
-   * @param maxPause the pause between two attempts doubles up to this time
-   * @param send makes one attempt at each request of a batch. If it throws, all are undecided
+   * @param maxPause the longest pause between two attempts. The pause doubles until it reaches this
+   *     limit
+   * @param send makes one attempt for each request of a batch. If it throws, all requests of the
+   *     batch stay undecided
    */
   public Forwarder(
       String name,
@@ -46,12 +51,12 @@ public final class Forwarder<R, A> implements AutoCloseable {
   }
 
   /**
-   * Returns the final answer to a request.
+   * Sends a request, with retries, and returns the leader's final answer.
    *
-   * @param key the id by which the leader recognises the request, or null if the client can repeat
-   *     it safely without a key
+   * @param key the id by which the leader recognises a retry of the request, or null if the client
+   *     can safely repeat the request without a key
    * @throws OverloadedException if the queue has no room for the first attempt
-   * @throws ApiException the leader's final error. It has status 503 if a node refuses to look at
+   * @throws ApiException the leader's final error. The status is 503 if a node refuses to process
    *     the first attempt, or if the outcome is not known by the deadline
    */
   public A decide(R request, @Nullable UUID key, Deadline deadline) throws InterruptedException {
@@ -60,18 +65,20 @@ public final class Forwarder<R, A> implements AutoCloseable {
     try {
       return attempts.repeat(request, key != null, deadline);
     } finally {
-      // A batch goes on after this deadline if another of its requests has more time.
+      // Let the next request with this key proceed only when the last attempt has completed. That
+      // attempt can outlive the deadline, because its batch stays in flight while another request
+      // in the batch has time left.
       var _ = attempts.last.whenComplete((_, _) -> endTurn.run());
     }
   }
 
-  /** The attempts at one request. */
+  /** The retry loop of one request. It remembers the request's last attempt. */
   private final class Attempts {
     CompletableFuture<Attempt<A>> last =
         CompletableFuture.completedFuture(new Attempt.Undecided<>("not sent"));
 
     A repeat(R request, boolean keyed, Deadline deadline) throws InterruptedException {
-      // Why the outcome is unknown. It is null as long as no attempt can have had an effect.
+      // The reason why the outcome is unknown. Null as long as no attempt can have had an effect.
       String unknown = null;
       for (long pauseMs = FIRST_PAUSE_MS;
           !deadline.passed();
@@ -103,7 +110,8 @@ public final class Forwarder<R, A> implements AutoCloseable {
           }
           why = FailureText.reason(e);
         }
-        // If the deadline has ended this attempt, the reason of the one before says more.
+        // If this attempt was cut short by the deadline, keep the previous attempt's reason, which
+        // is more informative.
         if (unknown == null || !deadline.passed()) {
           unknown = why;
         }

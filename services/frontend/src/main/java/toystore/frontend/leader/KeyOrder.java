@@ -14,19 +14,26 @@ import toystore.internal.time.Deadline;
 import toystore.node.overload.Visit;
 
 /**
- * Lets the requests with one key go to the leader one after the other. Otherwise a repetition could
- * pass its first attempt in a queue, on another lane, or during the pause before a retry. The
- * client would get a refusal, and the first attempt would take effect afterwards.
+ * Lets requests with the same idempotency key go to the leader one at a time, in the order of their
+ * arrival.
+ *
+ * <p>Otherwise a client's retry could overtake the original request while the original waits in a
+ * queue, travels in another batch, or pauses between two attempts. The leader could then refuse the
+ * retry and execute the original afterwards, although the client has seen a refusal.
  */
 public final class KeyOrder {
-  /** The first request of each queue has its turn. Guarded by this. */
+  /**
+   * The requests with each key, in the order of arrival. The first request of a queue may proceed,
+   * and the rest wait. Guarded by {@code this}.
+   */
   private final Map<UUID, Queue<CompletableFuture<Boolean>>> byKey = new HashMap<>();
 
   /**
-   * Waits until the earlier requests with this key have ended. Without a key, nothing waits.
+   * Waits until the earlier requests with this key have ended. Returns at once if the key is null.
    *
-   * @return ends the turn. Run it once no message with the request is under way any more
-   * @throws ApiException with status 503 at the deadline
+   * @return a callback that lets the next request with this key proceed. Run it when no message
+   *     that contains this request is in flight any more
+   * @throws ApiException with status 503 if the deadline passes first
    */
   public Runnable awaitTurn(@Nullable UUID key, Deadline deadline) throws InterruptedException {
     if (key == null) {
@@ -36,7 +43,8 @@ public final class KeyOrder {
     boolean begun = enter(key, turn);
     try {
       if (!begun) {
-        // A crowd of repetitions must not keep other buyers waiting at the entrance.
+        // The front end limits the number of sales in progress. Give up this request's slot before
+        // waiting, so that many retries with one key cannot block other buyers.
         Visit.current().leave();
         begun = deadline.await(turn);
       }
@@ -56,7 +64,7 @@ public final class KeyOrder {
     return queue.size() == 1;
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // each request has a future of its own
+  @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
   private synchronized void leave(UUID key, CompletableFuture<Boolean> turn) {
     byKey.computeIfPresent(
         key,

@@ -46,7 +46,7 @@ public final class LeaderMetrics implements LeaderObserver {
             "Time that the first purchase after a leader change waited for the new leader.");
   }
 
-  /** Shows the leader that this client knows now. */
+  /** Registers a gauge with the id of the order leader that {@code orders} currently uses. */
   public void show(LeaderClient orders, MeterRegistry metrics) {
     Meters.gauge(
         metrics,
@@ -73,7 +73,8 @@ public final class LeaderMetrics implements LeaderObserver {
       failoverGap.record(waited);
     }
     reachedBefore = true;
-    // The JDK would load locale data to format a number, which would delay this purchase.
+    // Convert the number here. To format it, the logger would load the JDK's locale data, which
+    // would delay this purchase.
     String millis = Long.toString(waited.toMillis());
     LOG.log(Level.INFO, "the first purchase that {0} answered took {1} ms", leader, millis);
   }

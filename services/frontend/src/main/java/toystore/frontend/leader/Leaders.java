@@ -7,7 +7,10 @@ import toystore.node.rpc.LeaderObserver;
 import toystore.runtime.call.SocketNodeCaller;
 import toystore.settings.Role;
 
-/** The connections of a front end to the other nodes, and its clients of the two leaders. */
+/**
+ * A front end's connections to the other nodes, and its clients for the order leader and the
+ * catalog leader.
+ */
 public record Leaders(SocketNodeCaller caller, LeaderClient orders, LeaderClient catalog) {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(300);
 

@@ -12,12 +12,12 @@ import toystore.internal.stored.catalog.SaleTimes;
 import toystore.node.http.EveningFilter;
 import toystore.node.http.RequestParameters;
 
-/** The parameters that narrow a list of products or pools. */
+/** The query parameters that filter a list of products or pools. */
 public record ListFilter(
     @Nullable String search, @Nullable String pool, @Nullable String group, EveningFilter dates) {
   public static final ListFilter NONE = new ListFilter(null, null, null, EveningFilter.NONE);
 
-  /** Reads the filter of a request. An empty search or group finds everything. */
+  /** Reads the filter of a request. A blank {@code search} or {@code group} is ignored. */
   public static ListFilter of(ServerRequest request) {
     String search = RequestParameters.text(request, "search");
     String pool = RequestParameters.text(request, "pool");
@@ -36,7 +36,7 @@ public record ListFilter(
             RequestParameters.text(request, "starts_before")));
   }
 
-  /** Asks the catalog for a page with this filter. */
+  /** Builds the request that asks the catalog for a page with this filter. */
   CatalogCalls.Listing listing(@Nullable String after, int limit) {
     return new CatalogCalls.Listing(
         after,
@@ -49,7 +49,7 @@ public record ListFilter(
         SaleTimes.format(dates.beforeMs()));
   }
 
-  /** Adds the filter to the path of a page. */
+  /** Returns the path of a page with this filter added as query parameters. */
   public String addTo(String path) {
     String named = withParameter(withParameter(path, "search", search), "pool", pool);
     String grouped = withParameter(named, "group", group);

@@ -8,10 +8,15 @@ import toystore.internal.message.NodeReply;
 import toystore.node.http.ContentTag;
 
 /**
- * The catalog's reply to a query for a page, with all that takes time to derive from it. The thread
- * that fetches pages derives it, so pages cannot arrive faster than they are sent, and pile up.
+ * The catalog's reply to a query for a page, with the values that are expensive to derive from it.
  *
- * @param last the name of the last product or pool, or null if the reply lists none
+ * <p>The thread that fetches the pages also derives these values. This slows fetching down, so
+ * pages cannot arrive faster than the front end sends them to clients, and do not pile up in
+ * memory.
+ *
+ * @param tag the entity tag (ETag) of the page
+ * @param count the number of products or pools in the page
+ * @param last the name of the last product or pool, or null if the page is empty
  */
 public record ListingPage(NodeReply reply, String tag, int count, @Nullable String last) {
   private record Listing(List<Named> data) {}

@@ -9,16 +9,21 @@ import toystore.runtime.cluster.ClusterReader;
 import toystore.runtime.cluster.StatusClient;
 
 /**
- * What a front end reads without a leader: the status of each node, and orders from any replica.
+ * The readers of a front end that need no leader. They read the status of each node, and read
+ * orders and restores from any order replica.
  */
 public record NodeReaders(ClusterReader statuses, OrderReader orders, RestoreReader restores) {
-  /** How long each node may take to report its status. A page shows a failure within 2 s. */
+  /**
+   * How long each node may take to report its status. It is short enough for a web page to show a
+   * node's failure within 2 s.
+   */
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(800);
 
   /**
    * Creates the readers.
    *
-   * @param busy whether this front end is busy
+   * @param busy returns whether this front end is under heavy load. Nodes then get more time to
+   *     report their status
    */
   public static NodeReaders of(Node node, Leaders leaders, BooleanSupplier busy) {
     SocketNodeCaller caller = leaders.caller();
@@ -31,7 +36,8 @@ public record NodeReaders(ClusterReader statuses, OrderReader orders, RestoreRea
             STATUS_TIMEOUT,
             busy,
             caller.patience());
-    // Reads that a replica answers late must not keep purchases from getting connections.
+    // Reads use their own connections, so that slow reads cannot occupy the connections that
+    // purchases need.
     NodeCaller own = node.onStop("caller of reads", caller.withOwnConnections());
     OrderReader orders =
         node.onStop(

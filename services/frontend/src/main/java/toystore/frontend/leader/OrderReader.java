@@ -28,19 +28,28 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * Reads from any order replica that answers. Any replica can answer, because it first applies all
- * committed entries, or shows only orders, which never change.
+ * Sends reads to whichever order replica answers.
+ *
+ * <p>Any replica can answer correctly. Either it first waits until it has applied all committed
+ * Raft entries (the read barrier), or the read returns only orders, which never change.
  */
 public final class OrderReader implements AutoCloseable {
   /** If a replica does not answer within this time, the reader asks the next replica. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
-  /** A replica that was silent or slow is asked last for this time, or until it answers quickly. */
+  /**
+   * How long a replica that timed out or answered slowly is asked last. A quick answer from the
+   * replica ends this period early.
+   */
   private static final Duration AVOIDED_FOR = Duration.ofSeconds(5);
 
   private static final long PAUSE_MS = 20;
 
-  /** Otherwise a crowd would take all connections to a replica, and its calls would time out. */
+  /**
+   * The largest number of cheap client reads that are sent to one replica at once outside a batch.
+   * Without this limit, many clients could occupy all connections to the replica, and calls to it
+   * would time out.
+   */
   private static final int MAX_CHEAP_READS = 16;
 
   private final NodeCaller caller;
@@ -51,20 +60,33 @@ public final class OrderReader implements AutoCloseable {
   private final AtomicInteger nextFirst = new AtomicInteger();
   private final Bulkhead costly = new Bulkhead("large reads");
 
-  /** One for each replica, so that a silent one blocks no calls to the others. */
+  /**
+   * The limits on concurrent cheap reads, by replica URL. Each replica has its own limit, so that a
+   * replica that does not answer blocks no reads from the other replicas.
+   */
   private final Map<String, Bulkhead> cheapReads = new ConcurrentHashMap<>();
 
-  /** Otherwise each of the costly reads that wait would spend its turn on a silent replica. */
+  /**
+   * The slow or unresponsive replicas by URL, each with the time until which it is asked last. Only
+   * a few costly reads run at once, and without this map each of them would first wait for the
+   * unresponsive replica while the rest are queued.
+   */
   private final Map<String, Deadline> avoided = new ConcurrentHashMap<>();
 
   private final ReadBatches batches;
 
-  /** A costly read asks this replica first, because it is known to answer. */
+  /**
+   * The URL of the replica that answered most recently. A costly read asks this replica first,
+   * because it is known to answer.
+   */
   private volatile @Nullable String answeredLast;
 
   /**
-   * @param settings returns the present settings, whose order replicas can change
-   * @param silent returns whether a replica has not answered lately. It is then asked last
+   * Creates a reader.
+   *
+   * @param settings returns the current settings, in which the set of order replicas can change
+   * @param silent returns whether a replica has recently failed to answer. Such a replica is asked
+   *     last
    * @param leader returns the name of the order leader, or null if it is not known
    */
   public OrderReader(
@@ -81,8 +103,9 @@ public final class OrderReader implements AutoCloseable {
   }
 
   /**
-   * The replicas take turns, except on Ratis. There the barrier of a follower is an entry, which
-   * all replicas write to their disks, while the leader needs only a round of heartbeats.
+   * Sends a batch of reads to a replica, which is chosen round-robin. With the Ratis engine, the
+   * leader is asked first instead. There a follower's read barrier is a Raft entry that all
+   * replicas write to disk, whereas the leader's barrier needs only a round of heartbeats.
    */
   private NodeReply sendBatch(CallRequest<?, ?> batch, Deadline deadline)
       throws InterruptedException {
@@ -109,16 +132,19 @@ public final class OrderReader implements AutoCloseable {
     return read.answerForClient(send(read, nextUrls(null), Deadline.in(timeout), false));
   }
 
-  /** Makes the answer for a client from that of a replica. */
+  /** Converts a replica's answer into the answer for the client. */
   @FunctionalInterface
   public interface Conversion<A, T> {
     T from(A answer) throws IOException;
   }
 
   /**
-   * Like {@link #read}, for the query of a client, which travels in a batch. If the replica finds
-   * it costly, it waits here for its turn, where it occupies no connection to a replica, and is
-   * then sent alone. The turn includes the conversion.
+   * Like {@link #read}, but for a client's query, which is first sent in a batch with other
+   * queries.
+   *
+   * <p>If the replica replies that the query is too costly for that, the query waits in this front
+   * end, which runs only a few costly reads at once. While it waits, it occupies no connection to a
+   * replica. It is then sent alone. The limit on costly reads also covers {@code conversion}.
    */
   public <A, T> T readForClient(CallRequest<?, A> read, Conversion<A, T> conversion)
       throws Exception {
@@ -139,8 +165,8 @@ public final class OrderReader implements AutoCloseable {
   }
 
   /**
-   * Like {@link #read}, for one of many requests of a long piece of work. Always asks the same
-   * follower first, whose code is then compiled, and whose pauses delay no purchase.
+   * Like {@link #read}, but for one of the many reads of a long job. Always asks the same follower
+   * first: its JVM then has the code already compiled, and a follower's pauses delay no purchase.
    */
   public <A> A readFromFollower(CallRequest<?, A> read, Deadline deadline)
       throws IOException, InterruptedException {
@@ -181,7 +207,8 @@ public final class OrderReader implements AutoCloseable {
   private NodeReply attempt(String replica, CallRequest<?, ?> read, Deadline deadline)
       throws IOException, InterruptedException {
     Duration timeout = caller.patience().stretch(ATTEMPT_TIMEOUT);
-    // The caller has its own timer and its own exception, so the time tells a timeout.
+    // The NodeCaller uses its own timer and exception for a timeout, so detect a timeout by the
+    // elapsed time: an attempt is slow if it takes half of the timeout.
     Deadline slow = Deadline.in(timeout.dividedBy(2));
     try {
       NodeReply reply =
@@ -189,7 +216,8 @@ public final class OrderReader implements AutoCloseable {
       if (!slow.passed()) {
         avoided.remove(replica);
       } else if (read.call().transport() == Call.Transport.MESSAGE) {
-        // A batch is cheap, so this replica has waited for its barrier, and will do so again.
+        // This was a batch, which is cheap to execute. So the replica was slow because it waited
+        // for its read barrier, and the next batch would wait too.
         avoided.put(replica, Deadline.in(AVOIDED_FOR));
       }
       return reply;
@@ -202,8 +230,9 @@ public final class OrderReader implements AutoCloseable {
   }
 
   /**
-   * The replicas in the order in which one read asks them. Those that answer take turns, unless one
-   * of them is preferred.
+   * Returns the URLs of the replicas in the order in which one read tries them. Responsive replicas
+   * come first, and slow or unresponsive replicas last. The list begins with {@code preferred} if
+   * that replica is responsive. Otherwise the first replica is chosen round-robin.
    */
   private List<String> nextUrls(@Nullable String preferred) {
     StoreConfig config = settings.get();

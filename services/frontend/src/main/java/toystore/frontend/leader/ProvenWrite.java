@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.id.OrderProof;
 
 /**
- * A request, and its proof if it has one. The proof travels with each attempt, because the store
- * may be restored between two attempts.
+ * A write request, with the proof of its order if the client has sent a proof. The proof is sent
+ * with every attempt, because a restore between two attempts can give the order's number to a
+ * different order.
  */
 public record ProvenWrite<R>(R request, @Nullable OrderProof proof) {}

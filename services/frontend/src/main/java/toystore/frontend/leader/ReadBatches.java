@@ -18,12 +18,15 @@ import toystore.node.rpc.DeadlineItem;
 import toystore.settings.BatchSettings;
 
 /**
- * Sends the reads of clients in batches, so that many share one message and one barrier. Each
- * {@link Call} has a queue and threads of its own. So a crowd that polls its checkouts delays
- * neither the tickets of a paying buyer nor any write.
+ * Sends the reads of clients in batches, so that many reads share one message and one read barrier.
+ * The barrier is the round of messages with which a replica makes sure that its data are current.
  *
- * <p>A read joins a batch that waits, and never one that is in flight, whose barrier may have begun
- * before the read did. Equal reads of one batch share a reply.
+ * <p>Each {@link Call} has its own queue and threads. So clients that poll their checkouts delay
+ * neither a buyer who reads tickets nor any write.
+ *
+ * <p>A read joins only a batch that has not been sent yet. The barrier of a batch in flight may
+ * have begun before the read did, so its answer could be stale. Equal reads in one batch share a
+ * reply.
  */
 final class ReadBatches implements AutoCloseable {
   private static final int MAX_READS = 256;
@@ -46,18 +49,19 @@ final class ReadBatches implements AutoCloseable {
   }
 
   /**
-   * Makes the first attempt at a read, as a {@linkplain CallRequest#ifCheap cheap} one.
+   * Makes the first attempt of a read as part of a batch. The node answers the read only if it is
+   * {@linkplain CallRequest#ifCheap cheap}.
    *
-   * @return the reply to the read, or null if the caller must send it alone: because the node does
-   *     not know batches, or cannot answer this read now
-   * @throws OverloadedException if too many reads of this kind wait
+   * @return the reply to the read, or null if the caller must send the read alone. That is the case
+   *     if the node does not support batches, or cannot answer this read now
+   * @throws OverloadedException if too many reads of this kind are waiting
    */
   <Q> @Nullable NodeReply attempt(CallRequest<Q, ?> read, Deadline deadline)
       throws InterruptedException {
     try {
       Batcher<DeadlineItem<Q>, NodeReply> queue = queueOf(read.call());
       if (closed) {
-        // The queue may be newer than the call of close().
+        // close() has missed this queue if the queue was created after close() ran.
         queue.close();
       }
       NodeReply reply = deadline.await(queue.submit(new DeadlineItem<>(read.value(), deadline)));
@@ -70,7 +74,7 @@ final class ReadBatches implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("unchecked") // a path has one call, and so one type of request
+  @SuppressWarnings("unchecked") // each path belongs to one call, so its request type is fixed
   private <Q> Batcher<DeadlineItem<Q>, NodeReply> queueOf(Call<Q, ?> call) {
     return (Batcher<DeadlineItem<Q>, NodeReply>)
         byPath.computeIfAbsent(
@@ -98,7 +102,8 @@ final class ReadBatches implements AutoCloseable {
       List<Q> reads = DeadlineItem.items(batch);
       List<Q> distinct = reads.stream().distinct().toList();
       Map<Q, NodeReply> replies = new HashMap<>();
-      // A node replies only to the first reads if their answers fill a message.
+      // If the answers do not fit into one message, the node replies only to the first reads. Send
+      // the remaining reads again.
       while (replies.size() < distinct.size()) {
         var rest = call.with(distinct.subList(replies.size(), distinct.size()));
         List<NodeReply> next = rest.answerIn(sender.send(rest, DeadlineItem.latest(batch)));
@@ -111,8 +116,9 @@ final class ReadBatches implements AutoCloseable {
     }
 
     /**
-     * A node answers a batch in less time than the front end needs for the HTTP responses. So
-     * batches would stay small, and their barriers would take the CPU time that the responses need.
+     * Returns true, so that the batcher waits briefly for more reads. A node answers a batch faster
+     * than the front end writes the HTTP responses. Without the wait, batches would stay small, and
+     * their many read barriers would take the CPU time that the responses need.
      */
     @Override
     public boolean prefersLargeBatches() {

@@ -10,11 +10,17 @@ import toystore.internal.http.LostPeriod;
 import toystore.internal.time.Deadline;
 import toystore.protocol.api.Restore;
 
-/** Reads the restores of the store, oldest first. Thread-safe. */
+/**
+ * Reads the list of the store's restores, oldest first, and caches it briefly. The list also
+ * contains the data losses that an operator has accepted after a rollback. Thread-safe.
+ */
 public final class RestoreReader {
   /**
-   * A restore stops, rewrites and starts the order replicas, which takes longer than this. A reader
-   * learns of an accepted loss up to this much later, and still goes back to its first order.
+   * How long the list is cached. The cache cannot hide a restore, because stopping, rewriting and
+   * restarting the order replicas takes longer than this.
+   *
+   * <p>A client that reads orders can learn of an accepted data loss up to this much later. That is
+   * harmless: the client then still rewinds to the first order number that the loss affects.
    */
   private static final Duration REUSE = Duration.ofMillis(500);
 

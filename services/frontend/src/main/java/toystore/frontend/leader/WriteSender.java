@@ -17,9 +17,9 @@ import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 
 /**
- * Makes one attempt at each write of a batch, for a {@link Forwarder}. Purchases, checkouts,
- * changes of tickets, payouts and call-offs all take this way to the order leader. A subclass names
- * its call, and can choose how its batches form.
+ * Sends a batch of writes to the order leader once, for a {@link Forwarder}, which does the
+ * retries. Purchases, checkouts, changes of tickets, payouts and call-offs are all sent this way. A
+ * subclass implements the call to the leader, and can tune the batching.
  *
  * @param <R> a request
  * @param <A> the leader's answer to one request, which may be an {@link UndecidedAnswer}
@@ -29,17 +29,25 @@ public abstract class WriteSender<R, A>
   /**
    * Calls the leader, and returns one answer for each request.
    *
-   * @param proofs the proofs that some of the requests have, or null if none has one
+   * @param proofs the order proofs of those requests that have a proof, or null if no request has a
+   *     proof
    */
   protected abstract List<A> call(
       List<R> requests, @Nullable List<OrderProof> proofs, Deadline deadline) throws IOException;
 
-  /** The id under which the leader remembers a refusal of this request ({@link Arrivals}). */
+  /**
+   * Returns the id under which the leader remembers that it has refused this request, or null if
+   * the request has no such id. The leader uses the id to give a delayed earlier attempt the same
+   * refusal; see {@link Arrivals}.
+   */
   protected @Nullable UUID repetitionId(R request) {
     return null;
   }
 
-  /** Whether a call has only one request, and the leader refuses it with an error status. */
+  /**
+   * Returns true if each call carries only one request, and the leader refuses that request by
+   * failing the whole call with an error status. Such an error is then the request's final answer.
+   */
   protected boolean refusesWithStatus() {
     return false;
   }
@@ -60,8 +68,9 @@ public abstract class WriteSender<R, A>
           .map(this::attemptOf)
           .toList();
     } catch (RefusedCallException e) {
-      // A leader executes nothing of a batch with a wrong proof, or with a field that it does not
-      // know. Each half of the batch then travels alone, so that such a write stops no other.
+      // The leader rejects a whole batch if one write has a wrong proof or a field that the leader
+      // cannot read. Split the batch and send each half separately, so that the bad write does not
+      // make the other writes fail.
       boolean wrongProof = e.status() == 409 && !proofs.isEmpty();
       if (writes.size() > 1 && (wrongProof || e.isUnreadable())) {
         int half = writes.size() / 2;
@@ -75,7 +84,8 @@ public abstract class WriteSender<R, A>
         return List.of(new Attempt.Rejected<>(error));
       }
       if (error.status() == 503) {
-        // An upgrade or a new certificate takes longer than a client should wait.
+        // The cause lasts until a node is upgraded or gets a new certificate. That takes longer
+        // than a client should wait, so report a refusal instead of a failure to retry.
         return Collections.nCopies(writes.size(), new Attempt.Refused<>(error.problem().message()));
       }
 

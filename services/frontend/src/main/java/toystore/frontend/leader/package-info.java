@@ -1,4 +1,4 @@
-/** How a request reaches a leader, or any order replica if it only reads. */
+/** Sends a front end's requests to a leader, and its reads of orders to any order replica. */
 @NullMarked
 package toystore.frontend.leader;
 

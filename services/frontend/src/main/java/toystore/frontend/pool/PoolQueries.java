@@ -15,7 +15,10 @@ import toystore.internal.http.InputLimits;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 
-/** Answers the queries for pools. They come from the catalog leader, and no cache keeps them. */
+/**
+ * Answers the queries for pools. Every answer comes from the catalog leader, because pools are not
+ * cached.
+ */
 public record PoolQueries(CatalogPages catalog) {
 
   public void pool(ServerRequest request, ServerResponse response) throws Exception {

@@ -19,8 +19,8 @@ import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
 
 /**
- * Reads published products from the catalog leader. Queries that wait at the same time share one
- * call.
+ * Reads products from the catalog leader, in their published state: the state that readers are
+ * allowed to see. Queries that wait at the same time share one call.
  */
 public final class CatalogReader implements AutoCloseable {
   private static final int LANES = 2;
@@ -44,7 +44,7 @@ public final class CatalogReader implements AutoCloseable {
     this.pages = new CatalogPages(catalog, config);
   }
 
-  /** The reader of pages and uncached views, which the queries for pools share. */
+  /** Returns the reader of pages and other uncached data. The queries for pools use it too. */
   public CatalogPages pages() {
     return pages;
   }
@@ -69,8 +69,9 @@ public final class CatalogReader implements AutoCloseable {
     }
 
     /**
-     * The catalog answers a batch in less time than the front end needs for the HTTP responses. So
-     * batches would stay small, and their calls would take the CPU time that the responses need.
+     * Returns true, so that the batcher waits briefly for more queries. The catalog answers a batch
+     * faster than the front end writes the HTTP responses. Without the wait, batches would stay
+     * small, and their many calls would take the CPU time that the responses need.
      */
     @Override
     public boolean prefersLargeBatches() {

@@ -10,16 +10,20 @@ import toystore.internal.http.Data;
 import toystore.internal.http.ShortProduct;
 
 /**
- * Remembers how recent products were encoded, so that repeated queries need not encode them again.
- * The caller supplies the state of the product, so this class can never return an outdated one.
- * Each name has a fixed slot in a small table; a look-up takes no lock and allocates nothing.
+ * Caches the JSON of recently read products, so that repeated queries need not encode them again.
+ * The caller supplies the product's current state, and cached JSON is used only if it encodes an
+ * equal state, so it is never outdated. Each name maps to a fixed slot in a small table; a look-up
+ * takes no lock and allocates nothing.
  */
 final class EncodedProducts {
   private static final int SLOTS = 1_024;
 
   private final AtomicReferenceArray<@Nullable Encoded> slots = new AtomicReferenceArray<>(SLOTS);
 
-  /** The entity tag and the body of a response. Nobody may change the body. */
+  /**
+   * The entity tag and the body of the response for one state of a product. Callers must not modify
+   * the body, because it is shared.
+   */
   record Encoded(ShortProduct.Versioned state, Header tag, byte[] json) {}
 
   Encoded of(ShortProduct.Versioned state) {

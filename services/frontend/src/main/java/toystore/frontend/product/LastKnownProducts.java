@@ -18,18 +18,19 @@ import toystore.settings.CacheSettings;
 
 /**
  * Remembers the last known states of products. With the setting {@code cache.serve-stale}, the
- * front end shows these states, with their age, while the catalog is down. The states are
- * independent of the cache session and its lease, so the front end never shows them as current.
+ * front end serves these states, with their age, while the catalog is down. The cache's lease does
+ * not cover these states, so the front end never presents them as current.
  *
  * <p>The catalog counts as down if two conditions are met: the cache has no valid lease, and a
- * query has failed or has had no answer for a quarter of the lease time. A late answer alone is not
- * enough, because a busy catalog answers late. An expired lease alone is not enough, because a
- * lease also expires while this process hangs. While the catalog counts as down, the front end
- * answers queries at once with old states. The catalog counts as up again when the lease is valid
- * again or the catalog answers a query.
+ * query has failed or has had no answer for a quarter of the lease time. A slow answer alone is not
+ * enough, because a busy catalog answers slowly. An expired lease alone is not enough, because a
+ * lease also expires while this process hangs.
+ *
+ * <p>While the catalog counts as down, the front end answers queries at once with old states. The
+ * catalog counts as up again when the lease is valid again or the catalog answers a query.
  */
 public final class LastKnownProducts {
-  /** A state of a product. This state was the published state at {@code nanos} or later. */
+  /** A state of a product. The state was current at the ticker time {@code nanos} or later. */
   private record Known(ShortProduct.Versioned product, long nanos) {}
 
   /** A state of a product, and how long ago this state was last known to be current. */
@@ -57,7 +58,7 @@ public final class LastKnownProducts {
   }
 
   /**
-   * Remembers a state of a product. This state was the published state at {@code sinceNanos} or
+   * Remembers a state of a product. The state was current at the ticker time {@code sinceNanos} or
    * later.
    */
   void record(ShortProduct.Versioned product, long sinceNanos) {

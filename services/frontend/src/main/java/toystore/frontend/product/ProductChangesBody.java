@@ -31,7 +31,10 @@ final class ProductChangesBody {
   private static final int MAX_USER = 64;
   private static final String ALLOW_OVERSELL = "allow_oversell";
 
-  /** A change with all fields and eight pools has 77 tokens. */
+  /**
+   * The limit on the JSON tokens of a body. It allows 80 tokens for each change, because a change
+   * with all fields and eight pools has 77.
+   */
   private static final int MAX_TOKENS = 80 * MAX_CHANGES;
 
   private ProductChangesBody() {}
@@ -40,8 +43,8 @@ final class ProductChangesBody {
    * Parses a body.
    *
    * @param id the id of the request
-   * @param client the name with which the client has identified itself, or null if the body must
-   *     name the user
+   * @param client the name of the authenticated client, or null if the client is anonymous. In that
+   *     case, the body must have the field {@code user}
    * @throws ApiException with status 400 if the body is not valid
    */
   static ProductChanges parse(byte[] bytes, UUID id, @Nullable String client) {
@@ -78,8 +81,11 @@ final class ProductChangesBody {
   }
 
   /**
-   * Whether the last change adds this name. Nothing can be sold between two changes of a request,
-   * so a count then needs no version. That of a retired name could not even be read.
+   * Returns whether the previous change in the request adds the product or pool with this name.
+   *
+   * <p>If so, a following {@code count} action needs no {@code if_version}, because nothing can be
+   * sold between two changes of one request. If the name was retired before, the client could not
+   * even have read its version.
    */
   private static boolean hasJustAdded(List<ProductChanges.Change> earlier, String name) {
     return !earlier.isEmpty()
@@ -131,7 +137,13 @@ final class ProductChangesBody {
         setup);
   }
 
-  /** The fields of a change that can set a product or pool up. */
+  /**
+   * Returns the allowed field names of an action that can change the sale setup of a product or
+   * pool.
+   *
+   * @param wanted selects the setup fields that the action allows
+   * @param own the further fields that are specific to the action
+   */
   private static String[] withSetup(Predicate<SetupField> wanted, String... own) {
     return Stream.of(
             List.of("action", "name"),
@@ -143,7 +155,8 @@ final class ProductChangesBody {
   }
 
   private static long quantity(Action action, BodyFields change) {
-    // A generated client can send only the number.
+    // Accept both the word "unlimited" and the number that represents it, because a client that is
+    // generated from the OpenAPI description can send only a number.
     String given = change.object().path("quantity").asString("");
     if ((action.adds() || action == Action.COUNT)
         && (given.equals(Unlimited.WORD) || given.equals(Long.toString(Unlimited.UNITS)))) {
@@ -164,8 +177,8 @@ final class ProductChangesBody {
   }
 
   /**
-   * Some programs send 0.1 as 0.10000000000000001. Reading the number as a double gives back the
-   * price that they mean.
+   * Converts a price to cents. Some programs send 0.1 as 0.10000000000000001, so the number is
+   * first rounded to the nearest double, which restores the intended price.
    */
   private static long priceCents(BigDecimal price) {
     double nearest = price.doubleValue();

@@ -33,10 +33,17 @@ import toystore.settings.HttpSettings;
 public final class ProductChangesRoute {
   private static final int MAX_LISTED = 1_000;
 
-  /** The catalog's log makes a change, and purchases wait meanwhile. */
+  /**
+   * How many times as expensive it is to execute a request's changes as to parse its body. The
+   * changes go through the catalog's Raft log, and purchases wait in the meantime.
+   */
   private static final int CHANGE_WEIGHT = 8;
 
-  /** The changes and their answer each fit into a message. Only a raised body limit allows more. */
+  /**
+   * The largest encoded size of a request that changes sale setups. Up to this size, the changes
+   * and the catalog's answer each fit into one message between nodes. A request can be larger only
+   * if the setting {@code http.max-body-bytes} has been raised.
+   */
   private static final int MAX_POOL_EDIT_BYTES = 512 << 10;
 
   private final LeaderClient catalog;

@@ -14,7 +14,10 @@ import toystore.node.http.ApiResponses;
 import toystore.node.http.CacheStatus;
 import toystore.node.http.RequestParameters;
 
-/** Answers the queries for products. Only a single product's plain view comes from the cache. */
+/**
+ * Answers the queries for products. Only the plain view of a single product is served from the
+ * cache. Lists and full views always come from the catalog.
+ */
 public final class ProductQueries {
   private final ProductReader products;
   private final CatalogPages catalog;

@@ -56,7 +56,7 @@ public final class ProductReader implements UnknownProducts {
   }
 
   /**
-   * Returns the published state of a product. If the catalog does not answer, for example during a
+   * Returns the current state of a product. If the catalog does not answer, for example during a
    * restart, this method waits until the deadline of the query. With {@code cache.serve-stale},
    * this method can return an old state instead.
    *

@@ -13,12 +13,15 @@ import toystore.internal.stored.catalog.SetupChange;
 import toystore.internal.stored.catalog.SetupField;
 import toystore.protocol.api.PoolUse;
 
-/** Reads the fields of a change that concern pools, sale times, queues and descriptions. */
+/**
+ * Reads the sale setup in a change of a product or pool: the fields for pools, sale times, queues
+ * and descriptions.
+ */
 final class SetupFields {
 
   private SetupFields() {}
 
-  /** Returns null if the change has none of these fields. */
+  /** Returns the requested change of the sale setup, or null if the change has no setup field. */
   static @Nullable SetupChange read(BodyFields change) {
     SetupChange setup =
         SetupField.read(field -> change.has(field.toString()) ? value(change, field) : null);
@@ -29,7 +32,8 @@ final class SetupFields {
     String name = field.toString();
     return switch (field.kind()) {
       case USES -> uses(change.object().path(name));
-      // A value that is no string gets the message with the example, too.
+      // A value that is not a string also goes to the parser, whose error message shows an example
+      // of a valid time.
       case TIME -> SaleTimes.parse(name, change.object().path(name).asString(""));
       case FLAG -> change.flag(name);
       case NUMBER -> (int) change.number(name, 0, field.most());

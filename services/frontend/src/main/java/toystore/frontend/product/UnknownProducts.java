@@ -2,12 +2,12 @@ package toystore.frontend.product;
 
 import toystore.internal.http.ApiException;
 
-/** Explains to a buyer why the catalog does not sell a product. */
+/** Creates the error that tells a buyer why the catalog does not sell a product. */
 @FunctionalInterface
 public interface UnknownProducts {
   /**
-   * Returns the error for a name that no product has, with a similar name, or for a retired
-   * product.
+   * Returns the error for a product that does not exist or is retired. If the product does not
+   * exist, the error can suggest a similar name.
    *
    * @throws ApiException with status 503 if the catalog does not answer in time
    */

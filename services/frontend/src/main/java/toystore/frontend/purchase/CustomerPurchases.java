@@ -3,7 +3,10 @@ package toystore.frontend.purchase;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.purchase.PurchaseRequest;
 
-/** Decides purchases that name a customer. They count for limits, so the journal records them. */
+/**
+ * Executes purchases that have a customer. These purchases count towards per-customer limits, so
+ * they are recorded in the journal.
+ */
 @FunctionalInterface
 public interface CustomerPurchases {
   /**

@@ -26,17 +26,23 @@ import toystore.node.http.RequestParameters;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.Restore;
 
-/** Answers the queries for orders, and for the restores that may have lost some. */
+/**
+ * Answers the queries for orders, and the queries for restores, in which orders may have been lost.
+ */
 public record OrderQueries(
     OrderReader orders, RestoreReader restoreReader, LeaderClient leader, Duration timeout) {
   /** The maximum number of orders in a page, which bounds the heap that one response occupies. */
   private static final int MAX_ORDERS = 1_000;
 
-  /** Describes the last restore that concerns the position of a client (RFC 9651 §3.2). */
+  /**
+   * The response header that warns a client that a restore may have lost orders that the client has
+   * already read. Its value describes the last such restore, as a structured-field dictionary (RFC
+   * 9651 §3.2).
+   */
   private static final HeaderName RESTORED = HeaderNames.create("Restored");
 
   /**
-   * The origin of an order.
+   * The Raft entry that placed an order, and the leader that added this entry.
    *
    * @param term the Raft term of the entry that placed the order, or null if unknown
    * @param leader the replica that led in this term, or null if unknown
@@ -111,7 +117,7 @@ public record OrderQueries(
         : ApiPaths.ORDERS + "?after=" + listed.getLast().number() + "&limit=" + limit;
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Linked(byte[] json, @Nullable String next) {}
 
   private record Page(List<Numbered> data) {}

@@ -10,8 +10,8 @@ import toystore.internal.http.ApiException;
 import toystore.internal.http.InputLimits;
 
 /**
- * The body of {@code POST /orders}, for example {@code {"name":"Tux","quantity":10}}. Only {@code
- * customer} may be added.
+ * The body of {@code POST /orders}, for example {@code {"name":"Tux","quantity":10}}. The only
+ * other allowed field is the optional {@code customer}.
  */
 record OrderRequestBody(String name, int quantity, @Nullable String customer) {
   private static final List<String> FIELDS = List.of("name", "quantity", "customer");
@@ -19,7 +19,7 @@ record OrderRequestBody(String name, int quantity, @Nullable String customer) {
   /**
    * Parses a body.
    *
-   * @throws ApiException with status 400 for the first thing that is wrong in it
+   * @throws ApiException with status 400 that describes the first error in the body
    */
   static OrderRequestBody parse(byte[] bytes) {
     ParsedBody parsed = ParsedBody.of(bytes);

@@ -11,11 +11,14 @@ import toystore.internal.message.NodeDetails;
 import toystore.node.metrics.Meters;
 
 /**
- * Counts purchases by outcome, and measures the successful ones. The counters of all outcomes exist
- * from the start of the front end, so that the first failure is visible as an increase.
+ * Counts purchases by outcome, and measures the duration of successful purchases. The counters of
+ * all outcomes exist from the start of the front end, so that the first failure is visible as an
+ * increase.
  */
 public final class PurchaseMetrics {
-  /** What became of a purchase. The label {@code outcome} has these names in lower case. */
+  /**
+   * The outcome of a purchase. The metric's label {@code outcome} has these names in lower case.
+   */
   private enum Outcome {
     PLACED,
     REPLAYED,
@@ -40,7 +43,10 @@ public final class PurchaseMetrics {
     registry.getPrometheusRegistry().register(successes);
   }
 
-  /** The purchases that succeeded, and how long the front end needed for them. */
+  /**
+   * Returns the number of successful purchases, and the total time that the front end needed for
+   * them.
+   */
   public NodeDetails.Purchases successful() {
     return successes.totals();
   }

@@ -16,7 +16,9 @@ import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestBody;
 
-/** Handles purchases ({@code POST /orders}), and measures each. */
+/**
+ * Handles purchases ({@code POST /orders}), and records their outcome and duration in the metrics.
+ */
 public record PurchaseRoute(
     PurchaseSender leader,
     CustomerPurchases withCustomer,

@@ -26,7 +26,10 @@ import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
 
-/** Lets the order leader decide purchases without a customer. */
+/**
+ * Sends purchases that have no customer to the order leader, in batches, and waits for its
+ * decision.
+ */
 public final class PurchaseSender implements AutoCloseable {
   private static final int LANES = 2;
   private static final Duration MAX_PAUSE = Duration.ofMillis(10);
@@ -49,15 +52,15 @@ public final class PurchaseSender implements AutoCloseable {
         new Forwarder<>("purchase-batch", config.batch(), LANES, MAX_PAUSE, new Batches());
   }
 
-  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  /** Returns the leader's final answer. Throws the same exceptions as {@link Forwarder#decide}. */
   PurchaseRequest.Answer buy(PurchaseRequest purchase) throws InterruptedException {
     return forwarder.decide(
         new ProvenWrite<>(purchase, null), purchase.orderId(), Visit.current().deadline(timeout));
   }
 
   /**
-   * Large batches pay off, because a batch of any size costs a call and a sync at the catalog and
-   * at each order replica.
+   * Sends batches of purchases. It prefers large batches, because a batch of any size costs one
+   * call and one fsync at the catalog and at each order replica.
    */
   private final class Batches extends WriteSender<PurchaseRequest, PurchaseRequest.Answer> {
     @Override
@@ -65,7 +68,8 @@ public final class PurchaseSender implements AutoCloseable {
         List<DeadlineItem<ProvenWrite<PurchaseRequest>>> batch) throws IOException {
       batchSizes.record(batch.size());
       long begun = System.nanoTime();
-      // All purchases have the same time limit, so the deadline tells when a purchase arrived.
+      // Record how long the oldest purchase has waited. All purchases have the same time limit, so
+      // the wait is that limit minus the time left until the deadline.
       long leastLeft =
           batch.stream().mapToLong(each -> each.deadline().nanoTime() - begun).min().orElseThrow();
       queueTime.record(timeout.toNanos() - leastLeft, NANOSECONDS);
@@ -93,8 +97,9 @@ public final class PurchaseSender implements AutoCloseable {
     }
 
     /**
-     * The answered clients may not buy again. A longer wait would then delay other purchases by
-     * more than the larger batch saves.
+     * Returns how long the next batch waits for new purchases from the clients that were just
+     * answered: half the duration of the last batch. Those clients may not buy again, and a longer
+     * wait would then delay other purchases by more than a larger batch saves.
      */
     @Override
     public long waitNanosAfter(long batchNanos) {

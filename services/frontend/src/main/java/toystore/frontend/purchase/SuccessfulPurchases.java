@@ -21,9 +21,12 @@ import toystore.internal.message.NodeDetails;
 import toystore.node.metrics.TimerBuckets;
 
 /**
- * The histogram {@code toystore_purchase_seconds}. Each bucket names its newest order, so that an
- * operator can look up a slow purchase. Micrometer's exemplars can name only a trace, and those of
- * Prometheus' client are samples, which miss a slow order among many fast ones. Thread-safe.
+ * The histogram {@code toystore_purchase_seconds}. Each bucket has the number of its newest order
+ * as an exemplar, so that an operator can look up a slow purchase. Thread-safe.
+ *
+ * <p>The histograms of the libraries cannot do this. Micrometer's exemplars can refer only to a
+ * trace. The Prometheus client samples its exemplars, and so misses a slow order among many fast
+ * orders.
  */
 final class SuccessfulPurchases implements Collector {
   private static final double[] BOUNDS =

@@ -14,7 +14,10 @@ import toystore.protocol.api.Added;
 import toystore.runtime.authority.TokenRole;
 import toystore.settings.SecuritySettings;
 
-/** Tells a client who it is, so that a page can offer only what the client may do. */
+/**
+ * Returns the name and role of the calling client, so that a web page can offer only the actions
+ * that the client is allowed to perform.
+ */
 public record AccessRoute(SecuritySettings settings) implements Handler {
   private record Answer(@Added @Nullable String name, String role) {}
 
@@ -27,7 +30,10 @@ public record AccessRoute(SecuritySettings settings) implements Handler {
         request, response, new Answer(client == null ? null : client.name(), role(client).word()));
   }
 
-  /** Whether the client whose request this thread answers belongs to the seller's staff. */
+  /**
+   * Returns whether the client of the current request belongs to the seller's staff, which means
+   * that its role is {@code SELL} or {@code OPERATE}.
+   */
   public boolean maySell() {
     return Set.of(TokenRole.SELL, TokenRole.OPERATE).contains(role(IdentifiedClient.current()));
   }

@@ -16,9 +16,10 @@ import toystore.settings.Role;
 import toystore.settings.SecuritySettings;
 
 /**
- * The access tokens of a front end.
+ * The access tokens that a front end accepts from clients.
  *
- * @param registry null if the store does not encrypt its connections
+ * @param registry null if the store does not encrypt its connections, in which case it uses no
+ *     tokens
  */
 public record ClientTokens(@Nullable TokenRegistry registry) {
   public static ClientTokens read(Node node) {
@@ -26,7 +27,8 @@ public record ClientTokens(@Nullable TokenRegistry registry) {
     if (!security.encrypted()) {
       return new ClientTokens(null);
     }
-    // A copy for a rehearsal never learns the real tokens.
+    // A rehearsal (a simulated sale that warms up the JVM) runs a temporary copy of the front end.
+    // That copy reads tokens from its own directory, so it never gets the real tokens.
     Path directory = Understudy.isPlaying() ? node.directory() : security.certificateDirectory();
     return new ClientTokens(new TokenRegistry(fileIn(directory), Ticker.systemTicker()));
   }
@@ -35,11 +37,15 @@ public record ClientTokens(@Nullable TokenRegistry registry) {
     return new TokenFile(new CertificateFiles(directory).tokens());
   }
 
-  /** Lets the routes accept the tokens, and keeps these equal to those of the order log. */
+  /**
+   * Makes the routes accept the tokens, and starts polling the order leader so that the tokens stay
+   * up to date.
+   */
   public void guard(NodeRoutes routes, Node node, SocketNodeCaller caller) {
     if (registry != null) {
       routes.accept(registry);
-      // In a rush, the buyers take every connection of the other caller.
+      // The poller needs its own connections, because under heavy load the buyers' requests occupy
+      // all shared connections.
       SocketNodeCaller own = node.onStop("token caller", caller.withOwnConnections());
       LeaderClient orders = LeaderClient.of(own, node::config, Role.ORDER, LeaderObserver.NONE);
       node.onStop("tokens", new TokenPoller(node.name(), registry, orders));

@@ -11,17 +11,27 @@ import toystore.internal.time.Deadline;
 import toystore.node.access.TokenRegistry;
 import toystore.node.rpc.LeaderClient;
 
-/** Asks the order leader for the valid tokens, again and again. */
+/**
+ * Polls the order leader for the valid access tokens. Each answered poll renews a lease ({@link
+ * TokenMessages#LEASE}), and the front end accepts tokens only while this lease is valid.
+ */
 public final class TokenPoller implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(TokenPoller.class.getName());
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** The lease counts from the start of a poll, so a later answer would leave little of it. */
+  /**
+   * The longest timeout of a poll, which applies while the machine is slow. The lease runs from the
+   * start of the poll, so a later answer would leave little of the lease.
+   */
   private static final Duration SLOW_TIMEOUT = TokenMessages.LEASE.minus(TIMEOUT);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /** After a failure or a change, and before the takeover, somebody may wait for the next poll. */
+  /**
+   * The pause when a client or an operator may be waiting for the next poll. That is the case after
+   * a failed poll, after a change of the tokens, and until the order leader has imported the hosts'
+   * initial token files.
+   */
   private static final Duration SHORT_PAUSE = Duration.ofMillis(100);
 
   private final String frontEnd;
@@ -39,14 +49,17 @@ public final class TokenPoller implements AutoCloseable {
   }
 
   private void step() {
-    // The pause counts from the start of a poll, as the lease does.
+    // The pause is measured from the start of the poll, because the lease runs from then too.
     nextPoll = Deadline.in(PAUSE);
     if (!poll()) {
       nextPoll = Deadline.in(SHORT_PAUSE);
     }
   }
 
-  /** Returns whether this front end already had the tokens of the log. */
+  /**
+   * Polls once. Returns true if the poll succeeded and this front end already had the order
+   * leader's current tokens.
+   */
   private boolean poll() {
     TokenMessages.Poll poll = tokens.poll(frontEnd);
     long sentNanos = System.nanoTime();

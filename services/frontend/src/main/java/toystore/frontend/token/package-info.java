@@ -1,4 +1,4 @@
-/** Keeps the access tokens of a front end equal to those of the order log. */
+/** Keeps a front end's access tokens in sync with the tokens that the order replicas store. */
 @NullMarked
 package toystore.frontend.token;
 

@@ -29,17 +29,19 @@ import toystore.internal.codec.Sha256;
 import toystore.settings.StoreConfig;
 
 /**
- * All files of the page, in memory and compressed.
+ * All files of the web pages, kept in memory both plain and compressed.
  *
- * <p>The path of each file contains a version, which is a hash of the contents of all files. A
- * browser can therefore keep a file forever, and never combines files of two releases.
+ * <p>The path of each script, style sheet and picture contains a version, which is a hash of the
+ * contents of all files. A browser can therefore cache such a file forever, and never combines
+ * files of two releases.
  */
 final class PageContent {
   private static final String OWN = "toystore/page/";
 
   /**
-   * The HTML documents may load scripts, styles and data from their own origin only. Pico CSS
-   * contains its icons as data URLs.
+   * The Content-Security-Policy of the HTML documents. They may load scripts, styles and data from
+   * their own origin only. Images may also be data URLs, because Pico CSS embeds its icons that
+   * way.
    */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
@@ -47,7 +49,7 @@ final class PageContent {
 
   private static final int VERSION_BYTES = 8;
 
-  /** One file in both encodings. */
+  /** The two responses for one file: uncompressed and compressed with gzip. */
   private record Encoded(PageFiles.Response plain, PageFiles.Response gzip) {}
 
   private final Map<String, Encoded> documents = new HashMap<>();
@@ -93,7 +95,8 @@ final class PageContent {
       contents.put("uplot.js", library("uplot", "dist/uPlot.iife.min.js"));
       contents.put("uplot.css", library("uplot", "dist/uPlot.min.css"));
       contents.put("pico.css", library("picocss__pico", "css/pico.min.css"));
-      // A build without npm has no QR reader (src/main/npm/install.sh), and the door then says so.
+      // The QR decoder is missing if the build ran without npm (src/main/npm/install.sh). The door
+      // page, which scans tickets, then tells its user so.
       if (PageContent.class.getResource("/toystore/qr/decode.js") != null) {
         contents.put("qr/decode.js", resource("/toystore/qr/decode.js"));
         contents.put("qr/index.js", resource("/toystore/qr/index.js"));
@@ -114,7 +117,9 @@ final class PageContent {
     }
   }
 
-  /** The scripts, styles and pictures of this module, from its jar or its folder of classes. */
+  /**
+   * Lists the scripts, styles and pictures of this module, from its jar or its folder of classes.
+   */
   private static List<String> ownFiles() throws IOException {
     URL folder = requireNonNull(PageContent.class.getResource("/" + OWN), OWN);
     if (folder.openConnection() instanceof JarURLConnection jar) {
@@ -126,7 +131,10 @@ final class PageContent {
     }
   }
 
-  /** The order is fixed, so that all front ends compute the same version. */
+  /**
+   * Selects the resources that are served, and sorts their names so that all front ends compute the
+   * same version.
+   */
   private static List<String> served(Stream<String> resources) {
     return resources
         .filter(name -> name.matches(OWN + ".*\\.(js|css|svg)"))

@@ -5,12 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's page ({@code /}), the console ({@code /console}), the box office ({@code /office}),
- * the door ({@code /door}), and the files that they need ({@code /page/VERSION/FILE}). Any HTTP
- * server can serve these files.
+ * The files of the web pages: the store's page ({@code /}), the console ({@code /console}), the box
+ * office ({@code /office}), the door page ({@code /door}), and the files that they load ({@code
+ * /page/VERSION/FILE}). This class does not depend on a particular HTTP server.
  *
- * <p>Creating an instance costs nothing. The first request reads and compresses all files, so a
- * process whose page nobody opens does not pay for the page. Thread-safe.
+ * <p>Creating an instance is cheap. The first request reads and compresses all files, so they cost
+ * no time or memory if nobody opens a page. Thread-safe.
  */
 public final class PageFiles {
   public static final String STORE = "/";
@@ -18,7 +18,7 @@ public final class PageFiles {
   public static final String OFFICE = "/office";
   public static final String DOOR = "/door";
 
-  /** The folder of all other files. */
+  /** The path prefix of all files other than the four HTML documents above. */
   public static final String FOLDER = "/page/";
 
   private final String currency;
@@ -62,7 +62,7 @@ public final class PageFiles {
     return known;
   }
 
-  /** Whether a list such as {@code gzip;q=0.5, br} contains gzip with a weight above 0. */
+  /** Returns whether a list such as {@code gzip;q=0.5, br} contains gzip with a weight above 0. */
   private static boolean acceptsGzip(String acceptEncoding) {
     for (String element : acceptEncoding.toLowerCase(Locale.ROOT).split(",", -1)) {
       String[] parts = element.split(";", 2);

@@ -17,7 +17,7 @@ import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiProblem;
 import toystore.node.http.ApiResponses;
 
-/** Serves the store's page, the console, the box office and the door. */
+/** Serves the web pages: the store's page, the console, the box office and the door page. */
 public final class PageRoutes {
   private static final Set<String> PAGES =
       Set.of(PageFiles.STORE, PageFiles.CONSOLE, PageFiles.OFFICE, PageFiles.DOOR);
@@ -38,9 +38,11 @@ public final class PageRoutes {
   }
 
   /**
-   * Only clients that ask for HTML by name get the store's page. For clients of the API, the path
-   * {@code /} does not exist, even if they accept any type. Staff are sent to the box office,
-   * because the store's page takes no money, and its sales count as paid to the shop.
+   * Serves the store's page at {@code /}, but only if the header {@code Accept} explicitly lists
+   * HTML. Clients of the API get status 404, even if they accept any type.
+   *
+   * <p>Staff are redirected to the box office. The store's page collects no payment, and a sale
+   * made there is booked as paid to the online shop.
    */
   public void store(ServerRequest request, ServerResponse response) {
     response.header(HeaderNames.VARY, "Accept");
@@ -73,7 +75,10 @@ public final class PageRoutes {
         file.body());
   }
 
-  /** Tells a person without the token for a page what they need. Returns whether it has. */
+  /**
+   * Answers a browser's unauthorized request for a page (status 401 or 403) with an HTML page that
+   * explains how to sign in. Returns false, and sends nothing, for any other error.
+   */
   public static boolean explainRefusal(
       ServerRequest request, ServerResponse response, ApiProblem problem) {
     if ((problem.code() != 401 && problem.code() != 403)
@@ -112,7 +117,10 @@ public final class PageRoutes {
     return request.headers().value(HeaderNames.ACCEPT).orElse("").contains("text/html");
   }
 
-  /** Adds a value. A header with several values is sent as one line, as by all other routes. */
+  /**
+   * Appends a value to a header. Several values are joined into one header line, as all other
+   * routes do.
+   */
   private static void addHeader(ServerResponse response, String name, String value) {
     HeaderName header = HeaderNames.create(name);
     List<String> values = new ArrayList<>(response.headers().all(header, List::of));

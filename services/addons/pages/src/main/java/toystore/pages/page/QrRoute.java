@@ -16,24 +16,37 @@ import toystore.internal.http.ApiException;
 import toystore.node.http.ApiResponses;
 
 /**
- * Draws the QR codes that the box office prints. It belongs to that page, not to the public API.
- * The front end draws them because a build without npm has no such library for the browser.
+ * Draws the QR codes of the tickets that the box office page prints. This route belongs to that
+ * page, not to the public API. The front end draws the codes because a build without npm has no QR
+ * library for the browser.
  */
 public final class QrRoute implements Handler {
   public static final String PATH = PageFiles.OFFICE + "/qr";
 
-  /** The codes are not in the address, because proxies log that. */
+  /**
+   * The request header that lists the ticket codes. They are not sent in the URL, because proxies
+   * log URLs.
+   */
   public static final String HEADER = "Ticket-Codes";
 
   private static final Pattern CODES = Pattern.compile("[0-9A-Z]{1,26}( [0-9A-Z]{1,26}){0,99}");
 
-  /** Holds every code. Version 1 has no alignment pattern, so the door misses it if tilted. */
+  /**
+   * The QR version, which determines the size of the symbol. Version 2 is large enough for every
+   * ticket code. Version 1 has no alignment pattern, so the scanner at the door would fail to read
+   * it when it is tilted.
+   */
   private static final int VERSION = 2;
 
-  /** The white margin that a scanner needs, in modules. */
+  /** The white margin that a scanner needs, in modules (the small squares of a QR code). */
   private static final int MARGIN = 4;
 
-  /** The side of a white square, and the SVG path of its dark modules. */
+  /**
+   * The drawing of one QR code.
+   *
+   * @param size the width and height in modules, including the margin
+   * @param path the SVG path of the dark modules
+   */
   public record Drawing(int size, String path) {}
 
   @Override
@@ -58,7 +71,7 @@ public final class QrRoute implements Handler {
 
   private static ByteMatrix modules(String code) {
     try {
-      // This level of error correction survives a fold in the paper.
+      // With error correction level Q, the code stays readable if the paper is folded.
       return Encoder.encode(
               code, ErrorCorrectionLevel.Q, Map.of(EncodeHintType.QR_VERSION, VERSION))
           .getMatrix();

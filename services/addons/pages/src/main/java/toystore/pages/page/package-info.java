@@ -1,4 +1,4 @@
-/** The store's page and the console of the cluster. */
+/** Serves the web pages: the store's page, the console, the box office and the door page. */
 @NullMarked
 package toystore.pages.page;
 

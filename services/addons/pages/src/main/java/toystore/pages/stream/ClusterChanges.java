@@ -14,16 +14,19 @@ import toystore.runtime.cluster.LastAnswer;
 import toystore.settings.Role;
 
 /**
- * Compares each state of the cluster with the previous one, and describes what happened in between.
- * The first state is described too, so that a client learns since when the leaders lead. Nothing is
- * said about nodes that have never answered, because most of them are about to start.
+ * Compares each state of the cluster with the previous state, and reports the differences as {@link
+ * ClusterChange}s. The first state yields changes too, so that a client learns when the current
+ * leaders took office. Nodes that have never answered are not reported, because most of them are
+ * about to start.
  */
 final class ClusterChanges {
   /**
-   * What was last known about a node.
+   * The last observation of a node.
    *
-   * @param ready whether the process has been ready since it began to answer. During an election, a
-   *     replica is not ready for a moment, but only the change of the leader is reported
+   * @param answered whether the node answered the last status request
+   * @param ready whether the process has been ready at any time since it began to answer. It stays
+   *     true while a replica is briefly not ready during an election, so that an election is
+   *     reported only as a change of leader
    */
   private record Seen(@Nullable Long pid, boolean answered, boolean ready) {}
 
@@ -32,7 +35,7 @@ final class ClusterChanges {
   private final Map<Role, Long> leaderChangesMs = new HashMap<>();
   private final Map<String, Long> restocks = new HashMap<>();
 
-  /** Returns what happened since the previous call, oldest first. */
+  /** Returns the changes since the previous call, oldest first. */
   List<ClusterChange> next(ClusterState state) {
     List<ClusterChange> changes = new ArrayList<>();
     state.nodes().forEach(node -> compareNode(state, node, changes));
@@ -106,7 +109,9 @@ final class ClusterChanges {
     if (now.equals(before == null ? "" : before)) {
       return;
     }
-    // Clients sort by time, and a leader can date from before the time without one was noticed.
+    // Keep the times of a group's changes ascending, because clients sort changes by time. A new
+    // leader can report a start time that precedes the group's "no-leader" change, which has the
+    // time at which this front end noticed it.
     long reportedMs =
         leader == null ? firstAnswerMs(state, group.group()) : leaderSinceMs(state, leader);
     long lastMs = leaderChangesMs.getOrDefault(group.group(), Long.MIN_VALUE);
@@ -125,8 +130,9 @@ final class ClusterChanges {
   }
 
   /**
-   * When the first member of a group answered. The observer can have waited for another member that
-   * is late, while the members that answered have already elected a leader.
+   * Returns the time of the earliest status answer from a member of the group, which is used as the
+   * time of a "no-leader" change. The time of the whole state could be too late: while this front
+   * end waited for a slow member, the other members may already have elected a leader.
    */
   private static long firstAnswerMs(ClusterState state, Role group) {
     return state.nodes().stream()

@@ -11,18 +11,29 @@ import toystore.internal.message.NodeDetails;
 import toystore.internal.message.NodeStatus;
 import toystore.runtime.cluster.ClusterState;
 
-/** The state of all nodes, and what happened to them. */
+/**
+ * The source of the cluster stream: the state of all nodes, and the recent changes of that state.
+ */
 final class ClusterSource implements StateSource {
-  /** The number of changes that a new client gets. */
+  /** The number of recent changes that are kept and sent to a new client. */
   private static final int KEPT = 100;
 
-  /** After this time, clients get the state even if only times such as the uptime have changed. */
+  /**
+   * The longest time between two {@code cluster} events. After this time, the state is sent again
+   * even if only clock values such as the uptime have changed.
+   */
   private static final long MAX_AGE_MS = Duration.ofSeconds(5).toMillis();
 
-  /** The event. With {@code all}, it replaces all changes that the client knew. */
+  /**
+   * The payload of the event {@code changes}. If {@code all} is true, the list replaces the changes
+   * that the client has received before. Otherwise it adds to them.
+   */
   private record Changes(boolean all, List<ClusterChange> changes) {}
 
-  /** The event with which a page fills its charts. */
+  /**
+   * The payload of the event {@code history}: recent purchase counters, with which a web page fills
+   * its charts.
+   */
   private record History(List<PurchaseSamples.Sample> samples) {}
 
   private final Callable<ClusterState> reader;
@@ -67,7 +78,10 @@ final class ClusterSource implements StateSource {
         () -> encodeChanges(stateDue ? state : null, changes));
   }
 
-  /** Whether the last read found the same facts as the one before. */
+  /**
+   * Returns whether the last read found the same state as the read before it, apart from clock
+   * values such as the uptime.
+   */
   boolean isCalm() {
     return calm;
   }
@@ -83,7 +97,10 @@ final class ClusterSource implements StateSource {
     return SseEvent.join(events);
   }
 
-  /** Everything in a state that does not change by itself with time. */
+  /**
+   * Returns the values by which two states are compared. Values that change merely because time
+   * passes, such as the uptime, are left out.
+   */
   private static List<Object> facts(ClusterState state) {
     List<Object> facts = new ArrayList<>(List.of(state.verdict(), state.health(), state.groups()));
     for (ClusterState.Member node : state.nodes()) {

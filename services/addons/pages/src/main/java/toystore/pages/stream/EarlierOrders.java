@@ -13,27 +13,29 @@ import toystore.internal.http.ApiException;
 import toystore.protocol.api.Restore;
 
 /**
- * The orders that were placed before a client opened its stream. Each client reads them at its own
- * speed, page by page.
+ * Sends a client the orders that were placed before it opened its stream. The orders are read page
+ * by page, separately for each client and at that client's speed.
+ *
+ * <p>A client's <em>position</em> is the number of the last order that it has received.
  */
 final class EarlierOrders {
   private static final System.Logger LOG = System.getLogger(EarlierOrders.class.getName());
 
   /**
-   * The number of pages that are read at the same time. After a restart of a front end, all its
-   * clients resume together, and must not slow down purchases.
+   * The largest number of pages that are read at the same time. After a restart of a front end, all
+   * its clients resume together, and their reads must not slow down purchases.
    */
   private static final int MAX_READS = 2;
 
   private static final long RETRY_PAUSE_MS = 250;
 
-  /** Waits until a page of orders fits into the memory for events. */
+  /** Waits until the memory budget for unsent events has room for another page. */
   @FunctionalInterface
   interface FreeMemory {
     void await() throws InterruptedException;
   }
 
-  /** Greater than every order number. */
+  /** An upper bound that is greater than every order number, and so means "all existing orders". */
   private static final long UNTIL_NOW = Long.MAX_VALUE / 2;
 
   private final StreamSources sources;
@@ -49,17 +51,22 @@ final class EarlierOrders {
     this.freeMemory = freeMemory;
   }
 
-  /** See {@link OrderFeed.OrderSource#read}. */
+  /**
+   * Reads up to {@code limit} consecutive orders after the order number {@code after}. Returns
+   * fewer only if there are no more orders.
+   */
   OrderEvents read(long after, int limit) throws Exception {
     return OrderEvents.of(sources.read(view.page(after, limit, false)), after);
   }
 
   /**
-   * Checks the position of a client.
+   * Validates the position that a client has requested, and returns the position at which its
+   * stream begins.
    *
-   * @param position an order number, -1 or {@link StreamRequest#NEW_ORDERS}
-   * @param restores the restores that concern this position
-   * @return the number of the last order that the client has, or -1
+   * @param position an order number, -1 for all orders that are not archived, or {@link
+   *     StreamRequest#NEW_ORDERS}
+   * @param restores the restores that may have lost the order at this position
+   * @return the number of the order after which the stream begins, or -1 to begin with order 0
    * @throws ApiException with status 400 if there is no order with this number yet, and with status
    *     410 if the next order is archived
    */
@@ -71,7 +78,8 @@ final class EarlierOrders {
     JsonNode newest = Json.tree(sources.read(view.newest(1, false))).path("data");
     long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
     if (position > last && !restores.isEmpty()) {
-      // This position can only be from before a restore.
+      // The client is ahead of the store, so its position must date from before a restore. Resume
+      // after the last order that the restore has kept.
       long kept = restores.getLast().firstOrder() - 1;
       var _ = read(kept, 1);
       return kept;
@@ -91,7 +99,7 @@ final class EarlierOrders {
   }
 
   /**
-   * Sends all orders that exist.
+   * Sends all existing orders after the order number {@code after}.
    *
    * @return the number of the last order that was sent
    */
@@ -100,9 +108,11 @@ final class EarlierOrders {
   }
 
   /**
-   * Sends the orders after one number up to another one, which exists. Later orders may already
-   * wait in the queue of the stream. If the stream ends too early, the client gets none of them.
-   * Otherwise, it would resume after them, and miss the orders in between.
+   * Sends the orders after {@code after}, up to and including the existing order {@code last}.
+   *
+   * <p>Later orders may already wait in the stream's queue. If the stream ends before {@code last}
+   * has been sent, this method discards the queued orders. Otherwise the client would resume after
+   * the queued orders, and miss the orders in between.
    */
   void sendUntil(OpenStream stream, long after, long last)
       throws IOException, InterruptedException {
@@ -118,7 +128,8 @@ final class EarlierOrders {
       int limit = (int) Math.min(OrderFeed.PAGE, last - position);
       OrderEvents page = page(stream, position, limit);
       if (page == null) {
-        // The order replicas elect a leader, for example. The client keeps its place.
+        // No replica can answer now, for example during an election. Keep the connection alive, and
+        // retry from the same position.
         stream.write(SseEvent.KEEP_ALIVE);
         Thread.sleep(RETRY_PAUSE_MS);
         continue;
@@ -134,7 +145,10 @@ final class EarlierOrders {
     return position;
   }
 
-  /** Returns null if no order replica can answer now. Ends the stream if the page is archived. */
+  /**
+   * Reads a page, or returns null if no order replica can answer now. If the page is archived, ends
+   * the stream and returns null.
+   */
   private @Nullable OrderEvents page(OpenStream stream, long after, int limit)
       throws InterruptedException {
     reads.acquire();

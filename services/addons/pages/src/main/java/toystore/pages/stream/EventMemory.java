@@ -4,25 +4,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the bytes of all events that have not been sent to all their clients. Clients that read
- * slowly keep these events in memory.
+ * The memory budget for unsent events. It counts the bytes of each event that at least one client
+ * has yet to receive. Clients that read slowly keep these events in memory.
  */
 final class EventMemory {
   private final long maxBytes;
   private final AtomicLong bytes = new AtomicLong();
 
   /**
-   * Creates a counter that begins at 0.
+   * Creates a budget with no bytes in use.
    *
-   * @param maxBytes if the events occupy more bytes than this, streams have to end
+   * @param maxBytes the budget. If the events occupy more bytes than this, the front end has to end
+   *     the streams of slow clients
    */
   EventMemory(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
   /**
-   * Encoded events, to which the queues of any number of clients can refer. The events count once,
-   * from the first call of {@link #hold} until each holder has called {@link #release}.
+   * Reference-counted encoded events, which the queues of any number of clients can share. Their
+   * bytes are charged to the budget once, from the first call of {@link #hold} until each holder
+   * has called {@link #release}.
    */
   final class Events {
     private final byte[] encoded;

@@ -8,11 +8,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that one client has not received yet. The queues of all clients refer to the same
- * bytes. A queue never makes its producers wait: if the client does not keep up, the queue ends.
+ * The events that one client has not received yet. The queues of all clients share the same encoded
+ * bytes. A queue never blocks its producers: if the client does not keep up, the queue ends, and
+ * with it the client's stream.
  */
 final class EventQueue implements AutoCloseable {
-  /** Why a stream ends. The client receives this object as the last event. */
+  /** The reason why a stream ends. The client receives this object as the last event. */
   record End(String code, String message) {
     static final End SLOW =
         new End("slow", "this client did not read fast enough; open the stream again to continue");
@@ -23,7 +24,10 @@ final class EventQueue implements AutoCloseable {
         new End("restored", "the store was restored; open the stream again to learn what is lost");
   }
 
-  /** The part of a queue that may fill while events gather. */
+  /**
+   * {@link #gather} stops waiting when the queue contains more than {@code maxBytes} divided by
+   * this number.
+   */
   private static final int GATHERED_PART = 4;
 
   private final int maxBytes;
@@ -31,7 +35,10 @@ final class EventQueue implements AutoCloseable {
   private final Condition changed = lock.newCondition();
   private List<EventMemory.Events> events = new ArrayList<>();
 
-  /** The events that are being sent. */
+  /**
+   * The events that the last call of {@link #take} returned. They occupy memory until they have
+   * been sent.
+   */
   private List<EventMemory.Events> taken = List.of();
 
   private long bytes;
@@ -55,7 +62,8 @@ final class EventQueue implements AutoCloseable {
         return;
       }
       if (bytes > maxBytes) {
-        // The client never receives a later event, so it resumes exactly where it stopped.
+        // The client is too slow. Drop the queued events and accept no later events, so the client
+        // sees no gap and can resume exactly where it stopped.
         events.forEach(EventMemory.Events::release);
         events.clear();
         end = End.SLOW;
@@ -70,7 +78,7 @@ final class EventQueue implements AutoCloseable {
     }
   }
 
-  /** Ends the queue. The client still receives the events that wait. */
+  /** Ends the queue. The client still receives the events that are already queued. */
   void end(End reason) {
     lock.lock();
     try {
@@ -83,7 +91,7 @@ final class EventQueue implements AutoCloseable {
     }
   }
 
-  /** Why the queue has ended, or null if it has not ended. */
+  /** Returns the reason why the queue has ended, or null if it has not ended. */
   @Nullable End ended() {
     lock.lock();
     try {
@@ -94,8 +102,9 @@ final class EventQueue implements AutoCloseable {
   }
 
   /**
-   * Releases the memory of the events that were sent. Then lets events gather for some time, so
-   * that they are sent together. Returns early if many events wait or the queue has ended.
+   * Releases the memory of the events that were sent. Then waits for the given time, so that new
+   * events accumulate and can be sent together. Returns early if many events are queued or the
+   * queue has ended.
    */
   void gather(Duration time) throws InterruptedException {
     long nanos = time.toNanos();

@@ -38,8 +38,9 @@ import toystore.pages.stream.StreamRequest.Topic;
 import toystore.protocol.api.Restore;
 
 /**
- * The streams of a front end. Each stream has a virtual thread that writes to its client, so a slow
- * client delays nobody else. All streams share the feeds that read from other nodes.
+ * Serves the streams of server-sent events of a front end. Each stream has a virtual thread that
+ * writes to its client, so a slow client delays no other client. New data are read from the other
+ * nodes once, and broadcast to all streams that need them.
  */
 public final class EventStreams implements PagedStreams, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(EventStreams.class.getName());
@@ -55,21 +56,27 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
   private static final Duration CLUSTER_INTERVAL = Duration.ofMillis(500);
 
   /**
-   * The state of the nodes is also read while nobody watches, so that a page that is opened after a
-   * crash shows what happened before.
+   * The time between two reads of the nodes' state while no client streams it. The reads continue
+   * so that a web page that is opened after a crash can show the earlier events.
    */
   private static final Duration IDLE_CLUSTER_INTERVAL = Duration.ofMillis(1_500);
 
-  /** The same while nothing happens in the store, and no alert depends on the state. */
+  /**
+   * Replaces {@link #IDLE_CLUSTER_INTERVAL} while the nodes' state does not change and no
+   * monitoring system scrapes the metrics that are derived from it.
+   */
   private static final Duration CALM_CLUSTER_INTERVAL = Duration.ofSeconds(5);
 
   /**
-   * The pause after each write. Events that arrive in the meantime are sent together, because a
-   * write costs more than the events in it.
+   * The pause after each write to a client. Events that arrive during the pause are sent together,
+   * because the fixed cost of a write exceeds the cost of its events.
    */
   private static final Duration WRITE_PAUSE = Duration.ofMillis(400);
 
-  /** How often the streams are checked for a stuck client, and for a restore. */
+  /**
+   * The time between two checks for clients that have stopped reading, and between two checks for a
+   * restore.
+   */
   private static final Duration GUARD_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration MAX_CLOSE_TIME = Duration.ofSeconds(1);
@@ -77,24 +84,29 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
   private static final Duration MEMORY_CHECK_INTERVAL = Duration.ofMillis(5);
 
   /**
-   * In this time, a client that reads frees its memory, and so does a stream that was cut off.
-   * Therefore no client is cut off only because another one arrives.
+   * How long the unsent events may exceed their memory budget before the slowest client is
+   * disconnected. This is long enough for a healthy client to read its events, and for a
+   * disconnected stream to release its memory. So the brief peak when a new client arrives
+   * disconnects nobody.
    */
   private static final Duration MAX_MEMORY_WAIT = Duration.ofMillis(50);
 
-  /** The part of the heap that the events of all streams may occupy. */
+  /**
+   * The unsent events of all streams may occupy the heap that is available for clients, divided by
+   * this number.
+   */
   private static final int HEAP_PART = 8;
 
   /**
    * The limits of the streams.
    *
    * @param streams the largest number of streams that may be open at the same time
-   * @param waitingBytes the size of the events that may wait for one client. The queues of all
+   * @param waitingBytes the bytes of events that may be queued for one client. The queues of all
    *     clients share their events
-   * @param memory the size of all events that may wait for clients. If they are larger, the slowest
-   *     clients are cut off
-   * @param memoryWait how long the events may be larger before a client is cut off
-   * @param write how long a client may accept no bytes
+   * @param memory the budget in bytes for the unsent events of all clients. If the events exceed
+   *     it, the slowest clients are disconnected
+   * @param memoryWait how long the events may exceed the budget before a client is disconnected
+   * @param write how long a write to a client may block before the client is disconnected
    */
   record Limits(int streams, int waitingBytes, long memory, Duration memoryWait, Duration write) {}
 
@@ -135,7 +147,9 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
   }
 
   /**
-   * @param pace turns the usual time between two reads or two writes into the one to use
+   * Creates the streams with custom limits and timing.
+   *
+   * @param pace maps each default interval between two reads or two writes to the interval to use
    */
   EventStreams(StreamSources sources, Limits limits, UnaryOperator<Duration> pace) {
     this.pace = pace;
@@ -203,12 +217,15 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
     return Objects.requireNonNull(feeds.get(topic), "each topic has a feed");
   }
 
-  /** Begins to read the state of the nodes. */
+  /** Starts polling the state of the nodes. */
   public void start() {
     feed(Topic.CLUSTER).start();
   }
 
-  /** Answers with the state with which the stream of nodes begins. */
+  /**
+   * Answers {@code GET /cluster} with the current state of the nodes. The cluster stream sends the
+   * same data to a new client.
+   */
   public void clusterState(ServerRequest request, ServerResponse response) throws Exception {
     ApiResponses.sendData(request, response, sources.cluster());
   }
@@ -223,12 +240,12 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
     follow(request, response, Set.of(Topic.CLUSTER), Silence.OF_PROGRAM);
   }
 
-  /** Streams the topics that a page asks for. */
+  /** Streams the topics that a web page requests, on one connection. */
   public void topics(ServerRequest request, ServerResponse response) {
     follow(request, response, StreamRequest.topics(request), Silence.OF_PAGE);
   }
 
-  /** The number of streams that are open now. */
+  /** Returns the number of open streams. */
   public int openStreams() {
     return open.size();
   }
@@ -249,7 +266,10 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
         });
   }
 
-  /** Streams every order after the position that the client names. */
+  /**
+   * Streams every order after the order number that the client requests: first the existing orders,
+   * and then new orders as they are placed.
+   */
   public void allOrders(ServerRequest request, ServerResponse response) throws Exception {
     StreamRequest.requireEventsAccepted(request);
     OrderView view = OrderView.of(request);
@@ -340,9 +360,9 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
   }
 
   /**
-   * Waits until the events of all streams fit into their memory. If this takes too long, cuts off
-   * the slowest clients, one after the other. Each thread that adds events first calls this method,
-   * so the events exceed the limit by a few pages at most.
+   * Waits until the unsent events of all streams fit into their memory budget. If this takes too
+   * long, disconnects the slowest clients, one after the other. Each thread that adds events first
+   * calls this method, so the events exceed the budget by a few pages at most.
    */
   private void awaitFreeMemory() throws InterruptedException {
     long begun = System.nanoTime();
@@ -358,7 +378,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
     }
   }
 
-  /** Ends all streams, so that each client knows that it has to open its stream again. */
+  /** Ends all streams with a final event that tells each client to open its stream again. */
   @Override
   public void close() {
     closed = true;
@@ -368,7 +388,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
         LOG.log(Level.DEBUG, "{0} streams did not end in time", openStreams());
       }
     } catch (InterruptedException e) {
-      // The remaining streams end without an event.
+      // Stop waiting. The remaining streams end without their final event.
       Thread.currentThread().interrupt();
     }
     guard.close();

@@ -5,8 +5,9 @@ import tools.jackson.databind.JsonNode;
 import toystore.internal.codec.Json;
 
 /**
- * The newest orders, for clients that show what happens now and do not need every order. A few
- * orders a second cost little even if thousands are placed.
+ * The source of the newest orders, for clients that show live activity and do not need every order.
+ * Each read fetches only {@link #COUNT} orders, so it stays cheap even if thousands are placed each
+ * second.
  */
 final class NewestOrdersSource implements StateSource {
   static final int COUNT = 20;
@@ -19,10 +20,10 @@ final class NewestOrdersSource implements StateSource {
   }
 
   /**
-   * The event.
+   * The payload of the event {@code orders}.
    *
    * @param timeMs the wall clock of this front end, in milliseconds since 1970
-   * @param count the number of all orders
+   * @param count the total number of orders in the store
    * @param latest the newest orders, oldest first
    */
   private record Orders(long timeMs, long count, JsonNode latest) {}

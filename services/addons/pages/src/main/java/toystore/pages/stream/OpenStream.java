@@ -9,16 +9,23 @@ import java.util.function.BooleanSupplier;
 /** A stream to one client. One thread writes to it; other threads put events into its queue. */
 final class OpenStream {
   /**
-   * What a client receives while nothing happens.
+   * The keep-alive that a client receives while there are no events.
    *
-   * @param after the time without an event after which {@code sign} is sent
+   * @param after the time without an event after which the keep-alive is sent
+   * @param sign the encoded keep-alive
    */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   record Silence(Duration after, byte[] sign) {
-    /** A client or a proxy may close a connection on which nothing arrives. */
+    /**
+     * The keep-alive for clients of the API. Without it, the client or a proxy may close the idle
+     * connection.
+     */
     static final Silence OF_PROGRAM = new Silence(Duration.ofSeconds(10), SseEvent.KEEP_ALIVE);
 
-    /** A page tells its reader within three seconds that this process no longer answers. */
+    /**
+     * The keep-alive for the store's web pages. It is frequent enough for a page to tell its user
+     * within three seconds that this front end has stopped answering.
+     */
     static final Silence OF_PAGE = new Silence(Duration.ofSeconds(1), SseEvent.ALIVE);
   }
 
@@ -37,8 +44,10 @@ final class OpenStream {
   private volatile long writingSinceNanos;
 
   /**
-   * @param permitted whether the client may still read the stream
-   * @param pause the time after each write in which further events gather
+   * Creates a stream. The calling thread becomes its writer.
+   *
+   * @param permitted returns whether the client still has permission to read the stream
+   * @param pause the pause after each write, during which further events accumulate
    */
   OpenStream(EventQueue queue, OutputStream out, BooleanSupplier permitted, Duration pause) {
     this.pause = pause;
@@ -69,7 +78,7 @@ final class OpenStream {
     }
   }
 
-  /** Sends events that count as used memory until they are written. */
+  /** Sends events, and charges them to the memory budget until they are written. */
   void write(EventMemory.Events events) throws IOException {
     events.hold();
     try {
@@ -79,7 +88,10 @@ final class OpenStream {
     }
   }
 
-  /** Joins few events, because a write costs more than the events in it. */
+  /**
+   * Sends the events. If they fit into one write, joins them first, because the fixed cost of a
+   * write exceeds the cost of its events.
+   */
   private void writeAll(List<byte[]> events) throws IOException {
     if (events.stream().mapToLong(part -> part.length).sum() <= MAX_WRITE) {
       write(SseEvent.join(events));
@@ -90,7 +102,10 @@ final class OpenStream {
     }
   }
 
-  /** Sends the events of the queue until the queue ends, or until the client may not read them. */
+  /**
+   * Sends the events of the queue until the queue ends, or until the client loses its permission to
+   * read them.
+   */
   void sendQueue(Silence silence) throws IOException, InterruptedException {
     while (true) {
       List<byte[]> events = queue.take(silence.after());
@@ -110,13 +125,16 @@ final class OpenStream {
     }
   }
 
-  /** How long the client has accepted no bytes, or zero if nothing is being written to it. */
+  /**
+   * Returns how long the current write to the client has been blocked, or zero if no write is in
+   * progress.
+   */
   Duration stuckFor() {
     return writing ? Duration.ofNanos(System.nanoTime() - writingSinceNanos) : Duration.ZERO;
   }
 
   /**
-   * Ends the connection to a client that does not accept bytes. The interrupt closes the socket,
+   * Disconnects a client that has stopped reading. Interrupting the writer closes the socket,
    * because the writer is a virtual thread.
    */
   void cutOff() {

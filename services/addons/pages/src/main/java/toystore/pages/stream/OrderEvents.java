@@ -16,15 +16,17 @@ import toystore.internal.codec.Json;
  * @param bytes all events, one after the other
  * @param starts the index of the first byte of each event
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared, and shared by all streams
+// instances are never compared; all streams share the arrays
+@SuppressWarnings("ArrayRecordComponent")
 record OrderEvents(long first, byte[] bytes, int[] starts) {
   private static final byte[] EVENT_END = "\n\n".getBytes(US_ASCII);
 
   /**
-   * Converts the response of an order replica to {@code GET /orders}.
+   * Converts an order replica's response to {@code GET /orders} into events.
    *
    * @param after the number of the last order before the page
-   * @throws IOException if the response does not contain the orders that follow, without a gap
+   * @throws IOException if the orders in the response are not numbered consecutively from {@code
+   *     after + 1}
    */
   static OrderEvents of(byte[] response, long after) throws IOException {
     return Json.scan(response, json -> of(response, json, after));
@@ -64,12 +66,12 @@ record OrderEvents(long first, byte[] bytes, int[] starts) {
     return starts.length;
   }
 
-  /** The number of the last order, or the number before the first order if there is none. */
+  /** Returns the number of the last order, or {@code first - 1} if there are no orders. */
   long last() {
     return first + starts.length - 1;
   }
 
-  /** The events of the orders after a number. */
+  /** Returns the encoded events of the orders whose numbers are greater than {@code number}. */
   byte[] after(long number) {
     if (number < first) {
       return bytes;

@@ -6,23 +6,24 @@ import java.util.List;
 import toystore.internal.http.ApiException;
 
 /**
- * Sends every new order to any number of clients. One thread reads the orders of all front ends
- * from the order replicas, and only while a client needs them.
+ * Sends every new order to any number of clients. One thread polls the order replicas, and only
+ * while there is at least one client. The clients thus also get the orders that were placed through
+ * other front ends.
  */
 final class OrderFeed implements AutoCloseable {
-  /** Reads the orders that follow a number. */
+  /** Reads the orders after a given order number. */
   @FunctionalInterface
   interface OrderSource {
     /**
      * Reads a page of orders.
      *
-     * @return the orders after the number, without a gap; fewer than the limit only if there are no
-     *     more
+     * @return the consecutive orders after the order number {@code after}; fewer than the limit
+     *     only if there are no more
      */
     OrderEvents read(long after, int limit) throws Exception;
   }
 
-  /** The largest number of orders that this feed requests at once. */
+  /** The largest number of orders that are requested at once. */
   static final int PAGE = 1_000;
 
   private static final class Subscriber {
@@ -40,7 +41,7 @@ final class OrderFeed implements AutoCloseable {
   private final Poller poller;
   private final List<Subscriber> subscribers = new ArrayList<>();
 
-  /** The number of the last order that this feed has read. */
+  /** The number of the last order that has been read. The next poll continues after it. */
   private long last;
 
   OrderFeed(Duration interval, EventMemory memory, OrderSource source) {
@@ -57,13 +58,14 @@ final class OrderFeed implements AutoCloseable {
    * Adds a client.
    *
    * @param position the number of the last order that the client has
-   * @return the client gets all orders after this number through its queue. The client itself must
-   *     read the orders between its position and this number
+   * @return the order number after which the client's queue gets all orders. The caller must itself
+   *     send the client the orders after {@code position}, up to and including this number
    */
   long join(EventQueue queue, long position) {
     long from;
     synchronized (this) {
-      // The position of an ended stream can be from before a restore.
+      // If no live stream is left, continue from the new client's position. Ended streams are
+      // ignored, because their positions can date from before a restore.
       if (subscribers.stream().allMatch(subscriber -> subscriber.queue.ended() != null)) {
         subscribers.clear();
         last = position;
@@ -96,13 +98,15 @@ final class OrderFeed implements AutoCloseable {
     }
     synchronized (this) {
       if (last != after) {
-        // All clients have left in the meantime, and another one has come.
+        // During the read, all clients left and a new client reset the position. Discard the page,
+        // and poll again at once.
         return true;
       }
       last = orders.last();
       EventMemory.Events all = memory.events(orders.bytes());
       for (Subscriber subscriber : subscribers) {
-        // A client can be ahead of this feed, because it has read orders itself.
+        // A client can already have some or all of these orders, because it read existing orders
+        // separately before it joined.
         if (subscriber.last < last) {
           subscriber.queue.offer(
               subscriber.last == after ? all : memory.events(orders.after(subscriber.last)));

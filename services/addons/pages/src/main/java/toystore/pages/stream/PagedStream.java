@@ -21,11 +21,15 @@ import toystore.node.overload.Bulkhead;
 import toystore.node.overload.Cost;
 
 /**
- * A stream whose clients each read their own pages at their own speed, so that none is ever too
- * slow. It suits few clients.
+ * Streams events by reading pages separately for one client, at that client's speed. No events
+ * queue up, so the client is never disconnected for falling behind. Each client causes its own
+ * reads, so this suits only a small number of clients.
  *
- * @param reads all streams of a route share these turns, and those for long pages
- * @param longPages readers that are far behind must not delay those that are up to date
+ * <p>A <em>cursor</em> is the id of the event after which reading continues.
+ *
+ * @param reads limits the number of concurrent reads. All streams of a route share it
+ * @param longPages further limits the concurrent reads of large pages, so that clients that are far
+ *     behind do not delay clients that are up to date. All streams of a route share it too
  */
 record PagedStream(
     Source source,
@@ -34,20 +38,27 @@ record PagedStream(
     EarlierOrders.FreeMemory freeMemory,
     Semaphore reads,
     Bulkhead longPages) {
-  /** Many readers must not slow down purchases. */
+  /**
+   * The largest number of concurrent reads of one route, so that many clients cannot slow down
+   * purchases.
+   */
   static final int READS = 2;
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  /** The place at which a client begins, and about how large its first page is. */
+  /** The cursor at which a stream begins, and the estimated size of its first page in bytes. */
   record Start(@Nullable String place, int likelyBytes) {}
 
   private record Encoded(EventMemory.Events events, int count, String next) {}
 
   /**
-   * Checks the place of a client while an error can still be sent, and replaces "now" with an id. A
-   * check keeps no event, so it needs no free memory. Only a place without an id needs a search.
+   * Validates a client's cursor before the stream begins, while an error status can still be sent.
+   * Replaces the cursor "now" with the id of the current end.
+   *
+   * <p>The check discards the event that it reads, so it does not wait for free memory. It is
+   * treated as a costly read only if the cursor is "now" or null, because the source then has to
+   * search for the position.
    */
   Start check(@Nullable String after) throws Exception {
     boolean now = "now".equals(after);
@@ -58,19 +69,21 @@ record PagedStream(
     return new Start(place, atEnd ? 0 : ByteBudget.BYTES);
   }
 
-  /** Sends all events after a place until the stream ends. */
+  /** Sends all events after the start cursor until the stream ends. */
   void send(OpenStream stream, Start start) throws IOException, InterruptedException {
     String place = start.place();
     int lastBytes = start.likelyBytes();
     OpenStream.Silence silence = OpenStream.Silence.OF_PROGRAM;
     Deadline sign = Deadline.in(silence.after());
     if (place != null) {
-      // This is no event, but a client that loses the stream before its first one resumes here.
+      // Send an id without an event. If the client loses the connection before the first event, it
+      // then resumes from this cursor.
       stream.write(("id: " + place + "\n\n").getBytes(UTF_8));
     }
     while (stream.queue().ended() == null && stream.isPermitted()) {
       Encoded page = next(stream, place, lastBytes);
-      // A page without events can be followed by more, unless it ends where it began.
+      // An empty page does not always mean that the client is up to date. If the cursor has
+      // advanced, more events may follow.
       boolean moved = page != null && (page.count() > 0 || !page.next().equals(place));
       if (page != null) {
         stream.write(page.events());
@@ -91,7 +104,10 @@ record PagedStream(
     }
   }
 
-  /** Returns null if no replica can answer now. Ends the stream if its place is gone. */
+  /**
+   * Reads the next page, or returns null if no replica can answer now. If the events after the
+   * cursor are archived, ends the stream and returns null.
+   */
   private @Nullable Encoded next(OpenStream stream, @Nullable String after, int likelyBytes)
       throws InterruptedException {
     try {
@@ -108,7 +124,11 @@ record PagedStream(
     }
   }
 
-  /** Waits for memory without a turn. Others can use it up before the turn comes. */
+  /**
+   * Reads a page when the memory budget for events has room. The wait for memory comes before the
+   * wait for a read permit, so that no permit is held during it. Other streams can fill the memory
+   * in between, so the method checks again with the permit, and starts over if the memory is full.
+   */
   private Encoded read(@Nullable String after, int likelyBytes) throws Exception {
     Optional<Encoded> page;
     do {

@@ -12,25 +12,35 @@ import toystore.db.log.threads.PeriodicTask;
 import toystore.internal.text.FailureText;
 
 /**
- * Runs a task regularly while somebody needs its results. While nobody does, the poller costs
- * nothing, or runs the task rarely to remember what happens.
+ * Runs a task periodically while a client needs its results. While no client does, the task either
+ * does not run, or runs at a longer idle interval to keep a record of recent events.
  */
 final class Poller implements AutoCloseable {
   /** A task that reads something from other nodes. */
   @FunctionalInterface
   interface Task {
-    /** Runs the task once. Returns true if there is more to read at once. */
+    /**
+     * Runs the task once. Returns true if more data are waiting, so that the task should run again
+     * at once.
+     */
     boolean run() throws Exception;
   }
 
   private static final System.Logger LOG = System.getLogger(Poller.class.getName());
 
-  /** Many clients that arrive together share one run of the task. */
+  /**
+   * The shortest pause between two runs, even after a call of {@link #wake}. Clients that arrive
+   * together thus share one run of the task.
+   */
   private static final long MIN_PAUSE_MS = 20;
 
   /**
-   * A task that takes long runs rarely, so that it uses at most a tenth of the time. One long run
-   * does not count: the task has waited for a silent node or an election, and news will follow.
+   * The pause after a slow task, as a multiple of its run time, so that the task uses at most a
+   * tenth of the time.
+   *
+   * <p>The shorter of the last two run times is used, so a single slow run does not lengthen the
+   * pause. Such a run has waited for an unresponsive node or an election, and new data will soon
+   * follow.
    */
   private static final int PAUSE_FACTOR = 9;
 
@@ -51,8 +61,8 @@ final class Poller implements AutoCloseable {
   /**
    * Creates a poller that does not run yet.
    *
-   * @param name what the task reads, for messages
-   * @param needed returns whether somebody needs the results of the task
+   * @param name the name of the data that the task reads, for log messages
+   * @param needed returns whether a client needs the results of the task
    */
   Poller(String name, Duration interval, BooleanSupplier needed, Task task) {
     this(name, interval, null, needed, task);
@@ -61,8 +71,8 @@ final class Poller implements AutoCloseable {
   /**
    * Creates a poller that does not run yet.
    *
-   * @param idleInterval the time between two runs while nobody needs the results, or null if the
-   *     task does not run then
+   * @param idleInterval the time between two runs while no client needs the results, or null if the
+   *     task does not run during that time
    */
   Poller(
       String name,
@@ -78,7 +88,10 @@ final class Poller implements AutoCloseable {
     this.runs = PeriodicTask.interruptible("read-" + name);
   }
 
-  /** Starts the thread, which runs the task after the idle interval. */
+  /**
+   * Starts the polling thread, unless it is already running. If no client needs the results, the
+   * first run comes after the idle interval.
+   */
   synchronized void start() {
     if (thread == null && !closed) {
       thread = Daemons.virtual("read-" + name, this::run);
@@ -86,7 +99,7 @@ final class Poller implements AutoCloseable {
     }
   }
 
-  /** Runs the task soon. A run that is in progress is followed by another one. */
+  /** Makes the task run soon. If the task is running now, it runs again afterwards. */
   synchronized void wake() {
     start();
     if (wakeUps.availablePermits() == 0) {
@@ -109,7 +122,10 @@ final class Poller implements AutoCloseable {
     }
   }
 
-  /** Waits until somebody wakes this poller. Returns false if the task is due before that. */
+  /**
+   * Waits for a call of {@link #wake}, and returns true. Returns false if the idle interval passes
+   * first.
+   */
   private boolean isWokenWhileIdle() throws InterruptedException {
     if (idleInterval == null) {
       wakeUps.acquire();

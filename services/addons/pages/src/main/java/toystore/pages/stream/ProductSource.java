@@ -10,8 +10,9 @@ import toystore.internal.http.ShortProduct;
 import toystore.protocol.api.Price;
 
 /**
- * The published states of all products. Reads are linearizable and follow one another, so no client
- * sees an older state after a newer one, and no client sees a state before it is published.
+ * The source of the product stream: the states of all products. Its reads are linearizable and run
+ * one after the other. So no client sees an older state after a newer state, and no client sees a
+ * change before the catalog has published it to all readers.
  */
 final class ProductSource implements StateSource {
   /** Reads products from the catalog. */
@@ -28,7 +29,10 @@ final class ProductSource implements StateSource {
   /** The largest number of products in a page and in an event. */
   static final int PAGE = 1_000;
 
-  /** The event. With {@code all}, it replaces everything that the client knew. */
+  /**
+   * The payload of the event {@code products}. If {@code all} is true, the list replaces all
+   * products that the client has received before. Otherwise it adds or updates products.
+   */
   private record Products(boolean all, List<Listed> products) {}
 
   private record Listed(String name, Price price, long quantity, long version) {
@@ -61,7 +65,8 @@ final class ProductSource implements StateSource {
             .filter(versioned -> !versioned.equals(previous.get(versioned.product().name())))
             .toList();
     known = current;
-    // Clients learn that a product was retired only from an event with all products.
+    // There is no event for a retired product. If a product has disappeared, send the complete list
+    // again, which replaces the client's list.
     boolean removed = !current.keySet().containsAll(previous.keySet());
     return new Update(
         () -> encode(true, current.values()),

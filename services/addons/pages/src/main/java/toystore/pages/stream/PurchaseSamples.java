@@ -13,21 +13,22 @@ import toystore.protocol.api.Added;
 import toystore.runtime.cluster.ClusterState;
 
 /**
- * The numbers of orders and purchases in the last minutes, so that the charts of a page do not
- * begin empty. Not thread-safe.
+ * Keeps samples of the order and purchase counters from the last five minutes, so that the charts
+ * of a newly opened web page do not begin empty. Not thread-safe.
  */
 final class PurchaseSamples {
   private static final long INTERVAL_MS = Duration.ofMillis(1_500).toMillis();
   private static final long KEPT_MS = Duration.ofMinutes(5).toMillis();
 
   /**
-   * The counters at one moment. The differences between two samples give the rate and the latency.
+   * The counters at one point in time. The differences between two samples give the rate and the
+   * latency.
    *
    * @param timeMs the wall clock of the front end, in milliseconds since 1970
    * @param orders the number of orders in the store
-   * @param purchases the purchases that this front end has answered since its start, or null if it
-   *     did not report them
-   * @param checkouts the same for new checkouts and confirms
+   * @param purchases the number and total duration of this front end's successful purchases since
+   *     its start, or null if it did not report them
+   * @param checkouts the same totals for requests that create or confirm a checkout
    */
   record Sample(
       long timeMs,
@@ -40,7 +41,7 @@ final class PurchaseSamples {
   /** Adds the counters of a state, unless the last sample is younger than 1.5 s. */
   void add(ClusterState state) {
     Sample last = samples.peekLast();
-    // The wall clock can be set back.
+    // Use the absolute difference, because the wall clock can be set back.
     if (last != null && Math.abs(state.timeMs() - last.timeMs()) < INTERVAL_MS) {
       return;
     }
@@ -51,8 +52,8 @@ final class PurchaseSamples {
       if (status == null) {
         continue;
       }
-      // A replica that starts or lags has only a part of the orders. The rest would look like a
-      // rush.
+      // Ignore a replica that is starting or lagging, because it has only some of the orders. When
+      // it catches up, the jump in its count would look like a burst of sales.
       long own = requireNonNullElse(status.orders(), -1L);
       if (node.state() == ClusterState.Condition.READY
           || (node.state() != ClusterState.Condition.STARTING
@@ -69,7 +70,7 @@ final class PurchaseSamples {
     }
   }
 
-  /** The samples of the last five minutes, oldest first. */
+  /** Returns the samples of the last five minutes, oldest first. */
   List<Sample> latest() {
     return List.copyOf(samples);
   }

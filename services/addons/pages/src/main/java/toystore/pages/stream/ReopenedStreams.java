@@ -13,9 +13,12 @@ import toystore.internal.http.ApiProblem;
 import toystore.node.http.NodeRoutes;
 
 /**
- * Tells a browser of a passing failure with a stream that ends at once. An {@code EventSource}
- * opens such a stream again, but gives up for good at any status other than 200 (WHATWG HTML
- * §9.2.2). {@code GET /streams} keeps its statuses, because the store's pages act on them.
+ * Reports a temporary failure (status 429 or 5xx) to a browser as a stream with status 200 that
+ * ends at once. An {@code EventSource} reconnects after such a stream, but gives up permanently at
+ * any status other than 200 (WHATWG HTML §9.2.2).
+ *
+ * <p>This applies only to the paths below {@code /streams/}. {@code GET /streams} itself returns
+ * the real status, because the store's own web pages handle it.
  */
 public final class ReopenedStreams implements NodeRoutes.ErrorAnswer {
   private static final HeaderName SITE = HeaderNames.create("Sec-Fetch-Site");
@@ -31,7 +34,11 @@ public final class ReopenedStreams implements NodeRoutes.ErrorAnswer {
     return true;
   }
 
-  /** Only browsers send an origin or a site. Other programs can act on a status. */
+  /**
+   * Returns whether the request appears to come from a browser's {@code EventSource}. Only browsers
+   * send the headers {@code Origin} or {@code Sec-Fetch-Site}. Other clients can handle an error
+   * status.
+   */
   private static boolean isFromEventSource(ServerRequest request) {
     ServerRequestHeaders headers = request.headers();
     return request.prologue().method().equals(Method.GET)

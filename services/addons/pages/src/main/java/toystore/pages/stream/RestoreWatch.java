@@ -7,8 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import toystore.protocol.api.Restore;
 
 /**
- * Ends the streams of orders that a restore has overtaken, so that their clients resume and learn
- * of it. A front end on a host of its own can outlive a restore.
+ * Ends the order streams that were opened before a restore, so that their clients reconnect and
+ * learn of the restore. This is necessary because a front end on a separate host can keep running
+ * during a restore.
  */
 final class RestoreWatch implements AutoCloseable {
   private final StreamSources sources;
@@ -20,7 +21,10 @@ final class RestoreWatch implements AutoCloseable {
     this.poller = new Poller("restores", interval, () -> !streams.isEmpty(), this::poll);
   }
 
-  /** Reads the restores, and ends the streams that began before the last one. */
+  /**
+   * Reads and returns the store's restores. Also ends each stream that was opened before one of
+   * these restores.
+   */
   List<Restore> read() throws Exception {
     List<Restore> restores = sources.restores();
     streams.forEach((stream, told) -> {
@@ -36,7 +40,11 @@ final class RestoreWatch implements AutoCloseable {
     return false;
   }
 
-  /** Watches a stream whose client knows these restores. */
+  /**
+   * Starts watching a stream.
+   *
+   * @param told the restores that had happened when the stream was opened
+   */
   void add(OpenStream stream, List<Restore> told) {
     streams.put(stream, told);
     poller.wake();

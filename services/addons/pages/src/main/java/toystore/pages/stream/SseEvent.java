@@ -12,13 +12,19 @@ final class SseEvent {
   /** Asks the client to wait one second before it opens a lost stream again. */
   static final byte[] RETRY = "retry: 1000\n\n".getBytes(UTF_8);
 
-  /** A longer wait, for a front end that may have too many clients. */
+  /**
+   * Like {@link #RETRY}, but asks for three seconds, because the front end may be overloaded with
+   * clients.
+   */
   static final byte[] RETRY_LATER = "retry: 3000\n\n".getBytes(UTF_8);
 
-  /** A comment, which clients ignore. It shows that the connection is alive. */
+  /** A comment line, which clients ignore. It shows that the connection is alive. */
   static final byte[] KEEP_ALIVE = ": nothing new\n\n".getBytes(UTF_8);
 
-  /** An event without content. Scripts of a page see it, but they cannot see a comment. */
+  /**
+   * A keep-alive for web pages. It is an empty event, because scripts in a browser cannot see a
+   * comment line.
+   */
   static final byte[] ALIVE = "event: alive\ndata: {}\n\n".getBytes(UTF_8);
 
   private static final byte[] NONE = new byte[0];
@@ -31,7 +37,10 @@ final class SseEvent {
     return join(List.of(head, Json.toJson(data), "\n\n".getBytes(UTF_8)));
   }
 
-  /** The event with which a stream of orders begins, so that the client can resume from there. */
+  /**
+   * Encodes the first event of an order stream. Its id is the order number after which the stream
+   * begins, so the client can resume from there even if it has received no order.
+   */
   static byte[] start(long after, List<Restore> restores) {
     String restored = restores.isEmpty() ? "" : ",\"restored_ms\":" + restores.getLast().timeMs();
     return ("id: " + after + "\nevent: start\ndata: {\"after\":" + after + restored + "}\n\n")

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a changing state to any number of clients. A client first gets the complete state, and then
- * the changes. The complete state was read after the client had opened its stream, so it is never
- * older than what the client has seen elsewhere before.
+ * the changes. The complete state comes from a read that began after the client opened its stream,
+ * so it is never older than a state that the client saw elsewhere before.
  */
 final class StateFeed implements AutoCloseable {
   private final EventMemory memory;
@@ -24,11 +24,11 @@ final class StateFeed implements AutoCloseable {
   private final Set<EventQueue> following = new HashSet<>();
 
   /**
-   * Creates a feed.
+   * Creates an instance that does not poll yet.
    *
-   * @param interval the time between two reads while the feed has clients
-   * @param idleInterval the time between two reads while the feed has no clients, or null if it
-   *     does not read then
+   * @param interval the time between two reads while there are clients
+   * @param idleInterval the time between two reads while there are no clients, or null to read
+   *     nothing during that time
    */
   StateFeed(
       String name,
@@ -41,7 +41,7 @@ final class StateFeed implements AutoCloseable {
     this.poller = new Poller(name, interval, idleInterval, this::isNeeded, this::poll);
   }
 
-  /** Begins to read if the feed also reads without clients. */
+  /** Starts polling before the first client joins. This is useful only with an idle interval. */
   void start() {
     poller.start();
   }

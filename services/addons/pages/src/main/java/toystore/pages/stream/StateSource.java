@@ -8,10 +8,10 @@ interface StateSource {
   Update read() throws Exception;
 
   /**
-   * The events of one read.
+   * The events that result from one read. They are encoded only on demand.
    *
-   * @param all encodes the events for a client that knows nothing yet
-   * @param changes encodes the events for a client that knows the previous state; returns no bytes
+   * @param all encodes the complete state, for a new client
+   * @param changes encodes the changes, for a client that has the previous state; returns no bytes
    *     if nothing changed
    */
   record Update(Supplier<byte[]> all, Supplier<byte[]> changes) {}

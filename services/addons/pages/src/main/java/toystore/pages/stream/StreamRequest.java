@@ -15,7 +15,9 @@ import toystore.node.http.RequestParameters;
 
 /** Reads and checks the header fields and parameters of requests for streams. */
 final class StreamRequest {
-  /** What a stream can show. */
+  /**
+   * The kinds of data that a stream can carry. {@code VERDICT} says only whether people can buy.
+   */
   enum Topic {
     PRODUCTS,
     CLUSTER,
@@ -43,9 +45,9 @@ final class StreamRequest {
   }
 
   /**
-   * The number of the last order that the client has, -1 if it wants all orders, or {@link
-   * #NEW_ORDERS}. The header field overrides the parameter, because a browser repeats the address
-   * of a lost stream and adds the header field.
+   * Returns the number of the last order that the client has, -1 if it wants all orders, or {@link
+   * #NEW_ORDERS}. The header {@code Last-Event-ID} overrides the parameter {@code after}, because a
+   * browser that reconnects repeats the original URL and adds this header.
    */
   static long position(ServerRequest request) {
     String id = lastEventId(request);
@@ -63,7 +65,11 @@ final class StreamRequest {
     return ids.isEmpty() ? null : ids.getFirst().strip();
   }
 
-  /** Like {@link #position} for a {@link PagedStream}. Null stands for its beginning. */
+  /**
+   * Returns the cursor after which a {@link PagedStream} begins, or null to begin with the first
+   * event. As in {@link #position}, the header {@code Last-Event-ID} overrides the parameter {@code
+   * after}.
+   */
   static @Nullable String place(ServerRequest request) {
     RequestParameters.allowOnly(request, "after", "view");
     String id = lastEventId(request);
@@ -73,7 +79,7 @@ final class StreamRequest {
         : InputLimits.checkText("the id of an event", place, InputLimits.MAX_LABEL);
   }
 
-  /** The topics in the parameter {@code topics}, or all topics if it is absent. */
+  /** Returns the topics in the parameter {@code topics}, or all topics if it is absent. */
   static Set<Topic> topics(ServerRequest request) {
     if (!request.query().contains("topics")) {
       return EnumSet.allOf(Topic.class);

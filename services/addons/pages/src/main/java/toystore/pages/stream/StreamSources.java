@@ -15,14 +15,17 @@ import toystore.runtime.cluster.ClusterState;
  * status 503 if no node can answer in time.
  */
 public interface StreamSources {
-  /** Reads orders from a replica, as {@link OrderView} asks for them. */
+  /**
+   * Sends a read of orders, as built by {@link OrderView}, to a replica, and returns the JSON of
+   * the answer.
+   */
   byte[] read(CallRequest<?, ? extends Encoded<?>> orders) throws Exception;
 
-  /** The restores of the store, oldest first. */
+  /** Returns the restores of the store, oldest first. */
   List<Restore> restores() throws Exception;
 
   /**
-   * Reads the published states of a page of products.
+   * Reads the current states of a page of products.
    *
    * @param after the name of the last product before the page, or null for the first page
    */
@@ -31,12 +34,15 @@ public interface StreamSources {
   /** Asks all nodes for their status. */
   ClusterState cluster() throws Exception;
 
-  /** Like {@link #cluster}, but does not wait for a node that is late. */
+  /** Like {@link #cluster}, but does not wait for a node that is slow to answer. */
   default ClusterState glanceAtCluster() throws Exception {
     return cluster();
   }
 
-  /** Whether a monitoring system reads metrics that follow {@link #glanceAtCluster}. */
+  /**
+   * Returns whether a monitoring system has recently scraped the metrics. Some metrics are updated
+   * by {@link #glanceAtCluster}, which must then be called more often.
+   */
   default boolean isMonitored() {
     return false;
   }

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.runtime.cluster.ClusterState;
 import toystore.runtime.cluster.Verdict;
 
-/** Whether people can buy, for pages that need nothing else of the nodes' state. */
+/**
+ * The source of the verdict, which says whether people can buy. It serves web pages that do not
+ * need the whole state of the nodes.
+ */
 final class VerdictSource implements StateSource {
   private final Callable<ClusterState> reader;
   private @Nullable Verdict previous;

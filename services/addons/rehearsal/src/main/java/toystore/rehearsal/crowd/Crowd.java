@@ -21,8 +21,9 @@ import toystore.runtime.call.NodeAddress;
 import toystore.runtime.call.SilentNodePolicy;
 
 /**
- * Sends the requests of an opening to a throwaway store, so that its JVMs compile or profile their
- * code. Like the nodes, it uses blocking sockets, which leave the compilers the least other work.
+ * Simulates the buyers at the opening of a sale. It sends their requests to a temporary copy of the
+ * store, so that the JVMs profile and compile the code for sales. It uses blocking sockets, as the
+ * nodes do, so that the JIT compilers have as little additional code to compile as possible.
  */
 public final class Crowd {
   private static final int CONNECT_MS = 5_000;
@@ -31,7 +32,11 @@ public final class Crowd {
   private static final int VISITS_PER_CONNECTION = 200;
   private static final String ID = "\"id\":\"";
 
-  /** The queue soon runs out, so that its first buyers get turns and the later ones wait. */
+  /**
+   * The request that creates the products and pools of the simulated sale. The pool "Club" has a
+   * queue and sells out quickly, so that its first buyers get reservations and later buyers wait in
+   * the queue.
+   */
   private static final String STOCK =
       """
       {"user":"rehearsal","changes":[
@@ -43,10 +48,13 @@ public final class Crowd {
       {"action":"add","name":"Place","price":25,"quantity":1000000000,"uses":[{"name":"Club","quantity":1}]}]}
       """;
 
-  /** Tells the buyers when to go on. */
+  /** Pauses and stops the simulated buyers. */
   @FunctionalInterface
   public interface Turns {
-    /** Waits until the buyer with this number, from 0, may go on. Returns false if it must end. */
+    /**
+     * Blocks until the buyer with this zero-based index may continue, and returns true. Returns
+     * false if the buyer must stop.
+     */
     boolean await(int buyer) throws InterruptedException;
   }
 
@@ -54,11 +62,17 @@ public final class Crowd {
   private final String headers;
   private final LongAdder answers = new LongAdder();
 
-  /** A handshake of a new JVM takes long, and many at once would occupy all cores. */
+  /**
+   * Lets only one buyer connect at a time. A handshake is slow in a cold JVM, and many handshakes
+   * at once would occupy all cores.
+   */
   private final Semaphore connecting = new Semaphore(1);
 
   /**
-   * @param token null if the store needs none, or the certificate of this process may operate it
+   * Creates buyers for the front end with the given URL.
+   *
+   * @param token the access token. Null if the store needs no token, or if the certificate of this
+   *     process already has the permission to operate the store
    */
   public Crowd(String frontEnd, @Nullable String token) {
     this.address = NodeAddress.of(frontEnd);
@@ -67,7 +81,10 @@ public final class Crowd {
             + (token == null ? "" : "Authorization: Bearer " + token + "\r\n");
   }
 
-  /** Adds the products of the sale as soon as the store is ready, unless the turns end first. */
+  /**
+   * Adds the products of the sale, and retries until the store is ready. Returns true on success,
+   * and false if {@link Turns#await} tells the buyers to stop first.
+   */
   public boolean addProducts(Turns turns) throws InterruptedException {
     while (turns.await(0)) {
       try (HttpConnection connection = new HttpConnection(address, CONNECT_MS)) {
@@ -83,9 +100,9 @@ public final class Crowd {
   }
 
   /**
-   * Buys until the turns end.
+   * Runs the buyers concurrently until {@link Turns#await} tells them to stop.
    *
-   * @param pause how long each buyer waits on average before another one takes its connection
+   * @param pause the average pause between two simulated visits on one connection
    */
   public void buy(int buyers, Duration pause, Turns turns) throws InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -97,7 +114,7 @@ public final class Crowd {
     }
   }
 
-  /** The number of successful requests so far. */
+  /** Returns the number of successful requests so far. */
   public long successes() {
     return answers.sum();
   }
@@ -110,7 +127,8 @@ public final class Crowd {
           Thread.sleep(ThreadLocalRandom.current().nextLong(2 * pause.toMillis() + 1));
         }
       } catch (IOException _) {
-        // Only the compiled code matters, so the next buyer just tries again.
+        // Failures do not matter, because the only goal is to warm up the code. Reconnect after a
+        // pause.
         Thread.sleep(RETRY_PAUSE);
       }
     }

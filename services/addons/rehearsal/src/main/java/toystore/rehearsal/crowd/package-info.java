@@ -1,4 +1,4 @@
-/** The buyers with which a store prepares its code for an opening. */
+/** The simulated buyers with which a store warms up its JVMs before a sale opens. */
 @NullMarked
 package toystore.rehearsal.crowd;
 
